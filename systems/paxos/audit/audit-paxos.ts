@@ -67,7 +67,7 @@ export async function auditPaxos(
     promisesRecovery: true,
     hasDigests: true,
     countsLeaseReads: plan.reads === 'lease',
-    witness: await witnessRun(plan, { files, paxos }, record),
+    witness: await witnessRun(plan, { files, paxos }, { ...record, alarms }),
     notJudged: isShortened ? [shortenedText] : [],
     facts,
   };

@@ -45,7 +45,7 @@ export type WitnessedFiles = Readonly<{
 export async function witnessRun(
   plan: WitnessedPlan,
   { files, paxos: { traces, journals } }: WitnessedFiles,
-  { ops, digests }: HarnessRecord,
+  { ops, digests, alarms }: HarnessRecord,
 ): Promise<SystemWitness> {
   const { protocol, quorums, messages = null } = plan;
   const log = replayLog(traces, new Set(digests?.map(({ applied }) => applied)));
@@ -69,7 +69,9 @@ export async function witnessRun(
   const nodes = isExplained === false ? (withAnswers(seen, files, plan) ?? seen) : seen;
   const faults = injectedFaults(ops);
   const endMs = (ops.at(-1)?.timeNs ?? 0) / 1e6;
-  contradictions.push(...(await contradictionsWith({ plan, calls, faults, nodes, logged, files, endMs })));
+  contradictions.push(
+    ...(await contradictionsWith({ plan, calls, faults, nodes, logged, files, endMs, hasAlarm: alarms.length > 0 })),
+  );
   const mistreatedNodes = checkNodes({ plan, nodes, files, journals, faults });
   const isCertain = isExplained === true || (log !== null && placesAllReads(log, calls));
   return { contradictions, explainsHistory: isCertain ? isExplained : null, doubts, mistreatedNodes };
@@ -84,6 +86,8 @@ type Compared = Readonly<{
   logged: ReadonlySet<string>;
   files: readonly CollectedNode[];
   endMs: number;
+  /** A node that has raised an alarm is silent afterwards, also on healed links. */
+  hasAlarm: boolean;
 }>;
 
 async function contradictionsWith({
@@ -94,6 +98,7 @@ async function contradictionsWith({
   logged,
   files,
   endMs,
+  hasAlarm,
 }: Compared): Promise<readonly string[]> {
   const { clock, resendFraction = 0, linkDelayMs = 0, linkDelaysMs = [] } = plan;
   // With clocks of different speeds, the times of nodes and harness cannot be compared.
@@ -105,9 +110,8 @@ async function contradictionsWith({
     ...checkLinks(faults, lives, endMs),
     ...checkSilence(faults, lives, Math.max(linkDelayMs, ...linkDelaysMs.flat())),
     // A life with too few commands has no times, and may be the one after the heal.
-    ...(nodes.every(
-      (node) => node.hasAllLives && node.lives.every((life) => lives.some((timed) => timed.life === life)),
-    )
+    ...(!hasAlarm &&
+    nodes.every((node) => node.hasAllLives && node.lives.every((life) => lives.some((timed) => timed.life === life)))
       ? checkHeals(faults, lives, endMs)
       : []),
     ...(hasTimes ? await checkLeaders(faults, files, calls) : []),
