@@ -123,7 +123,8 @@ export const findings: readonly Finding[] = [
     workload: 'register',
     options: {
       system: 'zookeeper',
-      nemesis: 'partition:isolate@one',
+      // n1 has the lowest id and does not win the first election. `sync` guards no reads at a leader that is cut off.
+      nemesis: 'partition:isolate@n1',
       // a server that is cut off serves reads for two more seconds, to clients that do not wait for a write
       'nemesis-interval': '5',
       concurrency: '10n',
