@@ -88,7 +88,7 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
   const { ownFaults = [], zones = [] } = names;
-  const { kindWord, variantWord, targetWord } = partsOfText(text);
+  const { kindWord, variantWord, targetWord } = partsOfProcessFault(text, ownFaults) ?? partsOfText(text);
   const target = targetWord === undefined ? null : parseTarget(targetWord, nodes, zones);
   const refuseVariant = (): void => {
     if (variantWord !== undefined) throw new FaultPlanError(`"${text}": ${kindWord} has no variants.`);
@@ -139,11 +139,15 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   }
 }
 
-function partsOfText(text: string): {
-  kindWord: string;
-  variantWord: string | undefined;
-  targetWord: string | undefined;
-} {
+type FaultWords = Readonly<{ kindWord: string; variantWord?: string | undefined; targetWord: string | undefined }>;
+
+/** A fault of a named process has `@` in its name, so its target follows a colon: `kill@sentinel:leader`. Null: it is another fault. */
+function partsOfProcessFault(text: string, ownFaults: readonly string[]): FaultWords | null {
+  const [, kindWord = '', targetWord] = /^(\w+@[^:]+)(?::(.*))?$/.exec(text) ?? [];
+  return ownFaults.includes(kindWord) ? { kindWord, targetWord } : null;
+}
+
+function partsOfText(text: string): FaultWords {
   const [head = '', targetWord, ...moreTargets] = text.split('@');
   const [kindWord = '', variantWord, ...moreVariants] = head.split(':');
   if (moreTargets.length > 0 || moreVariants.length > 0) {

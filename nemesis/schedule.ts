@@ -34,6 +34,8 @@ export type ScheduleRequest = Readonly<{
   changeable?: QuorumSystem | null;
   /** Whether the nodes tell who leads (default: true). If not, the leader is never drawn as a target. */
   hasLeader?: boolean;
+  /** Whether the first partition cuts nodes off completely, which is the surest way to see stale reads (default: false). */
+  isolatesFirst?: boolean;
   rng: Rng;
 }>;
 
@@ -46,7 +48,7 @@ export type ScheduleRequest = Readonly<{
  */
 export function planSchedule(request: ScheduleRequest): readonly FaultStep[] {
   const { specs, nodes, intervalMs, clockMode = null, quorums = null, changeable = null, hasLeader = true } = request;
-  const { rng } = request;
+  const { rng, isolatesFirst = false } = request;
   const cluster = {
     nodeCount: nodes.length,
     clockMode,
@@ -54,6 +56,7 @@ export function planSchedule(request: ScheduleRequest): readonly FaultStep[] {
     changeable,
     otherKinds: specs.map(({ kind }) => kind),
     hasLeader,
+    isolatesFirst,
   };
   if (specs.length === 0) return [];
   const windowCount = countWindows(request);
@@ -122,6 +125,7 @@ type ClusterShape = Readonly<{
   /** All kinds of faults of the run. */
   otherKinds: readonly FaultKind[];
   hasLeader: boolean;
+  isolatesFirst: boolean;
 }>;
 
 function choiceDeck(spec: FaultSpec, cluster: ClusterShape, rng: Rng): Pick<Deck<FaultChoice>, 'deal'> {
@@ -153,7 +157,8 @@ function choiceDeck(spec: FaultSpec, cluster: ClusterShape, rng: Rng): Pick<Deck
       const choices = choicesOf(spec, cluster).filter((choice) => cluster.hasLeader || !isOnLeader(choice));
       if (choices.length === 0) refuse(spec, cluster.nodeCount);
       const mild = choices.filter(isMild);
-      return new Deck(choices, rng, mild.length > 0 ? mild : choices);
+      const isolating = cluster.isolatesFirst ? mild.filter(isIsolation) : [];
+      return new Deck(choices, rng, [isolating, mild].find((first) => first.length > 0) ?? choices);
     }
     default:
       return assertNever(spec);
@@ -252,6 +257,10 @@ function isMild(choice: SingleChoice): boolean {
   }
   if (choice.kind === 'clock' || choice.kind === 'link') return true;
   return choice.target.kind !== 'word' || !['majority', 'all'].includes(choice.target.word);
+}
+
+function isIsolation(choice: SingleChoice): boolean {
+  return choice.kind === 'partition' && choice.variant === 'isolate';
 }
 
 function isOnLeader({ target }: SingleChoice): boolean {

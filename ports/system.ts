@@ -79,6 +79,8 @@ export interface System {
   readonly quorumControl?: QuorumControl;
   /** Faults that the definition of the system adds, by name. */
   readonly ownFaults?: Readonly<Record<string, OwnFault>>;
+  /** The settings of a defined system, without secrets. */
+  readonly settings?: Readonly<Record<string, string>>;
   /** Absent: nodes run in the image of the built-in node. */
   readonly container?: ContainerSetup;
   /** Absent: `command` starts a process. */

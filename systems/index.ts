@@ -8,6 +8,7 @@ export {
 export type { SystemDefinition } from './definition/definition.ts';
 export { type LoadedDefinition, loadDefinition } from './definition/load-definition.ts';
 export { neededQuorums } from './definition/needed-nodes.ts';
+export { ownFaultsOf } from './definition/own-faults.ts';
 export { ownWorkloads } from './definition/own-workloads.ts';
 export type { PlannedDefinition } from './definition/planned-definition.ts';
 export type { HistoryJudge, WorkloadDefinition } from './definition/workload-definition.ts';

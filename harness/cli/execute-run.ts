@@ -18,6 +18,7 @@ import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
+import { withNodeLog } from '../run/with-node-log.ts';
 import { workloadOf } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 
@@ -80,7 +81,12 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad(cluster.clock);
-  if (plan.system !== undefined) await tryClients({ plan, workload, cluster }, stopOrAbandon);
+  if (plan.system !== undefined) {
+    await withNodeLog(cluster, () => tryClients({ plan, workload, cluster }, stopOrAbandon), {
+      system,
+      signal: abandon,
+    });
+  }
 
   observe({ kind: 'phase', phase: 'workload' });
   const steps =
@@ -138,9 +144,13 @@ function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSign
   return environment.start(system, place, signal);
 }
 
-function patienceOf(execution: RunExecution): (typeof patience)[keyof typeof patience] {
+function patienceOf(execution: RunExecution): Readonly<Record<keyof typeof patience.whole, number>> {
   if (execution.stop.aborted) return patience.interrupted;
-  return hasMessages(execution.plan) ? patience.steered : patience.whole;
+  if (hasMessages(execution.plan)) return patience.steered;
+  // A system that is slow to start may be as slow to recover, unless it promises otherwise.
+  const { container, process: local } = execution.system;
+  const startMs = execution.plan.system?.promisesRecovery === true ? 0 : ((container ?? local)?.readyTimeoutMs ?? 0);
+  return { ...patience.whole, readyMs: Math.max(patience.whole.readyMs, startMs) };
 }
 
 function hasMessages({ messages = null }: RunExecution['plan']): boolean {

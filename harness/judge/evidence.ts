@@ -26,7 +26,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
   for (const { violation, outcome } of selfTests) {
     if (outcome === 'convicted') sentences.push(`A ${violation}, planted in a copy of this history, was convicted.`);
   }
-  if (final !== null)
+  if (final !== null && final.wanted > 0)
     sentences.push(`${final.ok} of ${final.wanted} final reads (every key through every node) succeeded.`);
   const [first] = digests ?? [];
   if (first !== undefined && new Set(digests?.map(({ digest }) => digest)).size === 1) {

@@ -67,6 +67,7 @@ export function gatherFacts(run: GatheredRun): Gathered {
     notHealed: [...healingProblems(ops), ...(notReady === null ? [] : [notReady])],
     alarms: areAlarmsEvidence ? alarms : [],
     unexpectedExits: observations?.unexpectedExits ?? [],
+    isDefined: plan.system !== undefined,
     digests: observations?.digests ?? null,
     recorderLagP99Ms: observations?.recorderLagP99Ms ?? null,
     hostClockMovedMs: observations?.hostClockMovedMs ?? null,

@@ -85,6 +85,8 @@ export type RunFacts = Readonly<{
   /** Faults that could not be healed at the end, in sentences. */
   notHealed: readonly string[];
   alarms: readonly Readonly<{ node: string; message: string }>[];
+  /** Whether the system has a definition, unlike the built-in node (default: false). */
+  isDefined?: boolean;
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
   /** The state digests of the nodes that answered after the final reads; null: not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;

@@ -26,6 +26,13 @@ const cases: readonly Case[] = [
     'n2 raised an alarm and stopped: two values may have been chosen in instance 7',
   ],
   [
+    'crash of a node',
+    { isDefined: true, unexpectedExits: [{ node: 'n3', status: 'exited with status 2', logTail: 'panic\n' }] },
+    'invalid',
+    1,
+    'n3 ended by itself (exited with status 2); its last words: panic',
+  ],
+  [
     'stall after the final heal',
     { final: { wanted: 30, ok: 0, waitedMs: 30_000 } },
     'invalid',

@@ -43,6 +43,11 @@ export const verdictTable: readonly VerdictRow[] = [
     find: ({ alarms }) => alarms.map(({ node, message }) => `${node} raised an alarm and stopped: ${message}`),
   },
   {
+    name: 'crash of a node',
+    verdict: 'invalid',
+    find: (facts) => facts.unexpectedExits.filter((exit) => isCrash(exit, facts)).map(exitSentence),
+  },
+  {
     name: 'stall after the final heal',
     verdict: 'invalid',
     find: (facts) => (isHeldToRecovery(facts) ? stallIn(facts) : []),
@@ -100,10 +105,7 @@ export const verdictTable: readonly VerdictRow[] = [
   {
     name: 'unexpected exit of a node',
     verdict: 'unknown',
-    find: ({ unexpectedExits }) =>
-      unexpectedExits.map(
-        ({ node, status, logTail }) => `${node} ended by itself (${status}); its last words: ${lastLine(logTail)}`,
-      ),
+    find: (facts) => facts.unexpectedExits.filter((exit) => !isCrash(exit, facts)).map(exitSentence),
   },
   {
     name: 'fault kind never effective',
@@ -273,11 +275,23 @@ function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): bool
   return system.promisesRecovery && contradictions.length === 0 && notHealed.length === 0;
 }
 
+type UnexpectedExit = RunFacts['unexpectedExits'][number];
+
+/** The built-in node reports its bugs by alarms. SIGKILL and SIGTERM come from outside, for example when memory runs out. */
+function isCrash({ status }: UnexpectedExit, { isDefined = false }: RunFacts): boolean {
+  return isDefined && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
+}
+
+function exitSentence({ node, status, logTail }: UnexpectedExit): string {
+  return `${node} ended by itself (${status}); its last words: ${lastLine(logTail)}`;
+}
+
 function few(count: number): string {
   return count === 0 ? 'none' : `only ${count}`;
 }
 
-function stallIn({ final }: RunFacts): readonly string[] {
+function stallIn({ final, alarms, notHealed }: RunFacts): readonly string[] {
+  if (alarms.length > 0 || notHealed.length > 0) return []; // other rows name these causes
   return final !== null && final.wanted > 0 && final.ok === 0 && final.waitedMs >= stallMs
     ? [
         `no final read succeeded within ${seconds(final.waitedMs)} although everything was healed and every node answered`,

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
 import type { LoadedDefinition } from '#systems';
 import { reproduceLine } from '../report/reproduce-line.ts';
+import { isImpatient } from '../run/is-impatient.ts';
 import { type AskedDefinedRun, prepareDefinedRun } from './prepare-defined-run.ts';
 import type { RunPlan } from './run-plan.ts';
 
@@ -11,6 +12,7 @@ const database: LoadedDefinition = {
   definition: {
     image: 'database',
     nodes: 1,
+    processes: { agent: () => 'exec agent' },
     settings: { isolation: 'serializable', cache: '1' },
     choices: { isolation: ['serializable', 'repeatable read'], cache: 'number' },
     promises: ({ isolation }) => (isolation === 'serializable' ? 'serializable' : 'snapshot-isolation'),
@@ -51,6 +53,7 @@ test.each<[Partial<AskedDefinedRun>, string]>([
   [{ set: ['isolation=repeatable'] }, '--set isolation "repeatable" is unknown; did you mean "repeatable read"?'],
   [{ set: ['cache=big'] }, '--set cache takes a whole number from 0'],
   [{ set: ['isolatoin=serializable'] }, 'did you mean "isolation"?'],
+  [{ linkDelay: '5' }, 'their links cannot be delayed'],
   [{ nemesis: 'quorums' }, '"quorums": only the built-in node can change its quorums while it runs.'],
 ])('%o is refused in one line', (asked, sentence) => {
   expect(() => planned('append', asked)).toThrow(UsageError);
@@ -83,4 +86,23 @@ describe('nodes that are defined elsewhere', () => {
     expect(() => plan(asked, [...nodes])).toThrow(UsageError);
     expect(() => plan(asked, [...nodes])).toThrow(sentence);
   });
+});
+
+test('the first partition cuts a node off completely', () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const { schedule } = planned('register', { seed: String(seed), nodes: '3', nemesis: 'partition' });
+    expect(schedule[0]?.plan).toMatchObject({ fault: { variant: 'isolate' } });
+  }
+});
+
+test('a fault can hit one process of a node', () => {
+  const { schedule } = planned('register', { nodes: '3', nemesis: 'kill@agent:n2' });
+  expect(schedule[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'kill@agent', nodes: ['n2'] } });
+});
+
+test('each node has a patient and an impatient client of registers, also after their processes have changed', () => {
+  const plan = planned('register', { nodes: '3', concurrency: '2n' });
+  const processes = Array.from({ length: 12 }, (_, process) => process);
+  expect(processes.filter((process) => isImpatient(process, plan))).toEqual([3, 4, 5, 9, 10, 11]);
+  expect(isImpatient(3, { ...plan, workload: 'append' })).toBe(false);
 });

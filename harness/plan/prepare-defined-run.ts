@@ -1,6 +1,12 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import { clientsSender } from '#nemesis';
-import { canRunInContainers, type LoadedDefinition, neededQuorums, type PlannedDefinition } from '#systems';
+import {
+  canRunInContainers,
+  type LoadedDefinition,
+  neededQuorums,
+  ownFaultsOf,
+  type PlannedDefinition,
+} from '#systems';
 import { type AskedRun, type PlannedSystem, prepareRun } from './prepare-run.ts';
 import type { RunPlan } from './run-plan.ts';
 import { runDefaults } from './run-request.ts';
@@ -45,6 +51,7 @@ function planned(
   refuseOldData(given.workload, { name, definition });
   refuseEnvironment(given.environment, { name, definition });
   const isProcess = given.environment === 'process';
+  if (!isProcess && canRunInContainers(definition)) refuseLinkDelay(given, name);
   return {
     nodes,
     quorums: neededQuorums(nodes.length, needs),
@@ -65,7 +72,8 @@ function planned(
     defaults: { ...pace, resend: '0' },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...set }) }),
-    ownFaults: Object.keys(definition.ownFaults ?? {}),
+    ownFaults: ownFaultObjections(definition, { ...settings, ...set }, isProcess),
+    isolatesFirst: true,
     ...(definition.zones !== undefined && { zones: definition.zones }),
     simulatedNodesMax: null,
     refusedFaults: {
@@ -80,6 +88,27 @@ function planned(
     hasLeader,
     canResend: false,
   };
+}
+
+function ownFaultObjections(
+  definition: LoadedDefinition['definition'],
+  settings: Readonly<Record<string, string>>,
+  isProcess: boolean,
+): Readonly<Record<string, string | null>> {
+  const hasContainers = !isProcess && canRunInContainers(definition);
+  return Object.fromEntries(
+    Object.entries(ownFaultsOf(definition)).map(([name, fault]) => [
+      name,
+      hasContainers ? (fault.objection?.(settings) ?? null) : 'this fault needs containers; use --environment docker',
+    ]),
+  );
+}
+
+function refuseLinkDelay({ linkDelay = '0' }: Partial<AskedDefinedRun>, name: string): void {
+  if (Number(linkDelay) === 0) return;
+  throw new UsageError(
+    `--link-delay: the containers of ${name} reach each other directly, so their links cannot be delayed; leave it out.`,
+  );
 }
 
 function diskRefusals(

@@ -43,8 +43,10 @@ export type PlannedSystem<Own> = Readonly<{
   simulatedNodesMax: number | null;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
-  /** The names of faults that its definition adds. */
-  ownFaults?: readonly string[];
+  /** The faults that its definition adds, each with the reason why it cannot work in this run, or null. */
+  ownFaults?: Readonly<Record<string, string | null>>;
+  /** Whether the first partition cuts nodes off completely (default: false). */
+  isolatesFirst?: boolean;
   /** Kinds of faults that the system cannot have, with the reason. */
   refusedFaults?: Readonly<Partial<Record<FaultKind, string>>>;
   /** The workloads for which there are clients. */
@@ -91,7 +93,8 @@ export function prepareRun<Asked extends AskedRun, Own extends object>(
     nodes,
     quorums,
     changeable: system.changeableQuorums ?? null,
-    ownFaults: system.ownFaults ?? [],
+    ownFaults: system.ownFaults ?? {},
+    isolatesFirst: system.isolatesFirst ?? false,
     timeLimitMs,
     nemesisIntervalMs,
     askedClock,
@@ -291,7 +294,8 @@ type FaultRequest = Readonly<{
   nodes: readonly string[];
   quorums: QuorumFamily;
   changeable: QuorumSystem | null;
-  ownFaults: readonly string[];
+  ownFaults: Readonly<Record<string, string | null>>;
+  isolatesFirst: boolean;
   timeLimitMs: number;
   nemesisIntervalMs: number;
   askedClock: ClockMode | null;
@@ -304,7 +308,11 @@ function drawFaults(
   { ownFaults, zones, nemesisIntervalMs: intervalMs, askedClock, seed, ...cluster }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule'> {
   return withUsageErrors(() => {
-    const specs = parseFaultSpecs(text, cluster.nodes, { ownFaults, zones });
+    const specs = parseFaultSpecs(text, cluster.nodes, { ownFaults: Object.keys(ownFaults), zones });
+    for (const spec of specs.flatMap(partsOf)) {
+      const objection = spec.kind === 'own' ? (ownFaults[spec.name] ?? null) : null;
+      if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
+    }
     const clock = clockModeFor(specs.flatMap(partsOf), askedClock);
     const rng = seededRng(seed).fork('schedule');
     return {

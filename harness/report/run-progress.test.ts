@@ -12,7 +12,7 @@ test('counts ops by how they ended, and not those of the nemesis', () => {
   const progress = new RunProgress();
   for (const type of ['invoke', 'ok', 'invoke', 'fail', 'invoke', 'info', 'ok'] as const) progress.take(op({ type }));
   progress.take(nemesis({ phase: 'heal-all' }));
-  expect(progress.line()).toBe('ok 2, fail 1, info 1; fault: none; leader: nobody');
+  expect(progress.line()).toBe('ok 2, fail 1, info 1; fault: none');
 });
 
 test('names the fault while it is in force', () => {

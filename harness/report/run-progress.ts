@@ -9,6 +9,7 @@ export class RunProgress {
   #fail = 0;
   #info = 0;
   #fault: string | null = null;
+  /** Null until a node has led: some systems do not tell. */
   #leader: string | null = null;
 
   get phase(): RunPhase {
@@ -28,7 +29,7 @@ export class RunProgress {
       case 'status': {
         const leaders = event.reports.filter(({ leads }) => leads).toSorted(byRound);
         const [first] = leaders;
-        this.#leader = first === undefined ? null : leaderText(first);
+        this.#leader = first === undefined ? this.#leader && 'nobody' : leaderText(first);
       }
     }
   }
@@ -36,7 +37,7 @@ export class RunProgress {
   /** Operations so far, the current fault and the leader. */
   line(): string {
     const ops = `ok ${this.#ok}, fail ${this.#fail}, info ${this.#info}`;
-    return `${ops}; fault: ${this.#fault ?? 'none'}; leader: ${this.#leader ?? 'nobody'}`;
+    return `${ops}; fault: ${this.#fault ?? 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
   }
 
   #takeOp(op: Extract<RunEvent, { kind: 'op' }>['op']): void {

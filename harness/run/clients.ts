@@ -10,6 +10,8 @@ export type ClientsOptions = Readonly<{
   rng: Rng;
   resendFraction: number;
   opTimeoutMs: number;
+  /** Whether a process gives up its operations after a second at most (default: none does). */
+  isImpatient?: (process: number) => boolean;
   /**
    * Whether a client goes on with the next node when its own takes no connection, as drivers of databases do (default: its operations
    * fail until the node is back).
@@ -20,6 +22,8 @@ export type ClientsOptions = Readonly<{
   /** The client that performs the operations of a process (default: each process has its own). */
   clientOf?: (process: number) => number;
 }>;
+
+const impatientTimeoutMs = 1000;
 
 /** The clients of a run, each created for its first operation and with a home node. */
 export class Clients implements AsyncDisposable {
@@ -47,7 +51,9 @@ export class Clients implements AsyncDisposable {
   }
 
   #send(op: PlannedOp): Promise<Completion> {
-    const { cluster, rng, resendFraction, opTimeoutMs: timeoutMs, findsOtherNodes = false } = this.#options;
+    const { cluster, rng, resendFraction, opTimeoutMs, isImpatient, findsOtherNodes = false } = this.#options;
+    const givesUp = op.node === undefined && isImpatient?.(op.process) === true;
+    const timeoutMs = givesUp ? Math.min(opTimeoutMs, impatientTimeoutMs) : opTimeoutMs;
     const home = this.home(op);
     const attempts =
       op.node === undefined

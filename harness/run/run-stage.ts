@@ -4,6 +4,7 @@ import { clientOfProcess } from '#systems';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlayStage } from '../replay/play/perform-script.ts';
 import { Clients } from './clients.ts';
+import { isImpatient } from './is-impatient.ts';
 import { FileRecorder } from './recorder.ts';
 import type { RunObserver } from './run-event.ts';
 import type { StoredRun } from './run-store.ts';
@@ -49,6 +50,7 @@ export class RunStage implements AsyncDisposable {
       rng: this.rng.fork('resends'),
       resendFraction,
       opTimeoutMs,
+      isImpatient: (process) => isImpatient(process, plan),
       findsOtherNodes: plan.ratePerSecond === 'max',
       ...(valueBytes !== undefined && { valueBytes }),
       ...(plan.pipeline !== undefined && { clientOf: (process) => clientOfProcess(process, plan) }),

@@ -1,5 +1,15 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { OperatingError } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 
@@ -60,6 +70,7 @@ export function openRun({ storeDirectory, plan, startedAt }: OpenRunRequest): St
     writeJson(files.plan, plan);
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
+    if (plan.system !== undefined) keepDefinition(plan.system.source, directory);
     pointLatest(resolve(storeDirectory), directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {
@@ -67,6 +78,12 @@ export function openRun({ storeDirectory, plan, startedAt }: OpenRunRequest): St
       cause: error,
     });
   }
+}
+
+/** A system that comes along has no file to keep: the commit of the run names its definition. */
+function keepDefinition(source: string, directory: string): void {
+  if (statSync(source, { throwIfNoEntry: false })?.isFile() !== true) return;
+  copyFileSync(source, join(directory, `definition${extname(source)}`));
 }
 
 /** Writes `value` atomically: a reader sees the old file or the complete new one. */

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { CollectedNode, SystemAudit } from '#ports';
+import { processEndAlarm } from './named-processes.ts';
 import { neededQuorums, neededText } from './needed-nodes.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 
@@ -13,7 +14,7 @@ export async function auditDefined(
   files: readonly CollectedNode[],
 ): Promise<SystemAudit> {
   const { name, needs, alarms, hasLeader } = system;
-  const found = await Promise.all(files.map((file) => alarmsIn(file, alarms)));
+  const found = await Promise.all(files.map((file) => alarmsIn(file, [...alarms, processEndAlarm])));
   const silentAbout = [...(hasLeader ? [] : ['who leads']), 'digests of its state', 'claims of its protocol'];
   return {
     title: definedTitle(system, nodes.length),
@@ -42,7 +43,7 @@ export function definedTitle({ name, set }: PlannedDefinition, nodes: number): s
 
 /** Each line of a log that has one of `patterns` in it, once. */
 async function alarmsIn({ node, log }: CollectedNode, patterns: readonly string[]): Promise<readonly Alarm[]> {
-  if (log === null || patterns.length === 0) return [];
+  if (log === null) return [];
   const messages = new Set<string>();
   for await (const line of createInterface({ input: createReadStream(log) })) {
     if (patterns.some((pattern) => line.includes(pattern))) messages.add(line.trim());

@@ -1,7 +1,9 @@
 import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, ForeignNodes, ImageSource, NodeAddress, ProcessSetup, System } from '#ports';
 import type { Session, Settings, SystemDefinition } from './definition.ts';
+import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
+import { ownFaultsOf } from './own-faults.ts';
 import { readSecrets, shellReferences } from './secrets.ts';
 import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
 
@@ -62,7 +64,8 @@ export function definedSystem(parts: DefinedSystemParts): System {
       const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
       return leads === null ? null : { node, leads, alarms: [] };
     },
-    ...(definition.ownFaults !== undefined && { ownFaults: definition.ownFaults }),
+    ownFaults: ownFaultsOf(definition),
+    settings: parts.settings,
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets) }),
     ...(definition.process !== undefined && { process: processSetup(parts, secrets) }),
   };
@@ -84,7 +87,7 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
   const settings = { ...chosen, ...secrets };
   const inCommands = { ...chosen, ...shellReferences(secrets) };
   const { files, command, environment, progress, start } = definition;
-  const { startSeconds = startSecondsDefault, data = [] } = definition;
+  const { startSeconds = startSecondsDefault, data = [], processes = {} } = definition;
   const called = caller(name, secrets);
   return {
     image: foreignNodes(definition) ?? imageSource(name, definition, image),
@@ -94,7 +97,13 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
     secrets,
     data,
     files: (node) => called('files', () => files?.(node, settings) ?? {}),
-    script: (node, occasion) => called('command', () => command?.(node, inCommands, occasion) ?? null),
+    script: (node, occasion) => {
+      if (command === undefined) return null;
+      const launches = called('processes', () =>
+        Object.entries(processes).map(([process, commandOf]) => launchScript(process, commandOf(node, inCommands))),
+      );
+      return `${launches.join('')}${called('command', () => command(node, inCommands, occasion))}`;
+    },
     progressScript: (node) => called('progress', () => progress?.(node, inCommands) ?? null),
     prepare: ([first]) => prepareAt(first, parts, secrets),
   };
@@ -121,6 +130,7 @@ function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T)
     try {
       return call();
     } catch (error) {
+      if (error instanceof UsageError) throw error;
       throw new UsageError(
         `${name}: "${key}" failed: ${hiddenSecrets(textOf(error), secrets)}. Correct it in the definition.`,
       );

@@ -65,6 +65,8 @@ export type SystemDefinition = Readonly<{
   files?: (at: ClusterNode, s: Settings) => Readonly<Record<string, string>>;
   /** The shell command that runs a node in the foreground; absent: what the image starts by itself. */
   command?: (at: ClusterNode, s: Settings, occasion: StartOccasion) => string;
+  /** Shell commands that run beside `command` in each container, in the foreground. `kill@NAME` and `pause@NAME` hit one of them alone. */
+  processes?: Readonly<Record<string, (at: ClusterNode, s: Settings) => string>>;
   /**
    * The shell command that runs a node as a process of this machine, for `--environment process`, in the folder of the definition. With it,
    * a definition needs no image. Clients then reach a node at `port` of their `ClusterNode`.

@@ -1,6 +1,6 @@
-import { shellQuoted } from '#foundation';
+import { scriptQuoted } from '#foundation';
 
 /** A shell script that runs `command` in `folder`. */
 export function inFolder(folder: string, command: string): string {
-  return `cd ${shellQuoted(folder)} || exit\n${command}`;
+  return `cd ${scriptQuoted(folder)} || exit\n${command}`;
 }

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
 import type { SystemDefinition } from './definition.ts';
 import { inFolder } from './in-folder.ts';
+import { processNameObjection } from './process-name.ts';
 import { textOf } from './session-endpoint.ts';
 
 const own = 'ballotproof/system';
@@ -82,6 +83,7 @@ const keys: Readonly<Record<keyof SystemDefinition, true>> = {
   files: true,
   command: true,
   process: true,
+  processes: true,
   data: true,
   progress: true,
   start: true,
@@ -120,5 +122,15 @@ function objectionTo(definition: unknown): string | null {
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" has to have a client for at least one workload, such as "register".';
   }
-  return null;
+  return processesObjection(definition);
+}
+
+function processesObjection({ processes, command }: Partial<SystemDefinition>): string | null {
+  if (processes === undefined) return null;
+  if (command === undefined) return '"processes" run beside "command"; add it.';
+  return (
+    Object.keys(processes)
+      .map(processNameObjection)
+      .find((objection) => objection !== null) ?? null
+  );
 }

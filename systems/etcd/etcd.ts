@@ -3,6 +3,7 @@ import { askEtcd, encoded } from './ask-etcd.ts';
 import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
 import { replaceMember } from './replace-member.ts';
+import { upgrade } from './upgrade.ts';
 
 type Status = Readonly<{ leader?: string; header: Readonly<{ member_id: string }> }>;
 
@@ -12,7 +13,7 @@ export const etcd: SystemDefinition = defineSystem({
   nodes: 3,
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: seconds that a lock outlives its client.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
-  settings: { reads: 'linearizable', lease: '2', renewal: 'yes' },
+  settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '' },
   command: ({ name, all }, _settings, occasion) =>
     [
       ...(occasion === 'replacement' ? ['rm -rf /var/lib/etcd/data;'] : []),
@@ -29,6 +30,6 @@ export const etcd: SystemDefinition = defineSystem({
     return leader === header.member_id;
   },
   needs: 'majority',
-  ownFaults: { 'replace-member': replaceMember },
+  ownFaults: { 'replace-member': replaceMember, upgrade },
   workloads: { register: registerSession, lock: lockSession },
 });

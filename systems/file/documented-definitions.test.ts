@@ -5,7 +5,9 @@ import { afterAll, expect, test } from 'vitest';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 
 const root = join(import.meta.dirname, '../..');
-const pages = ['your-own-system', 'compose'].map((name) => readFileSync(join(root, `docs/${name}.md`), 'utf8'));
+const pages = ['your-own-system', 'your-own-faults', 'compose'].map((name) =>
+  readFileSync(join(root, `docs/${name}.md`), 'utf8'),
+);
 const blocks = Array.from(pages.join('\n').matchAll(/^```yaml\n([^]*?)^```$/gm), ([, text = '']) => text);
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-page-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,7 +17,8 @@ test.each(['my-kv.yaml', 'my-kv-client.yaml', 'client.py'])('the page has %s as 
   expect(pages[0]).toContain(`\`\`\`${language}\n${readFileSync(join(root, 'examples/systems', name), 'utf8')}\`\`\``);
 });
 
-test.each(blocks)('a definition on the pages can be loaded: %#', (text) => {
+// tls-fields.test.ts has certificates, and loads definitions with them.
+test.each(blocks.filter((text) => !text.startsWith('tls:')))('a definition on the pages can be loaded: %#', (text) => {
   mkdirSync(join(folder, 'my-kv'), { recursive: true });
   writeFileSync(join(folder, 'my-kv/Dockerfile'), '');
   const path = join(folder, 'my-kv.yaml');

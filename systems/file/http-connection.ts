@@ -1,6 +1,8 @@
 import { Agent, type ClientRequest, type IncomingMessage, request } from 'node:http';
+import { Agent as TlsAgent } from 'node:https';
 import { NotConnected } from '../definition/definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
+import type { ClientTls } from './tls-fields.ts';
 
 export type HttpRequest = Readonly<{
   host: string;
@@ -17,14 +19,31 @@ const answerBytesMax = 10_000_000;
 
 /** The HTTP connection of one client. It sends each request once: a request that was repeated silently could take effect twice. */
 export class HttpConnection {
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  readonly #agent: Agent;
+  readonly #protocol: 'http:' | 'https:';
   readonly #open = new Set<ClientRequest>();
+
+  /** With `tls`, the authority of a certificate is checked and its names are not: nodes have new addresses in each run. */
+  constructor(tls: ClientTls | null) {
+    const options = { keepAlive: true, maxSockets: 1 };
+    this.#agent =
+      tls === null ? new Agent(options) : new TlsAgent({ ...options, ...tls, checkServerIdentity: () => undefined });
+    this.#protocol = tls === null ? 'http:' : 'https:';
+  }
 
   /** @throws NotConnected when no connection was made, so that nothing was sent */
   async send({ host, port, method, target, headers, body }: HttpRequest): Promise<HttpAnswer> {
     const { promise, resolve, reject } = Promise.withResolvers<HttpAnswer>();
     const length = body === null ? {} : { 'Content-Length': String(Buffer.byteLength(body)) };
-    const sent = request({ agent: this.#agent, host, port, method, path: target, headers: { ...headers, ...length } });
+    const sent = request({
+      agent: this.#agent,
+      protocol: this.#protocol,
+      host,
+      port,
+      method,
+      path: target,
+      headers: { ...headers, ...length },
+    });
     this.#open.add(sent);
     let isConnected = false;
     const failed = (error: Error): void =>
@@ -35,7 +54,7 @@ export class HttpConnection {
     sent.on('socket', (socket) => {
       isConnected = !socket.connecting;
       if (isConnected) return;
-      socket.once('connect', () => {
+      socket.once(this.#protocol === 'http:' ? 'connect' : 'secureConnect', () => {
         isConnected = true;
       });
     });

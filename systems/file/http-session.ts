@@ -5,11 +5,14 @@ import { clientPort } from './client-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled } from './template.ts';
+import type { ClientTls } from './tls-fields.ts';
 
 /** The requests of a register, and how their answers are read. */
 export type HttpRegister = Readonly<{
   /** Null: the first port that the container of a node publishes. */
   port: number | null;
+  /** Null: plain HTTP. */
+  tls: ClientTls | null;
   /** Succeeds when a node serves clients; null: when it answers a read. */
   ready: RequestLine | null;
   read: RequestLine;
@@ -44,10 +47,11 @@ export class HttpSession implements Session {
   readonly #at: ClusterNode;
   readonly #settings: Settings;
   readonly #addresses: Addresses;
-  readonly #connection = new HttpConnection();
+  readonly #connection: HttpConnection;
 
   constructor(register: HttpRegister, at: ClusterNode, settings: Settings, addresses: Addresses) {
     this.#register = register;
+    this.#connection = new HttpConnection(register.tls);
     this.#at = at;
     this.#settings = settings;
     this.#addresses = addresses;
@@ -154,15 +158,16 @@ export class HttpSession implements Session {
 
   /** Where a redirect leads. Nothing outside of the cluster is ever asked. @throws DefiniteFailure */
   #placeOf(location: string, from: Place): Place {
-    const base = `http://${from.host}:${from.port}${from.target}`;
+    const [protocol, usualPort] = this.#register.tls === null ? ['http:', 80] : ['https:', 443];
+    const base = `${protocol}//${from.host}:${from.port}${from.target}`;
     const url = URL.canParse(location, base) ? new URL(location, base) : null;
     const named = url?.hostname ?? '';
     const isKnown = named === from.host || [...this.#addresses.values()].includes(named);
     const host = this.#addresses.get(named) ?? (isKnown ? named : undefined);
-    if (url === null || host === undefined || url.protocol !== 'http:') {
+    if (url === null || host === undefined || url.protocol !== protocol) {
       throw new DefiniteFailure(`redirected to "${location}", which is no node of the cluster`);
     }
-    return { host, port: Number(url.port || 80), target: `${url.pathname}${url.search}` };
+    return { host, port: Number(url.port || usualPort), target: `${url.pathname}${url.search}` };
   }
 }
 

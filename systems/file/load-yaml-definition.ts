@@ -18,6 +18,6 @@ export function loadYamlDefinition(path: string): SystemDefinition {
   const folder = resolve(dirname(path));
   return {
     ...nodeFields(file, fields, folder),
-    ...(client === undefined ? registerClient(file, fields) : programClient(file, client, fields, folder)),
+    ...(client === undefined ? registerClient(file, fields, folder) : programClient(file, client, fields, folder)),
   };
 }

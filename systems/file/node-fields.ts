@@ -3,6 +3,8 @@ import { basename, dirname, resolve } from 'node:path';
 import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
+import { processNameObjection } from '../definition/process-name.ts';
+import { fileText } from './file-text.ts';
 import { eachName, filled, type PlaceholderValue, placeholderObjection } from './template.ts';
 import type { Fields, YamlValue } from './yaml-value.ts';
 
@@ -19,6 +21,7 @@ export const nodeKeys = [
   'port',
   'command',
   'process',
+  'processes',
   'environment',
   'files',
   'data',
@@ -47,7 +50,9 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const process = fields.get('process');
   const processTemplate = process === undefined ? null : templateIn(process, [...known, 'data']);
   const environment = templatesIn(fields.get('environment'), known);
-  const files = templatesIn(fields.get('files'), known);
+  const files = [...(fields.get('files')?.entries() ?? [])].map(
+    ([path, value]) => [path, contentIn(value, known, folder)] as const,
+  );
   const needs = fields.get('needs');
   const startSeconds = fields.get('startSeconds')?.wholeNumber(1, startSecondsMax);
   const zones = fields.get('zones')?.text();
@@ -64,7 +69,9 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     settings,
     secrets,
     environment: (s, at) => fill(environment, at, s),
-    files: (at, s) => fill(files, at, s),
+    files: (at, s) =>
+      Object.fromEntries(files.map(([path, content]) => [path, content(valuesOf(at, port, s, 'first'))])),
+    processes: processesIn(fields, known, port),
     ...(template !== null && {
       command: (at, s, occasion) => filled(template, valuesOf(at, port, s, occasion)),
     }),
@@ -77,6 +84,32 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     data: fields.get('data')?.texts() ?? [],
     alarms: fields.get('alarms')?.texts() ?? [],
   };
+}
+
+type Placeholders = Readonly<Record<string, PlaceholderValue>>;
+
+/** The content of a file for a node: a text, or `{ from: PATH }` for a file of this machine. */
+function contentIn(value: YamlValue, known: readonly string[], folder: string): (values: Placeholders) => string {
+  const from = value.isMap ? value.fields(['from']).get('from') : undefined;
+  const template = templateIn(from ?? value, known);
+  return (values) => (from === undefined ? filled(template, values) : fileText(from, folder, filled(template, values)));
+}
+
+function processesIn(
+  fields: Fields,
+  known: readonly string[],
+  port: number | null,
+): NonNullable<NodePart['processes']> {
+  return Object.fromEntries(
+    [...(fields.get('processes')?.entries() ?? [])].map(([name, value]) => {
+      const objection = fields.has('command')
+        ? processNameObjection(name)
+        : '"processes" run beside "command"; add it.';
+      if (objection !== null) throw value.error(objection);
+      const template = templateIn(value, known);
+      return [name, (at: ClusterNode, s: Settings) => filled(template, valuesOf(at, port, s, 'first'))];
+    }),
+  );
 }
 
 /** The names of settings and secrets, which are placeholders everywhere. */
@@ -131,7 +164,7 @@ function valuesOf(
   port: number | null,
   settings: Settings,
   occasion: StartOccasion,
-): Readonly<Record<string, PlaceholderValue>> {
+): Placeholders {
   const { name, index, address, all } = at;
   const list = (names: readonly string[]) => (form: string | null) => eachName(names, form ?? `@:${port}`);
   return {
@@ -149,7 +182,7 @@ function valuesOf(
 }
 
 /** The placeholders that mean something else for a process of this machine: `@` is the address of a node, with its port. */
-function placesOf({ name, port, peers, data, all }: LocalNode): Readonly<Record<string, PlaceholderValue>> {
+function placesOf({ name, port, peers, data, all }: LocalNode): Placeholders {
   const own = `127.0.0.1:${port}`;
   const list = (names: readonly string[]) => (form: string | null) =>
     eachName(
@@ -160,7 +193,7 @@ function placesOf({ name, port, peers, data, all }: LocalNode): Readonly<Record<
 }
 
 /** These say how a node is started, and foreign nodes are started by somebody else. */
-const keysOfStart = ['nodes', 'command', 'process', 'environment', 'files', 'data', 'start'] as const;
+const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
 
 function isAboutForeignNodes(fields: Fields): boolean {
   return fields.has('compose') || fields.has('containers');

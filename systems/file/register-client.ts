@@ -5,21 +5,23 @@ import { answersInTime } from './answers-in-time.ts';
 import { type HttpRegister, HttpSession } from './http-session.ts';
 import { namesIn, portIn, templateIn, templatesIn } from './node-fields.ts';
 import { parseRequestLine, type RequestLine } from './request-line.ts';
+import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
 import type { Fields, YamlValue } from './yaml-value.ts';
 
 /** The keys of a definition file that describe the clients. */
-export const registerKeys = ['ready', 'leader', 'headers', 'fail', 'notLeader', 'register'] as const;
+export const registerKeys = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader', 'register'] as const;
 
 type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'without' | 'workloads'>;
 
 /** What a definition file says about the clients of a register behind HTTP. @throws UsageError */
-export function registerClient(file: YamlValue, fields: Fields): ClientPart {
+export function registerClient(file: YamlValue, fields: Fields, folder: string): ClientPart {
   const given = fields.get('register');
   if (given === undefined) {
     throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
   }
-  const register = readRegister(file, fields, given);
+  const tls = fields.get('tls');
+  const register = { ...readRegister(file, fields, given), tls: tls === undefined ? null : tlsFields(tls, folder) };
   const addresses = new Map<string, string>();
   const open = (at: ClusterNode, s: Settings): HttpSession => new HttpSession(register, at, s, addresses);
   return {
@@ -44,7 +46,7 @@ export function registerClient(file: YamlValue, fields: Fields): ClientPart {
   };
 }
 
-function readRegister(file: YamlValue, fields: Fields, given: YamlValue): HttpRegister {
+function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<HttpRegister, 'tls'> {
   const settings = namesIn(fields);
   const operations = given.fields(['read', 'write', 'cas', 'version']);
   const version = operations.get('version');

@@ -42,16 +42,15 @@ export const redis: SystemDefinition = defineSystem({
       `sentinel failover-timeout ${primaryName} 6000`,
     ),
   }),
-  // Both rewrite their files when the primary changes, and have to find them again after a restart.
-  command: () =>
-    lines(
-      `mkdir -p ${directory}`,
-      `[ -e ${directory}/sentinel.conf ] || cp ${templates}/* ${directory}/`,
-      `redis-sentinel ${directory}/sentinel.conf &`,
-      // Sentinels look at the replicas every 10 s, and promote none that they have not seen for 5 s.
-      `timeout 20 sh -c 'until ${toSentinel} ping; do sleep 0.1; done' && ${toSentinel} sentinel debug info-period 1000 &`,
-      `exec redis-server ${directory}/redis.conf`,
-    ),
+  command: () => serverScript('redis-server', 'redis.conf'),
+  processes: {
+    sentinel: () =>
+      lines(
+        // Sentinels look at the replicas every 10 s, and promote none that they have not seen for 5 s.
+        `timeout 20 sh -c 'until ${toSentinel} ping; do sleep 0.1; done' && ${toSentinel} sentinel debug info-period 1000 &`,
+        serverScript('redis-sentinel', 'sentinel.conf'),
+      ),
+  },
   data: [directory],
   ready: async (at) => (await hasAllSentinels(at)) && (await hasItsRole(at)),
   leader: async (at) => (await replicationOf(at)).role === 'master',
@@ -89,6 +88,15 @@ export const redis: SystemDefinition = defineSystem({
     },
   },
 });
+
+/** Servers and sentinels rewrite their file when the primary changes, and have to find it again after a restart. */
+function serverScript(program: string, file: string): string {
+  return lines(
+    `mkdir -p ${directory}`,
+    `[ -s ${directory}/${file} ] || cp ${templates}/${file} ${directory}/`,
+    `exec ${program} ${directory}/${file}`,
+  );
+}
 
 /** @throws Error when too few replicas acknowledge what this connection wrote: it may survive or not */
 async function acknowledged(primary: RedisClient, replicas: number): Promise<void> {

@@ -3,6 +3,7 @@ import { invariant, OperatingError, SystemClock } from '#foundation';
 import type {
   Clock,
   Cluster,
+  ClusterNode,
   CollectedNode,
   ContainerSetup,
   Endpoint,
@@ -18,6 +19,7 @@ import type { Engine } from '../docker/engine.ts';
 import type { PacketFilter } from '../docker/holder/protocol.ts';
 import { clusterLabel, labelsOf } from '../docker/labels.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
+import { recordImages } from '../docker/record-images.ts';
 import { removeLabelled } from '../docker/remove-cluster.ts';
 import { visitedLabel } from '../docker/visited-containers.ts';
 import { NodeFaultInjector } from '../faults/node-fault-injector.ts';
@@ -66,7 +68,7 @@ export class ForeignCluster implements Cluster {
 
   /** Starts the project if there is one, waits until each node is ready, and joins their networks. @throws UsageError */
   async start(signal: AbortSignal): Promise<void> {
-    const { setup } = this.#parts;
+    const { setup, system, place } = this.#parts;
     const containers = await this.#containers(signal);
     signal.throwIfAborted();
     const networks = this.nodes.map((node) => this.#network(node, containers));
@@ -74,15 +76,19 @@ export class ForeignCluster implements Cluster {
     this.#members = networks.map((network) => this.#member(network, links));
     await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
     await this.#each((node) => node.begin());
+    await recordImages(place.directory, this.#members);
+    // A container may have another address after each start.
+    const places = (): readonly ClusterNode[] =>
+      networks.map(({ node: name, address, ports }, index) => ({ name, index, address, ports, all: this.nodes }));
     this.#faults = new NodeFaultInjector({
+      system,
+      places,
       nodes: this.#members,
       links,
       readyTimeoutMs: setup.readyTimeoutMs,
       clock: this.clock,
     });
-    await setup.prepare(
-      networks.map(({ node: name, address, ports }, index) => ({ name, index, address, ports, all: this.nodes })),
-    );
+    await setup.prepare(places());
   }
 
   connect(node: string): Endpoint {

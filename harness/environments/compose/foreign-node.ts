@@ -7,6 +7,7 @@ import { NodeClocks, type StatedNode } from '../clock/index.ts';
 import { containerLife, exitStatusText } from '../docker/container-life.ts';
 import { containerOutput } from '../docker/container-output.ts';
 import { unlessRefused } from '../docker/engine.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
 import type { FaultyNode, NodeLife } from '../faults/faulty-node.ts';
 import type { NodeFiles } from '../node-files.ts';
 import type { NodeNetwork } from './node-network.ts';
@@ -96,6 +97,15 @@ export class ForeignNode implements FaultyNode, StatedNode {
 
   life(): Promise<NodeLife | null> {
     return containerLife(this.network.container);
+  }
+
+  /** The digest of the image. */
+  async image(): Promise<string> {
+    return (await this.network.container.inspect()).Image;
+  }
+
+  runBeside(script: string): Promise<string> {
+    return runInContainer(this.network.container, script, this.#secrets);
   }
 
   get address(): NodeAddress {

@@ -3,51 +3,49 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { hiddenSecrets, OperatingError, type Secrets, type UsageError, waitUntil } from '#foundation';
-import type { Address, ClockMode, ClusterNode, NodeAddress, StartOccasion, System } from '#ports';
+import type { ClockMode, ClusterNode, NodeAddress, StartOccasion } from '#ports';
 import { type AskedEnd, isAskedEnd } from '../asked-end.ts';
 import { faketimeInImage, NodeClocks, type StatedNode } from '../clock/index.ts';
-import { OwnDisk } from '../disk/index.ts';
+import type { OwnDisk } from '../disk/index.ts';
 import type { FaultyNode, NodeLife } from '../faults/faulty-node.ts';
 import { hideSecretsInLog } from '../hide-secrets-in-log.ts';
 import { logTail } from '../log-file.ts';
 import { NodeFiles } from '../node-files.ts';
+import { imageId } from './build-image.ts';
 import { containerLife, containerState, exitStatusText } from './container-life.ts';
 import { containerOutput } from './container-output.ts';
+import {
+  type ContainerParts,
+  createContainer,
+  diskFor,
+  type NodeResources,
+  replaceContainer,
+} from './create-container.ts';
 import { unlessRefused } from './engine.ts';
 import { failedStart } from './failed-start.ts';
 import type { Holder } from './holder.ts';
-import { diskBinds, fillFromImage } from './image-disk.ts';
-import { installedInImage } from './node-image.ts';
-import { nodePorts } from './node-ports.ts';
-import { copyFiles, directoryInside, ownImageOptions, writeScript } from './own-image.ts';
+import { directoryInside, writeScript } from './own-image.ts';
+import { runInContainer } from './run-in-container.ts';
+import { pulledImage } from './system-image.ts';
 
-export type NodeContainerParts = Readonly<{
-  docker: Docker;
-  holder: Holder;
-  name: string;
-  image: string;
-  system: System;
-  /** The node among the others. */
-  place: ClusterNode;
-  /** The address of each other node, as this node has to use it. */
-  peers: Readonly<Record<string, Address>>;
-  labels: Readonly<Record<string, string>>;
-  /** The run's directory. The node can access only `nodes/<node>/` below it. */
-  runDirectory: string;
-  /** How the node's clocks can be changed; null: they cannot. */
-  clockMode: ClockMode | null;
-  /** Whether the node has a disk of its own, which can lose its power. */
-  hasDisk: boolean;
-  /** Called when the node ends although the harness did not end it. */
-  onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
-  /** Why the node starts now. Resolves when it may. */
-  occasion(): Promise<StartOccasion>;
-}>;
+export type NodeContainerParts = ContainerParts &
+  Readonly<{
+    /** The run's directory. The node can access only `nodes/<node>/` below it. */
+    runDirectory: string;
+    /** How the node's clocks can be changed; null: they cannot. */
+    clockMode: ClockMode | null;
+    /** Whether the node has a disk of its own, which can lose its power. */
+    hasDisk: boolean;
+    /** Called when the node ends although the harness did not end it. */
+    onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
+    /** Why the node starts now. Resolves when it may. */
+    occasion(): Promise<StartOccasion>;
+  }>;
 
 /** One start of the container. */
 type Incarnation = { askedEnd: AskedEnd; status: string | null };
 
-const filesInside = new NodeFiles(directoryInside);
+const stopTimeoutMs = 10_000;
 const answerName = 'answer.txt';
 const endTimeoutMs = 2_000;
 const statusTimeoutMs = 1_000;
@@ -63,7 +61,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
   readonly holder: Holder;
   readonly clocks: NodeClocks;
   readonly #parts: NodeContainerParts;
-  readonly #container: Docker.Container;
+  #container: Docker.Container;
   readonly disk: OwnDisk | null;
   #current: Incarnation | null = null;
   /** The current or last start. Starts of a node run one after the other, and stopping waits for them. */
@@ -72,20 +70,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
   #isClosed = false;
   #mayEnd = false;
 
-  private constructor(
-    parts: NodeContainerParts,
-    {
-      files,
-      clocks,
-      container,
-      disk,
-    }: Readonly<{
-      files: NodeFiles;
-      clocks: NodeClocks;
-      container: Docker.Container;
-      disk: OwnDisk | null;
-    }>,
-  ) {
+  private constructor(parts: NodeContainerParts, { files, clocks, disk }: NodeResources, container: Docker.Container) {
     this.#parts = parts;
     this.disk = disk;
     this.clocks = clocks;
@@ -107,11 +92,30 @@ export class NodeContainer implements FaultyNode, StatedNode {
       directory: files.directory,
       directoryInside,
     });
-    const { docker, system, place, hasDisk } = parts;
-    const disk = hasDisk ? await diskFor(parts, files) : null;
-    const container = await docker.createContainer(containerOptions(parts, { files, clocks, disk }));
-    await copyFiles(container, system.container?.files(place) ?? {});
-    return new NodeContainer(parts, { files, clocks, container, disk });
+    const resources = { files, clocks, disk: parts.hasDisk ? await diskFor(parts, files) : null };
+    return new NodeContainer(parts, resources, await createContainer(parts, resources));
+  }
+
+  /** The digest of the image. */
+  async image(): Promise<string> {
+    return (await this.#container.inspect()).Image;
+  }
+
+  runBeside(script: string): Promise<string> {
+    return runInContainer(this.#container, script, this.#secrets);
+  }
+
+  async hasFirstImage(): Promise<boolean> {
+    return (await this.image()) === (await imageId(this.#parts.docker, this.#parts.image));
+  }
+
+  async replaceImage(name: string | null): Promise<void> {
+    const image = name === null ? this.#parts.image : await pulledImage(this.#parts.docker, name);
+    await this.stop(stopTimeoutMs);
+    if (this.#isClosed) return;
+    const replaced = replaceContainer(this.#container, { ...this.#parts, image }, this);
+    this.#starting = replaced; // so that `close` waits, and the new container is removed with the cluster
+    this.#container = await replaced;
   }
 
   life(): Promise<NodeLife | null> {
@@ -333,50 +337,4 @@ export class NodeContainer implements FaultyNode, StatedNode {
     const startedAtMs = Date.parse((await containerState(this.#container))?.StartedAt ?? '');
     return Number.isNaN(startedAtMs) ? 0 : Math.max(0, Date.now() - startedAtMs);
   }
-}
-
-/** The disk of a node. The built-in one has its data directory on it, and any other what its definition names. */
-async function diskFor({ docker, image, system }: NodeContainerParts, files: NodeFiles): Promise<OwnDisk> {
-  const { container: setup } = system;
-  if (setup === undefined) return OwnDisk.create(files.data);
-  const disk = await OwnDisk.create(join(files.directory, 'disk'));
-  await fillFromImage(disk, { docker, image, data: setup.data });
-  return disk;
-}
-
-function containerOptions(
-  parts: NodeContainerParts,
-  { files: { directory }, clocks, disk }: Readonly<{ files: NodeFiles; clocks: NodeClocks; disk: OwnDisk | null }>,
-): Docker.ContainerCreateOptions {
-  const { holder, name, image, system, place, peers, labels } = parts;
-  const common = { name, Image: image, Labels: { ...labels } };
-  const network = { NetworkMode: `container:${holder.id}` };
-  if (system.container !== undefined) {
-    const { HostConfig, ...own } = ownImageOptions(system.container, place, new NodeFiles(directory));
-    const Binds = [...(HostConfig?.Binds ?? []), ...(disk === null ? [] : diskBinds(disk, system.container.data))];
-    return { ...common, ...own, HostConfig: { ...HostConfig, ...network, Binds } };
-  }
-  const { file, args, env } = system.command({
-    node: holder.node,
-    installation: installedInImage,
-    dataDirectory: filesInside.data,
-    traceFile: filesInside.trace,
-    listen: { host: '0.0.0.0', peerPort: nodePorts.peer, clientPort: nodePorts.client, adminPort: nodePorts.admin },
-    peers,
-  });
-  return {
-    ...common,
-    // The node writes its log itself, so that it survives the controller and the engine.
-    Entrypoint: ['/bin/sh', '-c', `exec "$0" "$@" >>${filesInside.log} 2>&1`],
-    Cmd: [file, ...args],
-    Env: Object.entries({ ...env, ...clocks.variables }).map(([variable, value]) => `${variable}=${value}`),
-    HostConfig: {
-      ...network,
-      Binds: [`${directory}:${directoryInside}:z`], // z: SELinux lets containers use the directory
-      CapDrop: ['ALL'],
-      SecurityOpt: ['no-new-privileges'],
-      ReadonlyRootfs: true,
-      LogConfig: { Type: 'none', Config: {} },
-    },
-  };
 }

@@ -22,7 +22,7 @@ export async function ensureSystemImage(
   { docker }: Engine,
   { system, source, store, announce }: SystemImageRequest,
 ): Promise<string> {
-  if ('name' in source) return pulled(docker, source.name, announce);
+  if ('name' in source) return pulledImage(docker, source.name, announce);
   const files =
     'folder' in source ? await contextFolder(source.folder, store) : [await packagesFile(docker, source.packages)];
   const hash = createHash('sha256');
@@ -39,9 +39,14 @@ export async function ensureSystemImage(
   return tag;
 }
 
-async function pulled(docker: Engine['docker'], name: string, announce: (line: string) => void): Promise<string> {
+/** Pulls an image unless the engine has it, and returns its name. @throws UsageError */
+export async function pulledImage(
+  docker: Engine['docker'],
+  name: string,
+  announce?: (line: string) => void,
+): Promise<string> {
   if ((await imageId(docker, name)) !== null) return name;
-  announce(`pulling the image ${name}, once ...`);
+  announce?.(`pulling the image ${name}, once ...`);
   try {
     const progress = await docker.pull(name);
     await new Promise<void>((resolve, reject) => {

@@ -25,6 +25,11 @@ export interface FaultyNode {
   readonly dataDirectory?: string | null;
   /** The process on this machine; null: the node is down. Absent: its process is out of reach. */
   pid?(): Promise<number | null>;
+  /** Runs a shell script beside the running node, and returns what it printed. Absent: the node has no container. */
+  runBeside?(script: string): Promise<string>;
+  /** Stops the node and gives it another image; null: its first one. Absent: somebody else decides about the image. */
+  replaceImage?(image: string | null): Promise<void>;
+  hasFirstImage?(): Promise<boolean>;
   /** While `isExpected`, the node may end by itself, because a fault takes away what it needs. */
   expectEnd?(isExpected: boolean): void;
   /** Starts the node with its old data, or as a replacement, unless it runs, and waits until it is ready. @throws OperatingError */

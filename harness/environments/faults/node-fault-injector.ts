@@ -1,5 +1,5 @@
 import { assertNever, invariant } from '#foundation';
-import type { Clock, ClusterNode, Fault, NodeFault, OwnFault, QuorumNode } from '#ports';
+import type { Clock, ClusterNode, Fault, NodeFault, QuorumNode, System } from '#ports';
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { BadLinks } from '../links/bad-links.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
@@ -22,8 +22,8 @@ import { StarveFault } from './starve-fault.ts';
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (FaultyNode & StatedNode)[];
   /** Faults that the definition of the system adds, and what they see of the nodes. */
-  ownFaults?: Readonly<Record<string, OwnFault>>;
-  places?: readonly ClusterNode[];
+  system?: Pick<System, 'ownFaults' | 'settings'>;
+  places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
   /** Each environment cuts links in its own way. */
@@ -80,7 +80,7 @@ function prepareNodeFault(
   fault: NodeFault | Extract<Fault, { kind: 'own' }>,
   parts: NodeFaultInjectorParts,
 ): PreparedFault {
-  const { readyTimeoutMs, readyTimeoutMs: startTimeoutMs, clock, ownFaults = {}, places = [] } = parts;
+  const { readyTimeoutMs, readyTimeoutMs: startTimeoutMs, clock } = parts;
   const nodes = nodesNamed(fault.nodes, parts.nodes);
   switch (fault.kind) {
     case 'kill':
@@ -102,8 +102,9 @@ function prepareNodeFault(
         : new DiskFault({ fault, trouble, nodes, startTimeoutMs });
     }
     case 'own': {
-      const definition = ownFaults[fault.name];
-      return new DefinedFault({ fault, definition, nodes: parts.nodes, places, startTimeoutMs });
+      const { ownFaults = {}, settings = {} } = parts.system ?? {};
+      const [definition, places] = [ownFaults[fault.name], parts.places?.() ?? []];
+      return new DefinedFault({ fault, definition, nodes: parts.nodes, places, settings, startTimeoutMs });
     }
     default:
       return assertNever(fault);

@@ -8,6 +8,7 @@ type OwnFaultParts = Readonly<{
   definition: OwnFault | undefined;
   nodes: readonly FaultyNode[];
   places: readonly ClusterNode[];
+  settings: NodeControl['settings'];
   startTimeoutMs: number;
 }>;
 
@@ -47,9 +48,17 @@ export class DefinedFault implements PreparedFault {
   }
 
   #control(signal: AbortSignal): NodeControl {
-    const { places, startTimeoutMs } = this.#parts;
+    const { places, settings, startTimeoutMs } = this.#parts;
     return {
       nodes: places,
+      settings,
+      run: async ({ name }, script) => this.#node(name).runBeside?.(script) ?? refuse(`${name} has no container.`),
+      replaceImage: async ({ name }, image) => {
+        const node = this.#node(name);
+        await (node.replaceImage?.(image) ?? refuse(`${name} is defined elsewhere, so its image stays.`));
+        await node.start(startTimeoutMs, signal);
+      },
+      hasFirstImage: async ({ name }) => this.#node(name).hasFirstImage?.() ?? true,
       kill: ({ name }) => this.#node(name).kill(),
       start: ({ name }, as = 'restart') => this.#node(name).start(startTimeoutMs, signal, as),
     };
@@ -60,4 +69,8 @@ export class DefinedFault implements PreparedFault {
     invariant(node !== undefined, 'a fault names nodes that exist', { name });
     return node;
   }
+}
+
+function refuse(reason: string): never {
+  throw new OperatingError('FAULT_IMPOSSIBLE', reason);
 }

@@ -26,7 +26,12 @@ export function checkSchedule(
     }),
   );
   const kinds = new Set<string>(schedule.flatMap(({ plan }) => kindsOf(plan)));
-  const asked = nemesis.split(/[,+]/).map((entry) => entry.trim().split(/[:@]/)[0] ?? '');
+  const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
+  const asked = nemesis
+    .split(/[,+]/)
+    .map((entry) => entry.trim().split(':')[0] ?? '')
+    .filter((name) => !own.has(name))
+    .map((name) => name.split('@')[0] ?? '');
   const left = new Set([...faultKinds, ...asked.filter((word) => knownKinds.includes(word))]);
   return [
     ...[...left]
@@ -45,6 +50,13 @@ function kindsOf(plan: FaultPlan): readonly FaultKind[] {
   if (plan.on === 'overlap') return ['overlap', ...plan.parts.flatMap(kindsOf)];
   if (plan.on === 'quorums') return ['quorum'];
   return [plan.on === 'leader' ? plan.kind : plan.fault.kind];
+}
+
+/** The faults of a definition. Those of its processes begin like built-in ones: `kill@sentinel`. */
+function ownNamesOf(plan: FaultPlan): readonly string[] {
+  if (plan.on === 'overlap') return plan.parts.flatMap(ownNamesOf);
+  const fault = plan.on === 'nodes' ? plan.fault : plan;
+  return 'name' in fault ? [fault.name] : [];
 }
 
 function checkWindow({ step, number, events }: Window, nodes: number): readonly string[] {

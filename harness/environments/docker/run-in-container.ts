@@ -1,0 +1,18 @@
+import { addAbortSignal } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import { hiddenSecrets, OperatingError, type Secrets } from '#foundation';
+import { withoutHeaders } from './container-output.ts';
+
+const timeoutMs = 30_000;
+
+/** Runs a shell script in a running container, and returns what it printed. @throws OperatingError unless it ends with status 0 */
+export async function runInContainer(container: Docker.Container, script: string, secrets: Secrets): Promise<string> {
+  const abortSignal = AbortSignal.timeout(timeoutMs);
+  const execution = await container.exec({ Cmd: ['/bin/sh', '-c', script], AttachStdout: true, AttachStderr: true });
+  const stream = addAbortSignal(abortSignal, await execution.start({ abortSignal }));
+  const printed = hiddenSecrets(withoutHeaders(await buffer(stream)).toString(), secrets);
+  const { ExitCode: status } = await execution.inspect();
+  if (status === 0) return printed;
+  throw new OperatingError('SCRIPT_FAILED', `a script of the fault ended with status ${status}: ${printed.trim()}`);
+}

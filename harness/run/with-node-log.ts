@@ -1,0 +1,23 @@
+import { hiddenSecrets, UsageError } from '#foundation';
+import type { Cluster, System } from '#ports';
+import { logTail } from '../environments/log-file.ts';
+
+const linesMax = 3;
+
+/** Runs `act`. If it finds a mistake in the definition, stops the nodes and adds the end of a log, which often has the cause. */
+export async function withNodeLog(
+  cluster: Pick<Cluster, 'collect'>,
+  act: () => Promise<void>,
+  { system, signal }: Readonly<{ system: System; signal: AbortSignal }>,
+): Promise<void> {
+  try {
+    await act();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const [first] = await cluster.collect(signal);
+    if (first === undefined || first.log === null) throw error;
+    const tail = hiddenSecrets(await logTail(first.log, linesMax), (system.container ?? system.process)?.secrets ?? {});
+    const said = tail === '' ? 'is empty' : `ends with: ${tail.replaceAll('\n', ' / ')}`;
+    throw new UsageError(`${error.message} The log of ${first.node} ${said} (${first.log})`);
+  }
+}

@@ -1,0 +1,73 @@
+import { scriptQuoted, waitUntil } from '#foundation';
+import type { ClusterNode, NodeControl, OwnFault } from '#ports';
+
+/** The line in a node's log when a named process has ended without a fault. */
+export const processEndAlarm = 'ballotproof: a process ended by itself';
+
+const signalTimeoutMs = 5000;
+const everyMs = 100;
+
+/** Shell lines that start a named process in the background. It gets a process group, so that signals also reach its children. */
+export function launchScript(name: string, command: string): string {
+  const { launcher, pid, killed } = filesOf(name);
+  const watched = [
+    `setsid sh -c ${scriptQuoted(`echo $$ >${pid}\n${command}`)}`,
+    `status=$?; rm ${killed} 2>/dev/null || echo "${processEndAlarm}: ${name}, with status $status"`,
+    `rm -f ${pid}`,
+  ].join('\n');
+  return `rm -f ${pid} ${killed}; printf '%s\\n' ${scriptQuoted(watched)} >${launcher}; sh ${launcher} &\n`;
+}
+
+/** The faults `kill@NAME` and `pause@NAME` for each named process. */
+export function processFaults(names: readonly string[]): Readonly<Record<string, OwnFault>> {
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const { launcher, pid, killed } = filesOf(name);
+      const send = (signal: string): string => `kill -${signal} -$(cat ${pid})`;
+      const relaunch = `[ -e ${pid} ] || setsid -f sh ${launcher} >>/node/node.log 2>&1`;
+      return [
+        [`kill@${name}`, processFault(name, 'gone', { inject: `touch ${killed}; ${send('KILL')}`, heal: relaunch })],
+        [`pause@${name}`, processFault(name, 'stopped', { inject: send('STOP'), heal: send('CONT') })],
+      ];
+    }),
+  );
+}
+
+type ProcessState = 'running' | 'stopped' | 'gone';
+
+function processFault(name: string, hit: ProcessState, scripts: Readonly<Record<'inject' | 'heal', string>>): OwnFault {
+  const change =
+    (script: string, wanted: ProcessState): OwnFault['inject'] =>
+    (control, victims) =>
+      Promise.all(
+        victims.map(async (victim) => {
+          await control.run(victim, script);
+          const isThere = async (): Promise<boolean> => (await stateOf(name, victim, control)) === wanted;
+          await waitUntil(isThere, { timeoutMs: signalTimeoutMs, everyMs });
+        }),
+      );
+  return {
+    inject: change(scripts.inject, hit),
+    heal: change(scripts.heal, 'running'),
+    probe: async (control, victims) => {
+      const states = await Promise.all(victims.map((victim) => stateOf(name, victim, control)));
+      return {
+        isInForce: states.every((state) => state === hit),
+        evidence: victims.map((victim, place) => `${name} of ${victim.name} is ${states[place]}`).join(', '),
+      };
+    },
+  };
+}
+
+async function stateOf(name: string, node: ClusterNode, { run }: NodeControl): Promise<ProcessState> {
+  const status = await run(node, `cat /proc/$(cat ${filesOf(name).pid})/status || true`);
+  const letter = /^State:\s+(\w)/m.exec(status)?.[1] ?? 'Z';
+  if (letter === 'T') return 'stopped';
+  return letter === 'Z' ? 'gone' : 'running';
+}
+
+/** In the container. `killed` exists from a kill until the launcher has seen the end. */
+function filesOf(name: string): Readonly<Record<'launcher' | 'pid' | 'killed', string>> {
+  const stem = `/tmp/ballotproof-${name}`;
+  return { launcher: `${stem}.sh`, pid: `${stem}.pid`, killed: `${stem}.killed` };
+}

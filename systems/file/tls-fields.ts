@@ -1,0 +1,22 @@
+import { X509Certificate } from 'node:crypto';
+import { createSecureContext } from 'node:tls';
+import { textOf } from '../definition/session-endpoint.ts';
+import { fileText } from './file-text.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+/** In PEM: the authority that has signed the certificates of the nodes, and the certificate and key of the clients. */
+export type ClientTls = Readonly<{ ca: string; cert?: string; key?: string }>;
+
+/** The value of `tls` in a definition file. Paths are relative to `folder`. @throws UsageError */
+export function tlsFields(tls: YamlValue, folder: string): ClientTls {
+  const texts = [...tls.fields(['ca', 'cert', 'key'])].map(([name, path]) => [name, fileText(path, folder)] as const);
+  const { ca, ...client } = Object.fromEntries(texts);
+  if (ca === undefined) throw tls.error('"ca" is missing: the certificate that has signed those of the nodes.');
+  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" belong together; name both or none.');
+  try {
+    createSecureContext({ ca: new X509Certificate(ca).toString(), ...client });
+  } catch (error) {
+    throw tls.error(`the files of "tls" have to be in PEM, and the key has to fit the certificate: ${textOf(error)}`);
+  }
+  return { ca, ...client };
+}
