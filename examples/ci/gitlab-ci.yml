@@ -4,6 +4,11 @@ nightly:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel: 2
   timeout: 40 minutes
+  cache: # earlier nights tell what is new
+    key: nights-$CI_NODE_INDEX
+    when: always
+    paths:
+      - store/nights/*/summary.json
   script:
     - npm ci
     - npx ballotproof nightly nightly.yaml --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"

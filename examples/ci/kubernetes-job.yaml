@@ -1,5 +1,5 @@
 # Four parts of a night side by side, on simulated nodes and processes. The image has your checkout and its packages. Collect the volume, and
-# join the parts with "npx ballotproof nightly nightly.yaml --merge night/0 night/1 night/2 night/3".
+# join the parts with "npx ballotproof nightly merge night/0 night/1 night/2 night/3".
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,16 +1,22 @@
 import { existsSync } from 'node:fs';
 import { readHistory } from '#checker';
 import { type MedianInterval, textTable, UsageError, visibleText } from '#foundation';
+import { compareNights } from '../nightly/compare-nights.ts';
+import { readNight } from '../nightly/night-files.ts';
 import { compareRuns } from '../report/compare-runs.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readJson, runFiles } from '../run/run-store.ts';
 
-/** Prints two stored runs side by side. */
+/** Prints two stored runs, or two nights, side by side. */
 export async function compareCommand(
   one: string,
   other: string,
   { json }: Readonly<{ json?: boolean }>,
 ): Promise<number> {
+  const nights = [one, other].flatMap((directory) => readNight(directory) ?? []);
+  if (nights.length === 1)
+    throw new UsageError(`only one of ${one} and ${other} is a finished night; name two nights or two runs.`);
+  if (nights.length === 2) return printNights([one, other], compareNights(nights), json === true);
   const runs = await Promise.all([one, other].map(readRun));
   const [first, second] = runs;
   const figures = compareRuns(first?.ops ?? [], second?.ops ?? []);
@@ -28,6 +34,14 @@ export async function compareCommand(
   const table = textTable([['', one, other, 'change'], ['verdict', ...verdicts, ''], ...rows]);
   const note = 'Medians over the seconds of each run, with their 95 % intervals.';
   process.stdout.write(visibleText(`${[...table, '', note].join('\n')}\n`));
+  return 0;
+}
+
+function printNights(nights: readonly string[], rows: readonly (readonly string[])[], isJson: boolean): number {
+  const text = isJson
+    ? JSON.stringify({ version: 1, nights, rows })
+    : visibleText(textTable([['', ...nights], ...rows]).join('\n'));
+  process.stdout.write(`${text}\n`);
   return 0;
 }
 

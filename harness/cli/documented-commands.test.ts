@@ -88,7 +88,8 @@ async function parse(
 type Prepared = Readonly<{ prepare: (command: Command) => void; writeOut: (text: string) => void }>;
 
 function replaceAction(command: Command): void {
-  if (command.commands.length > 0) return;
+  const isOnlyGroup = command.commands.length > 0 && command.registeredArguments.length === 0;
+  if (isOnlyGroup) return;
   command.action(async () => {
     await plans[nameOf(command)]?.(command.args, command.opts<never>());
   });

@@ -88,7 +88,7 @@ export function commandLine(end: (status: number) => void): Command {
   );
   program
     .command('compare <run> <other>')
-    .description('show two stored runs side by side')
+    .description('show two stored runs or nights side by side')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', '\nExample: ballotproof compare store/register/20261122T014915-1 store/latest')
     .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
-import { type NightlyOptions, nightlyCommand } from './nightly.ts';
+import { mergeCommand, type NightlyOptions, nightlyCommand } from './nightly.ts';
 
 /** Adds options and the action to the `nightly` command. */
 export function addNightly(nightly: Command, end: (status: number) => void): void {
@@ -8,14 +8,20 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
     .argument('<file>', 'the suite, a YAML file; docs/nightly.md describes it')
     .option('--time-limit <time>', 'time for everything, such as 15m or 2h; replaces that of the file')
     .option('--shard <k/n>', 'run only the k-th of n parts of the tests, such as 3/16')
-    .option('--merge <stores...>', 'run nothing, and join the last nights of these stores')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText(
       'after',
       `
-Exit status: 0 nothing that somebody has to look at, 1 something new, 2 interrupted (the same command continues), 254 wrong usage.
+Exit status: 0 nothing that somebody has to look at, 1 something new, 2 nothing was proved, or interrupted (the same command
+continues), 254 wrong usage.
 Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     )
     .action(async (file: string, options: NightlyOptions) => end(await nightlyCommand(file, options)));
+  nightly
+    .command('merge <stores...>')
+    .description('join the last nights of all shards')
+    .configureHelp({ showGlobalOptions: true })
+    .addHelpText('after', '\nExample: ballotproof nightly merge part-1/store part-2/store')
+    .action((stores: readonly string[]) => end(mergeCommand(stores, nightly.opts<NightlyOptions>())));
 }

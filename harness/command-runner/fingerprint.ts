@@ -12,5 +12,19 @@ export function fingerprintOfSentence(sentence: string): string {
     .replaceAll(/(?:\bv\b[\s,to]*)+/g, 'v ')
     .replaceAll(/\s+/g, ' ')
     .trim();
-  return createHash('sha256').update(words).digest('hex').slice(0, 12);
+  return shortHash(words);
+}
+
+/**
+ * Identifies the violation of a run by its system and by the check that objected. The details are left out, because one bug shows in many
+ * ways, such as a stale read in one run and a lost write in the next. `system`: null for the built-in node.
+ */
+export function fingerprintOfRun(sentence: string, system: string | null): string {
+  const [check = '', reason = ''] = sentence.split(': ');
+  const kind = fingerprintOfSentence(check.includes('raised an alarm') ? `${check} ${reason}` : check);
+  return shortHash(`${system ?? ''} ${kind}`);
+}
+
+function shortHash(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 12);
 }

@@ -19,7 +19,7 @@ const failed: NightRecord = { ...passed, verdict: 'invalid', sentence: 'a stale 
 const control: NightRecord = { ...failed, kind: 'control' };
 
 function summarize(records: readonly NightRecord[], changes: Partial<NightResults> = {}): NightSummary {
-  const suite = { known: [], controls: [] };
+  const suite = { tests: [], known: [], controls: [] };
   const startedAt = '2026-12-21T00:00:00.000Z';
   return summarizeNight({ suite, records, earlier: [], shrunk: new Map(), startedAt, tookMs: 60_000, ...changes });
 }
@@ -30,10 +30,26 @@ function earlier(...fingerprints: readonly string[]): Pick<NightSummary, 'findin
 
 describe('a night', () => {
   test('is green if everything passed and the controls failed', () => {
-    const suite = { known: [], controls: [{ command: 'run register', weight: 1 }] };
+    const suite = { tests: [], known: [], controls: [{ command: 'run register', weight: 1 }] };
     expect(summarize([control, passed], { suite })).toMatchObject({ verdict: 'green', reasons: [] });
     expect(summarize([{ ...control, verdict: 'valid' }], { suite }).reasons[0]).toMatch('should have been invalid');
     expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
+  });
+
+  test('is not green if no test came to a verdict', () => {
+    expect(summarize([]).verdict).toBe('unknown');
+    expect(summarize([control, { ...passed, verdict: 'unknown' }]).verdict).toBe('unknown');
+  });
+
+  test('names tests that were flaky, stayed unknown or had no time', () => {
+    const tests = ['run register', 'run set', 'run bank'].map((command) => ({ command, weight: 1 }));
+    const unknown: NightRecord = { ...passed, verdict: 'unknown', sentence: 'late' };
+    const records = [unknown, passed, { ...unknown, command: 'run set' }];
+    expect(summarize(records, { suite: { tests, known: [], controls: [] } }).notes).toEqual([
+      'flaky, unknown 1 of 2 times: run register: late',
+      'not proved, unknown 1 of 1 times: run set: late',
+      'not run, for lack of time: run bank',
+    ]);
   });
 
   test('tells a finding once, and whether it is new', () => {
@@ -45,7 +61,7 @@ describe('a night', () => {
 
   test('is green despite a known finding, until that has expired', () => {
     const known = (until: string | null): NightSummary =>
-      summarize([failed], { suite: { controls: [], known: [{ fingerprint: 'f', ticket: 'A-1', until }] } });
+      summarize([failed], { suite: { tests: [], controls: [], known: [{ fingerprint: 'f', ticket: 'A-1', until }] } });
     expect(known(null)).toMatchObject({ verdict: 'green', findings: [{ state: 'known', ticket: 'A-1' }] });
     expect(known('2027-01-01').verdict).toBe('green');
     expect(known('2026-12-01')).toMatchObject({ verdict: 'red', findings: [{ state: 'expired' }] });

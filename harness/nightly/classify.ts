@@ -1,9 +1,10 @@
 import type { Finding, NightRecord, NightSummary } from './night.ts';
+import { nightNotes } from './night-notes.ts';
 import type { KnownFinding, Suite } from './suite.ts';
 
 /** `earlier`: the summaries of earlier nights, the last one first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
 export type NightResults = Readonly<{
-  suite: Pick<Suite, 'known' | 'controls'>;
+  suite: Pick<Suite, 'known' | 'controls' | 'tests'>;
   records: readonly NightRecord[];
   earlier: readonly Pick<NightSummary, 'findings'>[];
   shrunk: ReadonlyMap<string, string>;
@@ -43,14 +44,19 @@ export function summarizeNight(results: NightResults): NightSummary {
     version: 1,
     startedAt,
     tookMs,
-    verdict: reasons.length === 0 ? 'green' : 'red',
+    verdict: reasons.length === 0 ? quietVerdict(records) : 'red',
     reasons,
+    notes: nightNotes(suite.tests, records),
     findings,
     gone: (last?.findings ?? [])
       .map(({ fingerprint }) => fingerprint)
       .filter((each) => !groups.has(each) && passed.includes(each)),
     records,
   };
+}
+
+function quietVerdict(records: readonly NightRecord[]): NightSummary['verdict'] {
+  return records.some(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown') ? 'green' : 'unknown';
 }
 
 function stateOf(wasInLast: boolean, wasInAny: boolean): Finding['state'] {

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
 
@@ -30,11 +31,11 @@ export class NightFiles {
     if (last !== undefined) {
       const files = new NightFiles(store, last);
       const isOpen = !existsSync(join(files.directory, 'summary.json'));
-      if (isOpen && readText(join(files.directory, 'suite.yaml')) === suiteText) return files;
+      if (isOpen && readText(files.suitePath) === suiteText) return files;
     }
     const files = new NightFiles(store, now.toISOString().replaceAll(/[-:]|\.\d+/g, ''));
     mkdirSync(files.directory, { recursive: true });
-    writeFileSync(join(files.directory, 'suite.yaml'), suiteText);
+    writeFileSync(files.suitePath, suiteText);
     writeFileSync(join(files.directory, 'night.jsonl'), '');
     return files;
   }
@@ -43,6 +44,15 @@ export class NightFiles {
   static last(store: string): NightFiles | null {
     const [last] = namesIn(store);
     return last === undefined ? null : new NightFiles(store, last);
+  }
+
+  get suitePath(): string {
+    return join(this.directory, 'suite.yaml');
+  }
+
+  /** Null: the night is not finished. */
+  get summary(): NightSummary | null {
+    return readNight(this.directory);
   }
 
   /** The commands that have ended so far. A line that was not written to its end is left out. */
@@ -58,9 +68,7 @@ export class NightFiles {
 
   /** The summaries of earlier nights, the last one first. */
   get earlier(): readonly NightSummary[] {
-    return summariesIn(this.#store).filter(
-      (_, place) => place > 0 || !existsSync(join(this.directory, 'summary.json')),
-    );
+    return summariesIn(this.#store).slice(this.summary === null ? 0 : 1);
   }
 
   add(record: NightRecord): void {
@@ -69,7 +77,7 @@ export class NightFiles {
 
   /** Writes the results of the night, and the page of all nights. */
   finish(summary: NightSummary): void {
-    writeFileSync(join(this.directory, 'summary.json'), `${JSON.stringify(summary, null, 2)}\n`);
+    writeJson(join(this.directory, 'summary.json'), summary);
     writeFileSync(join(this.directory, 'junit.xml'), junitXml(summary));
     writeFileSync(join(this.directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(this.#store, nightsName, 'index.html'), indexOfNights(summariesIn(this.#store)));
@@ -93,10 +101,12 @@ export class NightFiles {
 
 /** The summaries of all nights of a store, the last one first. */
 function summariesIn(store: string): readonly NightSummary[] {
-  return namesIn(store).flatMap((name) => {
-    const text = readText(join(store, nightsName, name, 'summary.json'));
-    return text === null ? [] : [JSON.parse(text) as NightSummary];
-  });
+  return namesIn(store).flatMap((name) => readNight(join(store, nightsName, name)) ?? []);
+}
+
+/** The summary in the directory of a night; null: there is none. */
+export function readNight(directory: string): NightSummary | null {
+  return (readJson(join(directory, 'summary.json')) as NightSummary | undefined) ?? null;
 }
 
 function namesIn(store: string): readonly string[] {

@@ -1,6 +1,7 @@
-import { escapedXml } from '#foundation';
+import { join } from 'node:path';
+import { escapedXml, visibleText } from '#foundation';
 import { htmlPage } from '../report/page/html-page.ts';
-import type { Finding, NightRecord, NightSummary } from './night.ts';
+import { type Finding, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 
 /**
  * For the pages of CI servers. It fits the schemas of Ant's reports (JUnit.xsd) and of Jenkins (junit-10.xsd); the first wants the empty
@@ -37,11 +38,42 @@ function testCase(record: NightRecord, known: ReadonlySet<string>): string {
   return `${open}><failure message="${why}" type="${fingerprint ?? verdict}">${escapedXml(reproduce)}</failure></testcase>`;
 }
 
+/** For the log of a CI job, which may be all that is left of it. */
+export function summaryForLog(
+  { verdict, reasons, notes = [], findings, gone, records }: NightSummary,
+  store: string,
+): string {
+  const lines = [
+    headline(verdict),
+    `  ${countsText(records)}`,
+    ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
+    ...findings.flatMap(({ fingerprint, shrunk, first }) => {
+      const page = pageOf(first);
+      return [
+        `Repeat ${fingerprint}: ${first.reproduce}`,
+        ...(shrunk === null ? [] : [`  shrunk: ${shrunk}`]),
+        ...(page === null ? [] : [`  page: ${join(store, page)}`]),
+      ];
+    }),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+function headline(verdict: NightSummary['verdict']): string {
+  return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}.`;
+}
+
+/** Relative to the store. A failure of a hunt has no page. */
+function pageOf({ command, directory }: NightRecord): string | null {
+  return directory === null || command.startsWith('hunt') ? null : `${directory}/report.html`;
+}
+
 /** For the page of a CI job. */
 export function summaryMarkdown(summary: NightSummary): string {
-  const { verdict, reasons, findings, gone, records, tookMs } = summary;
+  const { verdict, findings, gone, records, tookMs, notes = [] } = summary;
+  const reasons = [...summary.reasons, ...notes];
   const lines = [
-    `# ${verdict === 'green' ? 'Nothing new' : 'Somebody has to look at this'}`,
+    `# ${headline(verdict)}`,
     '',
     `${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
@@ -60,21 +92,28 @@ export function indexOfNights(nights: readonly NightSummary[]): string {
   return htmlPage('Nights', ['<h1>Nights</h1>', ...nights.map(nightSection)]);
 }
 
-function nightSection({ startedAt, verdict, reasons, findings, gone, records, tookMs }: NightSummary): string {
-  const name = verdict === 'green' ? 'valid' : 'invalid';
-  const unknown = records.filter((record) => record.verdict === 'unknown' && record.kind === 'test');
+function nightSection({
+  startedAt,
+  verdict,
+  reasons,
+  notes = [],
+  findings,
+  gone,
+  records,
+  tookMs,
+}: NightSummary): string {
   return `<section><h2>${escapedXml(startedAt.replace('T', ' ').slice(0, 16))}</h2>
-<p class="verdict ${name}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
+<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
 ${list(reasons.map(escapedXml))}
 ${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
 ${gone.length === 0 ? '' : `<p>Gone since the night before: ${escapedXml(gone.join(', '))}.</p>`}
-${unknown.length === 0 ? '' : `<details><summary>${unknown.length} unknown</summary>${list(unknown.map(({ sentence, command }) => escapedXml(`${command}: ${sentence}`)))}</details>`}
+${list(notes.map(escapedXml))}
 </section>`;
 }
 
 function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: Finding): string {
-  const page =
-    first.directory === null ? '' : `<a href="../${escapedXml(encodeURI(first.directory))}/report.html">open</a>`;
+  const path = pageOf(first);
+  const page = path === null ? '' : `<a href="../${escapedXml(encodeURI(path))}">open</a>`;
   const texts = [`${state}${ticket === null ? '' : ` (${ticket})`}`, `${sentence} (${fingerprint})`, String(times)];
   return `<tr>${texts.map((text) => `<td>${escapedXml(text)}</td>`).join('')}<td>${page}</td><td><code>${escapedXml(shrunk ?? first.reproduce)}</code></td></tr>`;
 }

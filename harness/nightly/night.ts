@@ -30,7 +30,12 @@ export type NightSummary = Readonly<{
   version: 1;
   startedAt: string;
   tookMs: number;
-  verdict: 'green' | 'red';
+  /** `unknown`: no test has come to a verdict. */
+  verdict: keyof typeof nightVerdicts;
+  /** Tests that were flaky, stayed unknown or had no time, in sentences (default: none). */
+  notes?: readonly string[];
+  /** Default: the whole suite. */
+  shard?: Shard;
   /** Why it is red, in sentences. */
   reasons: readonly string[];
   findings: readonly Finding[];
@@ -38,3 +43,13 @@ export type NightSummary = Readonly<{
   gone: readonly string[];
   records: readonly NightRecord[];
 }>;
+
+/** One of several machines that share a night. `part` counts from 1. */
+export type Shard = Readonly<{ part: number; parts: number }>;
+
+/** The verdicts of a night, each with that of a run that has the same exit status. */
+export const nightVerdicts = {
+  green: { kind: 'valid', sentence: 'nothing that somebody has to look at' },
+  red: { kind: 'invalid', sentence: 'somebody has to look at this' },
+  unknown: { kind: 'unknown', sentence: 'no test came to a verdict; give the night more time or a quieter machine' },
+} as const;

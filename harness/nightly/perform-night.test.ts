@@ -27,6 +27,7 @@ async function night(changes: Partial<NightPerformance> = {}): Promise<readonly 
     nowMs: () => nowMs,
     newSeed: () => (seed += 1),
     record: () => {},
+    shrink: async () => {},
     signal: never,
     ...changes,
     run: async (request) => {
@@ -81,4 +82,13 @@ test('a night that is continued does nothing twice that is done once', async () 
 
 test('nothing begins that does not fit', async () => {
   expect(await night({ suite: { ...suite, timeLimitMs: 29_000 } })).toEqual([]);
+});
+
+test('the first failure of a kind is shrunk within the time of the night, and no control is', async () => {
+  const shrunk: unknown[] = [];
+  await night({
+    run: async () => outcome({ verdict: 'invalid', fingerprint: 'f' }),
+    shrink: async ({ kind }, leftMs) => void shrunk.push([kind, leftMs]),
+  });
+  expect(shrunk).toEqual([['test', 540_000]]);
 });

@@ -13,6 +13,8 @@ export type NightPerformance = Readonly<{
   nowMs: () => number;
   newSeed: () => number;
   run: (request: Pick<CommandRequest, 'command' | 'seed' | 'timeLimitMs'>) => Promise<CommandOutcome>;
+  /** Called for the first failure of each kind. */
+  shrink: (record: NightRecord, leftMs: number) => Promise<void>;
   /** Called after each command. */
   record: (record: NightRecord) => void;
   signal: AbortSignal;
@@ -23,7 +25,7 @@ export type NightPerformance = Readonly<{
  * after a failure, and repeats once what was `unknown`. Returns all records.
  */
 export async function performNight(performance: NightPerformance): Promise<readonly NightRecord[]> {
-  const { suite, done, regressions, nowMs, newSeed, run, record, signal } = performance;
+  const { suite, done, regressions, nowMs, newSeed, run, shrink, record, signal } = performance;
   const records = [...done];
   const leftMs = (): number => suite.timeLimitMs - nowMs();
   const perform = async (
@@ -33,6 +35,7 @@ export async function performNight(performance: NightPerformance): Promise<reado
     const ended = { ...test, ...(await run({ command, seed, timeLimitMs: leftMs() })) };
     records.push(ended);
     record(ended);
+    if (isFirstOfItsKind(ended, records) && !signal.aborted) await shrink(ended, leftMs());
     return ended;
   };
   const isDone = (kind: NightRecord['kind'], command: string): boolean =>
@@ -40,6 +43,9 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const fits = ({ command }: Pick<SuiteTest, 'command'>): boolean =>
     !signal.aborted && chooseTest([{ command, weight: 1 }], records, leftMs()) !== null;
 
+  // An interruption may have cut the shrinking off.
+  const last = done.at(-1);
+  if (last !== undefined && isFirstOfItsKind(last, done)) await shrink(last, leftMs());
   for (const { command } of suite.controls) {
     if (!isDone('control', command) && fits({ command })) await perform({ kind: 'control', command, seed: newSeed() });
   }
@@ -56,4 +62,9 @@ export async function performNight(performance: NightPerformance): Promise<reado
     const { verdict } = await perform({ kind: 'test', command, seed });
     if (verdict === 'unknown' && fits(test)) await perform({ kind: 'test', command, seed, isRepetition: true });
   }
+}
+
+function isFirstOfItsKind(record: NightRecord, records: readonly NightRecord[]): boolean {
+  const failures = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid');
+  return failures.find(({ fingerprint }) => fingerprint === record.fingerprint) === record;
 }

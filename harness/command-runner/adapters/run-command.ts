@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
-import { fingerprintOfSentence } from '../fingerprint.ts';
+import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -37,6 +37,7 @@ type Printed = Readonly<{
   sentence?: string;
   directory?: string;
   reproduce?: string;
+  plan?: Readonly<{ system?: Readonly<{ name: string }> }>;
   failures?: readonly Readonly<{ fingerprint: string; message: string; directory: string | null; command: string }>[];
 }>;
 
@@ -130,7 +131,7 @@ function outcomeOf(
   return {
     verdict,
     sentence,
-    fingerprint: verdict === 'invalid' ? fingerprintOfSentence(sentence) : null,
+    fingerprint: verdict === 'invalid' ? fingerprintOfRun(sentence, printed.plan?.system?.name ?? null) : null,
     directory: inStore(directory),
     reproduce: printed.reproduce ?? reproduce,
   };
