@@ -116,6 +116,7 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
     notReady,
     digests,
     alarms: watch.alarms(),
+    leaders: watch.leaders.all,
     unexpectedExits: cluster.unexpectedExits(),
     // A delay of this process does not matter in virtual time.
     recorderLagP99Ms: plan.environment === 'sim' ? 0 : stage.recorder.lagP99Ms(),

@@ -1,5 +1,5 @@
-import type { StatusReport } from '#ports';
 import { faultText, nemesisEvent } from '../judge/fault-windows.ts';
+import { leaderText } from '../run/leader-spans.ts';
 import type { RunEvent, RunPhase } from '../run/run-event.ts';
 
 /** Adds up the events of a run to a line of progress. */
@@ -26,11 +26,8 @@ export class RunProgress {
       case 'op':
         this.#takeOp(event.op);
         return;
-      case 'status': {
-        const leaders = event.reports.filter(({ leads }) => leads).toSorted(byRound);
-        const [first] = leaders;
-        this.#leader = first === undefined ? this.#leader && 'nobody' : leaderText(first);
-      }
+      case 'status':
+        this.#leader = leaderText(event.reports) ?? (this.#leader === null ? null : 'nobody');
     }
   }
 
@@ -48,14 +45,4 @@ export class RunProgress {
     if (event?.phase === 'inject') this.#fault = faultText(event.fault);
     if (event?.phase === 'heal' || event?.phase === 'heal-all') this.#fault = null;
   }
-}
-
-/** The highest round first: the others were deposed and do not know it yet. */
-function byRound(one: StatusReport, other: StatusReport): number {
-  return (other.round?.number ?? 0) - (one.round?.number ?? 0);
-}
-
-/** For example `n2 in fast round 3`. */
-function leaderText({ node, roundText }: StatusReport): string {
-  return roundText === undefined ? node : `${node} in ${roundText}`;
 }

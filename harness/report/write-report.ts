@@ -61,7 +61,8 @@ export async function writeReport(
       .map(({ invokeIndex }) => invokeIndex),
   );
   const { ops } = await readHistory(files.history);
-  const data = pageData(ops, { nodes: judgement.plan.nodes, windows: judgement.facts.windows, blamed });
+  const leaders = readObservations(files)?.leaders ?? [];
+  const data = pageData(ops, { nodes: judgement.plan.nodes, windows: judgement.facts.windows, blamed, leaders });
   writeFileSync(
     files.report.html,
     reportPage({ judgement, data, reproduce, explanation, drawing: drawingOf(files, judgement, ops) }),

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { CollectedNode } from '#ports';
 import type { StepOutcome } from '../replay/play/perform-script.ts';
+import type { LeaderSpan } from './leader-spans.ts';
 import type { RunFiles } from './run-store.ts';
 
 /**
@@ -20,6 +21,8 @@ export type RunObservations = Readonly<{
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string }>[];
+  /** As seen once a second. Absent: an older run. */
+  leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
   recorderLagP99Ms: number;
   /** How far the host's wall clock moved relative to its monotonic clock. */

@@ -1,11 +1,13 @@
 import type { Cluster, StatusReport } from '#ports';
+import { LeaderSpans } from './leader-spans.ts';
 import type { RunObserver } from './run-event.ts';
 
 const askTimeoutMs = 500;
 const everyMs = 1000;
 
-/** Queries the status of the nodes every second, reports it and collects alarms. */
+/** Queries the status of the nodes every second, reports it and collects alarms and leaders. */
 export class ClusterWatch {
+  readonly leaders: LeaderSpans = new LeaderSpans();
   readonly #cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>;
   readonly #observe: RunObserver;
   readonly #alarms = new Map<string, Readonly<{ node: string; message: string }>>();
@@ -30,6 +32,7 @@ export class ClusterWatch {
     for (const { node, alarms } of reports) {
       for (const message of alarms) this.#alarms.set(`${node} ${message}`, { node, message });
     }
+    this.leaders.take(reports, Math.round(this.#cluster.clock.nowNs() / 1e6));
     this.#observe({ kind: 'status', reports });
   }
 

@@ -5,7 +5,7 @@ import type { PageData } from './page-data.ts';
 // because the page is one file.
 
 const data = JSON.parse(element('data').textContent ?? '{}') as PageData;
-const { operations, functions, keys, nodes, windows, lanes } = data;
+const { operations, functions, keys, nodes, windows, lanes, laneNames } = data;
 const endMs = Math.max(1, data.endMs);
 const outcomeNames = ['ok', 'fail', 'unknown'];
 const canvas = element('chart') as HTMLCanvasElement;
@@ -18,7 +18,7 @@ const latencyPx = 240;
 const countPx = 70;
 const gapPx = 24;
 const lanePx = 18;
-const heightPx = topPx + latencyPx + gapPx + countPx + gapPx + nodes.length * lanePx + gapPx;
+const heightPx = topPx + latencyPx + gapPx + countPx + gapPx + laneNames.length * lanePx + gapPx;
 const rowsMax = 200;
 const nearPx = 10;
 
@@ -198,7 +198,7 @@ function faultAt(px: number, py: number): string {
   const ms = timeAt(px);
   const node = Math.floor((py - lanesTop()) / lanePx);
   const lane = lanes.find((one) => one.node === node && one.startMs <= ms && ms <= one.endMs);
-  if (lane !== undefined) return `${nodes[node] ?? ''}: ${lane.text}`;
+  if (lane !== undefined) return `${laneNames[node] ?? ''}: ${lane.text}`;
   const window = windows.find((one) => one.startMs <= ms && ms <= one.endMs);
   return window === undefined || py > lanesTop() ? '' : `window ${window.number}: ${window.text} (${window.outcome})`;
 }
@@ -295,7 +295,7 @@ function drawCounts(width: number): void {
 
 function drawLanes(): void {
   pen.textAlign = 'right';
-  for (const [place, node] of nodes.entries()) {
+  for (const [place, node] of laneNames.entries()) {
     pen.fillStyle = colour('--ink');
     pen.fillText(node, leftPx - 6, lanesTop() + place * lanePx + 13);
   }
@@ -304,7 +304,7 @@ function drawLanes(): void {
     const [left, right] = [xOf(Math.max(startMs, fromMs)), xOf(Math.min(untilMs, toMs))];
     if (right <= left) continue;
     const y = lanesTop() + node * lanePx;
-    pen.fillStyle = colour('--lane');
+    pen.fillStyle = colour(node < nodes.length ? '--lane' : '--line');
     pen.fillRect(left, y + 2, right - left, lanePx - 4);
     if (pen.measureText(text).width + 6 > right - left) continue;
     pen.fillStyle = colour('--ink');

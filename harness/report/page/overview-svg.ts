@@ -26,21 +26,21 @@ const style = `
  * the page cannot run its script.
  */
 export function overviewSvg(data: PageData): string {
-  const { endMs, nodes, windows, lanes } = data;
+  const { endMs, nodes, laneNames, windows, lanes } = data;
   const x = (ms: number): number => round(leftPx + (ms / Math.max(endMs, 1)) * (widthPx - leftPx - rightPx));
   const slices = slicesOf(data);
   const countTopPx = topPx + latencyPx + gapPx;
   const lanesTopPx = countTopPx + countPx + gapPx;
-  const heightPx = lanesTopPx + nodes.length * lanePx + gapPx;
+  const heightPx = lanesTopPx + laneNames.length * lanePx + gapPx;
   const bands = windows.map(
     ({ startMs, endMs: untilMs, number, text }) =>
       `<g><title>${escapedXml(text)}</title><rect class="band" x="${x(startMs)}" y="${topPx}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanesTopPx - topPx - 8}"/><text class="faint" x="${x(startMs) + 2}" y="${topPx - 6}">${number}</text></g>`,
   );
   const laneBars = lanes.map(
     ({ node, startMs, endMs: untilMs, text }) =>
-      `<rect class="lane" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${escapedXml(`${nodes[node]}: ${text}`)}</title></rect>`,
+      `<rect class="${node < nodes.length ? 'lane' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${escapedXml(`${laneNames[node]}: ${text}`)}</title></rect>`,
   );
-  const names = nodes.map(
+  const names = laneNames.map(
     (node, place) =>
       `<text x="${leftPx - 6}" y="${lanesTopPx + place * lanePx + 12}" text-anchor="end">${escapedXml(node)}</text>`,
   );

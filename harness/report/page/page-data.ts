@@ -4,6 +4,7 @@ import { visibleText } from '#foundation';
 import type { WindowFault } from '#ports';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
+import type { LeaderSpan } from '../../run/leader-spans.ts';
 
 /**
  * What the script of the page draws. Times are milliseconds since the beginning of the run. Operations are columns of equal length, because
@@ -31,7 +32,9 @@ export type PageData = Readonly<{
   functions: readonly string[];
   keys: readonly string[];
   windows: readonly PageWindow[];
-  /** What faults did to single nodes. */
+  /** The nodes, and after them `leader` if any was seen. */
+  laneNames: readonly string[];
+  /** What faults did to single nodes, and who led. */
   lanes: readonly Lane[];
 }>;
 
@@ -50,7 +53,13 @@ export function pageData(
     nodes,
     windows,
     blamed,
-  }: Readonly<{ nodes: readonly string[]; windows: readonly WindowFacts[]; blamed: ReadonlySet<number> }>,
+    leaders = [],
+  }: Readonly<{
+    nodes: readonly string[];
+    windows: readonly WindowFacts[];
+    blamed: ReadonlySet<number>;
+    leaders?: readonly LeaderSpan[];
+  }>,
 ): PageData {
   const ms = (ns: number): number => Math.round(ns / 1e5) / 10;
   const operations = pairOps(ops);
@@ -82,9 +91,15 @@ export function pageData(
       startMs,
       endMs,
     })),
-    lanes: faultWindows(ops).flatMap(({ fault, startNs, endNs }) =>
-      fault === null ? [] : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs: ms(startNs), endMs: ms(endNs) })),
-    ),
+    laneNames: leaders.length === 0 ? nodes : [...nodes, 'leader'],
+    lanes: [
+      ...faultWindows(ops).flatMap(({ fault, startNs, endNs }) =>
+        fault === null
+          ? []
+          : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs: ms(startNs), endMs: ms(endNs) })),
+      ),
+      ...leaders.map((span) => ({ ...span, node: nodes.length })),
+    ],
   };
 }
 

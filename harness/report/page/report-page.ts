@@ -9,6 +9,7 @@ import { browserScript } from './browser-script.ts';
 import { htmlPage } from './html-page.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
+import { violationContext } from './violation-context.ts';
 
 export type ReportPageParts = Readonly<{
   judgement: Judgement;
@@ -31,7 +32,8 @@ export function reportPage({ judgement, data, reproduce, explanation, drawing }:
     `<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${escapedXml(verdictSentence(judgement))}</h1>`,
     `<p class="faint">${escapedXml(where)}${facts.isInterrupted ? ' (interrupted)' : ''}</p></header>`,
     `<p class="command"><code id="command">${escapedXml(reproduce)}</code><button id="copy" type="button">Copy</button></p>`,
-    ...violationSection(explanation, data),
+    ...(verdict === 'invalid' ? [listSection('In short', violationContext(facts, data.operations))] : []),
+    ...violationSection(explanation),
     ...findingSections(judgement),
     ...systemTable(facts.system.violation),
     ...drawingSection(drawing),
@@ -55,43 +57,15 @@ function jsonForHtml(data: unknown): string {
   return JSON.stringify(data).replaceAll('<', String.raw`\u003c`);
 }
 
-function violationSection(explanation: ExplanationForms | null, data: PageData): readonly string[] {
+function violationSection(explanation: ExplanationForms | null): readonly string[] {
   if (explanation === null) return [];
   const { svg, words } = explanation;
   return [
     '<h2>What is impossible</h2>',
     ...(svg === null ? [] : [`<div class="scroll">${svg}</div>`]),
-    `<ul>${[...words.sentences, ...words.operations, ...faultsAround(data)].map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('\n')}</ul>`,
+    `<ul>${[...words.sentences, ...words.operations].map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('\n')}</ul>`,
     '<p><a href="violation.html">All steps of the legal orders</a> (violation.html, in the same directory)</p>',
   ];
-}
-
-/** The fault windows in which the operations at fault ran. */
-function faultsAround({ operations, windows }: PageData): readonly string[] {
-  const spans = operations.startMs.flatMap((startMs, at) => {
-    if (operations.isBlamed[at] !== 1) return [];
-    const tookMs = operations.tookMs[at] ?? -1;
-    return [{ startMs, endMs: tookMs < 0 ? Number.POSITIVE_INFINITY : startMs + tookMs }];
-  });
-  if (spans.length === 0) return [];
-  const firstMs = Math.min(...spans.map(({ startMs }) => startMs));
-  const lastMs = Math.max(...spans.map(({ startMs }) => startMs));
-  const around = windows.filter(({ startMs, endMs }) => startMs <= lastMs && endMs >= firstMs);
-  const before = windows.findLast(({ endMs }) => endMs < firstMs);
-  const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
-  if (around.length > 0) {
-    const faults = around.map(
-      ({ number, text, startMs, endMs }) => `window ${number} (${text}, ${seconds(startMs)} to ${seconds(endMs)})`,
-    );
-    return [
-      `These operations began between ${seconds(firstMs)} and ${seconds(lastMs)}, during ${faults.join(' and ')}.`,
-    ];
-  }
-  const last =
-    before === undefined
-      ? 'before any fault'
-      : `after window ${before.number} (${before.text}) had ended at ${seconds(before.endMs)}`;
-  return [`These operations began between ${seconds(firstMs)} and ${seconds(lastMs)}, ${last}.`];
 }
 
 const headings: Readonly<Record<VerdictKind, string>> = {

@@ -27,7 +27,7 @@ test('the votes of an instance are shown by round, with the value that a quorum 
       ['round 2', 'B', '-', 'B, A', 'B'],
       ['executed', 'A', '-', '-', ''],
     ],
-    notes: ['A: x', 'B: y'],
+    notes: ['A: x', 'B: y', expect.stringMatching(/^These quorums are unsafe.* L \+ R > N/)],
   });
 });
 

@@ -1,6 +1,6 @@
 import type { ClaimedRun, VoteClaim } from '#checker';
 import type { BrokenInstance, NamedVerdict, SystemTable } from '#ports';
-import { type QuorumSystem, systemText } from '#quorums';
+import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
 import { valueWords } from '#simulator';
 
 /** How many values are spelled out below the table. */
@@ -52,7 +52,7 @@ export function instanceVotes(instance: number, run: InstanceVotes, quorums: Quo
   return {
     heading: `Instance ${instance}: the votes on disk, with ${systemText(quorums)}`,
     rows: [['', ...nodes, 'chosen'], ...rows, ['executed', ...executed, '']],
-    notes: letters.meanings,
+    notes: [...letters.meanings, ...unsafeNotes(quorums)],
   };
 
   function isQuorum(same: readonly (VoteClaim & Readonly<{ node: string }>)[]): boolean {
@@ -62,6 +62,15 @@ export function instanceVotes(instance: number, run: InstanceVotes, quorums: Quo
     const { isFast, isClassic } = familyOf(first.round);
     return first.roundKind === 'fast' ? isFast(voters) : isClassic(voters);
   }
+}
+
+/** With unsafe quorums every node may have followed the rules, so the table alone shows no mistake. */
+function unsafeNotes(quorums: QuorumSystem): readonly string[] {
+  return examineQuorums(quorums)
+    .requirements.filter(({ holds }) => holds === false)
+    .map(
+      ({ sentence }) => `These quorums are unsafe, so a new leader can miss a chosen value. They violate ${sentence}.`,
+    );
 }
 
 /** Long values are letters in the table, in the order in which they occur. */

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { factsOfAGoodRun, goodWindow } from '../../judge/facts-of-a-good-run.ts';
+import { violationContext } from './violation-context.ts';
+
+const windows = [goodWindow({ number: 1, text: 'kill n2', startMs: 1000, endMs: 2000 })];
+
+test('an alarm is put after the last fault, and clients are said to be unharmed', () => {
+  const facts = factsOfAGoodRun({ windows, alarms: [{ node: 'n2', message: 'forgot a vote (at 2.50 s)' }] });
+  expect(violationContext(facts, { startMs: [], isBlamed: [] })).toEqual([
+    expect.stringContaining('no operation is impossible'),
+    'Fault: it happened at 2.50 s, after window 1 (kill n2, 1.00 s to 2.00 s).',
+  ]);
+});
+
+test('operations at fault are put into the windows in which they began', () => {
+  const sentences = violationContext(factsOfAGoodRun({ windows }), { startMs: [10, 900, 1500], isBlamed: [0, 1, 1] });
+  expect(sentences.at(-1)).toMatch('between 0.90 s and 1.50 s, during window 1');
+});

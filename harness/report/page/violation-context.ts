@@ -1,0 +1,54 @@
+import type { RunFacts, WindowFacts } from '../../judge/run-facts.ts';
+import type { PageData } from './page-data.ts';
+
+type Span = Readonly<{ fromMs: number; toMs: number }>;
+
+/** The first answers about an invalid run, in sentences: whether clients were harmed, the instance at fault, and the faults at that time. */
+export function violationContext(
+  { verdicts, alarms, windows, system }: RunFacts,
+  operations: Pick<PageData['operations'], 'startMs' | 'isBlamed'>,
+): readonly string[] {
+  const span = blamedSpan(operations) ?? alarmSpan(alarms);
+  const [history] = verdicts;
+  return [
+    clientSentences[history?.verdict.kind ?? 'unknown'],
+    ...(system.violation === null
+      ? []
+      : [`Protocol: instance ${system.violation.instance} is at fault. Its votes are below.`]),
+    ...(span === null ? [] : [faultSentence(span, windows)]),
+  ];
+}
+
+const clientSentences = {
+  invalid: 'Clients: some got answers that contradict each other. These operations are below.',
+  valid: 'Clients: no operation is impossible. The mistake was noticed inside the nodes.',
+  unknown: 'Clients: the checker could not decide whether their answers were right.',
+} as const;
+
+function blamedSpan({ startMs, isBlamed }: Pick<PageData['operations'], 'startMs' | 'isBlamed'>): Span | null {
+  const times = startMs.filter((_, at) => isBlamed[at] === 1);
+  return times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) };
+}
+
+/** Alarms of simulated nodes end with their time. */
+function alarmSpan(alarms: RunFacts['alarms']): Span | null {
+  const times = alarms.flatMap(({ message }) => /\(at ([\d.]+) s\)/.exec(message)?.[1] ?? []).map(Number);
+  const atMs = Math.min(...times) * 1000;
+  return times.length === 0 ? null : { fromMs: atMs, toMs: atMs };
+}
+
+function faultSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[]): string {
+  const when = fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`;
+  const around = windows.filter(({ startMs, endMs }) => startMs <= toMs && endMs >= fromMs);
+  if (around.length > 0) return `Fault: it happened ${when}, during ${around.map(windowText).join(' and ')}.`;
+  const before = windows.findLast(({ endMs }) => endMs < fromMs);
+  return `Fault: it happened ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
+}
+
+function windowText({ number, text, startMs, endMs }: WindowFacts): string {
+  return `window ${number} (${text}, ${seconds(startMs)} to ${seconds(endMs)})`;
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(2)} s`;
+}

@@ -1,0 +1,32 @@
+import type { StatusReport } from '#ports';
+
+/** From the first to the last time at which a leader was seen, in milliseconds of the run. */
+export type LeaderSpan = Readonly<{ text: string; startMs: number; endMs: number }>;
+
+/** Who led when, from the reports of the nodes. */
+export class LeaderSpans {
+  readonly #spans: LeaderSpan[] = [];
+  #last: string | null = null;
+
+  get all(): readonly LeaderSpan[] {
+    return this.#spans;
+  }
+
+  take(reports: readonly StatusReport[], atMs: number): void {
+    const text = leaderText(reports);
+    if (text !== null) {
+      const continued = text === this.#last ? this.#spans.pop() : undefined;
+      this.#spans.push({ text, startMs: continued?.startMs ?? atMs, endMs: atMs });
+    }
+    this.#last = text;
+  }
+}
+
+/** For example `n2 in fast round 3`; null: nobody leads. Leaders of lower rounds were deposed and do not know it yet. */
+export function leaderText(reports: readonly StatusReport[]): string | null {
+  const [first] = reports
+    .filter(({ leads }) => leads)
+    .toSorted((one, other) => (other.round?.number ?? 0) - (one.round?.number ?? 0));
+  if (first === undefined) return null;
+  return first.roundText === undefined ? first.node : `${first.node} in ${first.roundText}`;
+}
