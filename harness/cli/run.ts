@@ -75,12 +75,15 @@ export async function planRuns(
 
 type Request = Omit<RunCommandOptions, 'testCount'> & Pick<AskedRun, 'linkDelaysFor'>;
 
-/** Reads the table of delays if `--link-delay` names one. @throws UsageError */
+/** Lets the plan read the table of delays, if `--link-delay` names one. */
 function withLinkDelays(request: Request): Request {
   const { linkDelay } = request;
   if (linkDelay === undefined || !/[./{]/.test(linkDelay) || Number.isFinite(Number(linkDelay))) return request;
-  const table = readDelayTable(linkDelay, '--link-delay');
-  return { ...request, linkDelaysFor: (nodes) => delaysBetween(nodes, table, '--link-delay') };
+  const option = '--link-delay';
+  return {
+    ...request,
+    linkDelaysFor: (nodes, zones) => delaysBetween(nodes, readDelayTable(linkDelay, zones, option), option),
+  };
 }
 
 type PlanOne = (scenario: string, seed: string) => PlannedTest;

@@ -23,7 +23,9 @@ import { type Scenario, scenarios } from './scenarios.ts';
  */
 export type AskedRun = Partial<RunRequest> &
   Pick<RunRequest, 'seed'> &
-  Readonly<{ linkDelaysFor?: (nodes: readonly string[]) => readonly (readonly number[])[] }>;
+  Readonly<{ linkDelaysFor?: (nodes: readonly string[], zones: Zones) => readonly (readonly number[])[] }>;
+
+type Zones = NonNullable<FaultNames['zones']>;
 
 /** What a system decides about a run. `Own`: the fields that it adds to the plan. */
 export type PlannedSystem<Own> = Readonly<{
@@ -130,7 +132,7 @@ export function prepareRun<Asked extends AskedRun, Own extends object>(
     nemesisIntervalMs,
     ...faults,
     ...(zones.length > 0 && { zones: Object.fromEntries(zones.map((zone) => [zone.name, zone.nodes])) }),
-    ...linkDelays(request.linkDelay, nodes, asked),
+    ...linkDelays(request.linkDelay, nodes, zones, asked),
   };
 }
 
@@ -269,9 +271,10 @@ function secondsAsMs(option: string, text: string): number {
 function linkDelays(
   text: string,
   nodes: readonly string[],
+  zones: Zones,
   { linkDelaysFor }: AskedRun,
 ): Pick<RunPlan, 'linkDelayMs' | 'linkDelaysMs'> {
-  if (linkDelaysFor !== undefined) return { linkDelayMs: 0, linkDelaysMs: linkDelaysFor(nodes) };
+  if (linkDelaysFor !== undefined) return { linkDelayMs: 0, linkDelaysMs: linkDelaysFor(nodes, zones) };
   return { linkDelayMs: wholeNumber('--link-delay', text, 0, linkDelayMsMax) };
 }
 
@@ -290,7 +293,7 @@ function withUsageErrors<T>(act: () => T): T {
 }
 
 type FaultRequest = Readonly<{
-  zones: NonNullable<FaultNames['zones']>;
+  zones: Zones;
   nodes: readonly string[];
   quorums: QuorumFamily;
   changeable: QuorumSystem | null;

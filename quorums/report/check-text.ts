@@ -67,7 +67,8 @@ function quorumLines(system: QuorumSystem): readonly string[] {
   ]);
 }
 
-function requirementLines(system: QuorumSystem, { requirements }: CheckReport): readonly string[] {
+/** The conditions for safety as a table: whether each holds, by which margin, and its inequality. */
+export function requirementLines(system: QuorumSystem, { requirements }: CheckReport): readonly string[] {
   return textTable(
     requirements.map((requirement) => [
       answer(requirement),

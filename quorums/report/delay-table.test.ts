@@ -48,3 +48,20 @@ describe('is refused in one line:', () => {
     expect(() => geographyOf(['n1'], delayTable({ nodes, ms, leader: 'n2' }))).toThrow('names n2 as leader or client');
   });
 });
+
+test('delays between zones become delays between their nodes', () => {
+  const zones = [
+    { name: 'eu', nodes: ['n1', 'n2'] },
+    { name: 'us', nodes: ['n3'] },
+  ];
+  const table = {
+    zones: ['us', 'eu'],
+    ms: [
+      [2, 41],
+      [40, 1],
+    ],
+  };
+  expect(delayTable(table, zones).ms.join(' ')).toBe('0,1,40 1,0,40 41,41,0');
+  expect(() => delayTable(table)).toThrow('needs --zones');
+  expect(() => delayTable({ ...table, zones: ['us', 'asia'] }, zones)).toThrow('must be a list with eu, us');
+});

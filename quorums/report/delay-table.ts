@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { Geography } from '#quorums';
+import type { Geography, Zone } from '#quorums';
 
 /** One-way delays between nodes in ms, the leader, and the nodes that have clients. */
 export type DelayTable = Readonly<{
@@ -12,9 +12,10 @@ export type DelayTable = Readonly<{
   clients: readonly string[] | null;
 }>;
 
-/** Parses a table from JSON. @throws UsageError */
-export function delayTable(value: unknown): DelayTable {
+/** Parses a table from JSON. It may name `zones` instead of nodes. @throws UsageError */
+export function delayTable(value: unknown, zones: readonly Zone[] = []): DelayTable {
   if (typeof value !== 'object' || value === null) throw new UsageError('the table is not an object');
+  if ('zones' in value) return delayTable(betweenNodes(value, zones));
   const { nodes, ms, leader = null, clients = null, ...others } = value as Readonly<Record<string, unknown>>;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw new UsageError(`the key "${unknown}" is unknown`);
@@ -33,6 +34,27 @@ export function delayTable(value: unknown): DelayTable {
     throw new UsageError('"clients" must be a list of nodes');
   }
   return { nodes, ms, leader, clients };
+}
+
+/** A table of zones as one of their nodes. The delay from a zone to itself is that between two of its nodes. */
+function betweenNodes(
+  { zones: names, ms, ...others }: Readonly<Record<string, unknown>>,
+  zones: readonly Zone[],
+): object {
+  if (zones.length === 0) throw new UsageError('a table of zones needs --zones');
+  if ('nodes' in others) throw new UsageError('"zones" and "nodes" exclude each other');
+  if (!isNames(names) || !zones.every(({ name }) => names.includes(name))) {
+    throw new UsageError(`"zones" must be a list with ${zones.map(({ name }) => name).join(', ')}`);
+  }
+  if (!isSquare(ms, names.length)) {
+    throw new UsageError(`"ms" must have ${names.length} rows of ${names.length} delays from 0, one for each zone`);
+  }
+  const members = zones.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, row: names.indexOf(name) })));
+  return {
+    ...others,
+    nodes: members.map(({ node }) => node),
+    ms: members.map((from) => members.map((to) => (from === to ? 0 : ms[from.row]?.[to.row]))),
+  };
 }
 
 /**

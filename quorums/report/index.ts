@@ -1,5 +1,5 @@
 export { type CheckReport, checkReport } from './check-report.ts';
-export { checkText, type NextCommands } from './check-text.ts';
+export { checkText, type NextCommands, requirementLines } from './check-text.ts';
 export { type Circumstances, usualCircumstances } from './circumstances.ts';
 export { type Comparison, comparison } from './comparison.ts';
 export { comparisonText } from './comparison-text.ts';
@@ -9,5 +9,6 @@ export { listText } from './list-text.ts';
 export { priceOf } from './price.ts';
 export { roundsReport, roundsText } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
-export { todayOf, type ZonesKept } from './zones-kept.ts';
+export { witnessText } from './witness-text.ts';
+export { todayOf, type ZonesKept, zonesKept } from './zones-kept.ts';
 export { lostText, zonesText } from './zones-text.ts';

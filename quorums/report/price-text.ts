@@ -36,10 +36,18 @@ function crashNotes(price: Price): readonly string[] {
   const zones = zoneFailure === null ? '' : `, and each zone with all of its nodes ${percent(zoneFailure)}`;
   return [
     `Enough nodes up: probability, if each node is down ${percent(failure)} of the time${zones}, independently.`,
+    ...leaderNote(price),
     ...(frail.length === 0
       ? []
       : [`WARNING: the crash of a single node may stop the ${frail.map(([name]) => name).join(' and the ')}.`]),
   ];
+}
+
+/** Every path needs a leader, if only to open a fast round and to recover collisions. */
+function leaderNote(price: Price): readonly string[] {
+  const crashes = price.paths.leaderChange?.crashesSurvived ?? Number.POSITIVE_INFINITY;
+  const isWeakest = pricedPaths(price).some(([, { crashesSurvived }]) => (crashesSurvived ?? 0) > crashes);
+  return isWeakest ? ['If the leader is among the crashed nodes, the cluster needs a leader change to go on.'] : [];
 }
 
 function costRows(price: Price): readonly (readonly (string | number)[])[] {

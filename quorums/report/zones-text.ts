@@ -15,7 +15,7 @@ export function lostHeadline(kept: ZonesKept | null): string | null {
 export function lostText(kept: ZonesKept | null): string | null {
   if (kept === null || kept.lost.length === 0) return null;
   const reason = `${pathsText(kept.lost)}, which goes on with ${todayText(kept)}`;
-  return kept.keeping === null ? reason : `${reason}; ${keepingText(kept.keeping)}`;
+  return kept.keeping === null ? reason : `${reason}. The nearest alternative: ${keepingText(kept.keeping)}`;
 }
 
 function keepingText({ text, stops }: NonNullable<ZonesKept['keeping']>): string {

@@ -23,11 +23,13 @@ export function askedCircumstances(
   if (zoneFailure !== undefined && !systems.some(({ kind }) => kind === 'zones')) {
     throw new UsageError('--zone-failure needs a system with zones, such as examples/three-zones.json.');
   }
+  const asked = zones === undefined ? null : zonesIn(zones, systems);
+  const known = asked ?? systems.find((system) => system.kind === 'zones')?.zones ?? [];
   return {
     failure: failure === undefined ? usualCircumstances.failure : decimalNumber('--failure', failure, probability),
     zoneFailure: zoneFailure === undefined ? null : decimalNumber('--zone-failure', zoneFailure, probability),
-    delays: latency === undefined ? null : readDelayTable(latency),
-    zones: zones === undefined ? null : zonesIn(zones, systems),
+    delays: latency === undefined ? null : readDelayTable(latency, known),
+    zones: asked,
     today: today === undefined ? null : todayIn(today, systems),
   };
 }

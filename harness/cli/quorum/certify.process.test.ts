@@ -15,5 +15,7 @@ test('an unsafe change is refused at once, with a page', async () => {
   ]);
   const [directory = ''] = readdirSync(join(store, 'certificates'));
   const page = readFileSync(join(store, 'certificates', directory, 'certificate.html'), 'utf8');
+  for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+See it happen: .* break 7\/4\/3\/5/);
+  expect(page).toContain('4 + 4 = 8 &gt; 7');
   expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
 });

@@ -2,12 +2,20 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { durationMs, oneOf, shellQuoted, visibleText } from '#foundation';
 import { examineRounds, type QuorumSystem, systemText } from '#quorums';
-import { type CheckReport, checkReport, comparison, lostText, todayOf } from '#quorums/report';
+import {
+  type CheckReport,
+  checkReport,
+  comparison,
+  lostText,
+  requirementLines,
+  todayOf,
+  witnessText,
+} from '#quorums/report';
 import { exitStatus } from '../../judge/exit-status.ts';
 import { environmentNames } from '../../plan/environment-names.ts';
 import { newDirectory, writeJson } from '../../run/run-store.ts';
 import { timeStamp } from '../carry-out.ts';
-import { environmentNamed } from '../environment-named.ts';
+import { defaultEnvironment, environmentNamed } from '../environment-named.ts';
 import { Interrupts } from '../interrupts.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { askedSystem } from './asked-system.ts';
@@ -17,7 +25,7 @@ import { performTests } from './certify/perform-tests.ts';
 
 /** The options of `quorum certify` as parsed by commander. */
 export type CertifyOptions = AskedCircumstances &
-  Readonly<{ environment: string; system?: string; timeLimit: string; store: string; json?: boolean }>;
+  Readonly<{ environment?: string; system?: string; timeLimit: string; store: string; json?: boolean }>;
 
 /**
  * Examines a change of the quorums, and writes a page for the change request. Returns 0 if nothing speaks against it, 1 if something does,
@@ -27,7 +35,11 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   const candidate = askedSystem(file, {});
   const circumstances = askedCircumstances(options, [candidate]);
   const today = todayOf(candidate, circumstances);
-  const environment = oneOf('--environment', options.environment, environmentNames);
+  const environment = oneOf(
+    '--environment',
+    options.environment ?? (await defaultEnvironment()).name,
+    environmentNames,
+  );
   const timeLimitMs = durationMs('--time-limit', options.timeLimit);
   const store = resolve(options.store);
   const started = new Date();
@@ -36,6 +48,7 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page has what is known so far' });
   const report = checkReport(candidate, { ...circumstances, today });
   const lost = lostText(report.zones);
+  if (lost !== null) say(`DO NOT: ${lost}. The tests run nevertheless; Ctrl-C writes the page at once.`);
   const isSafe = report.safety === 'safe';
   const tests = isSafe
     ? await performTests({
@@ -56,11 +69,16 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
     version: 1,
     startedAt: started.toISOString(),
     tookMs: Math.round(nowMs()),
-    command: commandOf(file, options),
+    command: commandOf(file, { ...options, environment }),
     candidate: systemText(candidate),
     today: systemText(today),
     safety: report.safety,
     objection: isSafe ? null : objectionIn(report),
+    proof: {
+      today: requirementLines(today, checkReport(today, circumstances)),
+      candidate: requirementLines(candidate, report),
+    },
+    counterexample: counterexampleIn(report, file),
     comparison: comparison(today, candidate, circumstances),
     zones: report.zones,
     ...tests,
@@ -92,6 +110,11 @@ function objectionIn({ reason, consequence, nearestSafe }: CheckReport): string 
   return `the quorums are unsafe: ${harm}; the nearest safe ones are ${nearestSafe.map(({ text }) => text).join(' or ')}`;
 }
 
+function counterexampleIn({ witness }: CheckReport, file: string): readonly string[] {
+  if (witness === null) return [];
+  return [...witnessText(witness), `See it happen: npx ballotproof quorum break ${shellQuoted(file)} --run`];
+}
+
 /** Nodes with both settings may lead in any order. */
 function changeOverText(today: QuorumSystem, candidate: QuorumSystem): string {
   const orders = [
@@ -115,13 +138,20 @@ function notCovered({ system, latency, zones, environment }: CertifyOptions): re
     ...(environment === 'sim' && system === undefined ? ['Real nodes: all of these were simulated.'] : []),
     ...(system === undefined
       ? ['Your own implementation: certify it with --system, or check its votes with "ballotproof check --claims".']
-      : ['The votes of the nodes: only what clients saw was judged.', 'Random clusters in the simulator.']),
+      : [
+          'Whether these nodes use the new quorums: their definition decides that.',
+          'The votes of the nodes: only what clients saw was judged.',
+          'Random clusters in the simulator.',
+        ]),
     ...(system === undefined && latency === undefined ? ['The delays between your nodes: --latency takes them.'] : []),
     ...(system === undefined && latency !== undefined
       ? ['Faults while messages take as long as between your nodes: only the answer times were measured so.']
       : []),
     ...(system === undefined ? [] : ['The delays between your nodes, and how long clients wait for answers.']),
-    ...(zones === undefined ? ['Which nodes may fail together: --zones takes them.'] : []),
+    ...(zones === undefined
+      ? ['Which nodes may fail together: --zones takes them.']
+      : ['The loss of a whole zone: it was computed, not tried.']),
+    'The change itself, from the old quorums to the new ones.',
     'The load of your clients, and faults that last longer than the tests.',
   ];
 }
@@ -139,13 +169,9 @@ function print(
   certificate: Certificate,
   { page, isJson }: Readonly<{ page: string; isJson: boolean }>,
 ): void {
-  if (isJson) {
-    process.stdout.write(`${JSON.stringify({ ...certificate, page })}\n`);
-    say(`${words}: ${reason}`);
-    say(`Page: ${page}`);
-    return;
-  }
-  process.stdout.write(visibleText(`${words}: ${reason}.\nPage: ${page}\n`));
+  const lines = [`${words}: ${reason}.`, ...certificate.counterexample.map((line) => `  ${line}`), `Page: ${page}`];
+  if (isJson) process.stdout.write(`${JSON.stringify({ ...certificate, page })}\n`);
+  (isJson ? process.stderr : process.stdout).write(visibleText(`${lines.join('\n')}\n`));
 }
 
 function say(line: string): void {

@@ -22,14 +22,18 @@ const systemOptions = [
   ['--quorums <file>', 'same as the argument [file], for consistency with "ballotproof run"'],
 ] as const;
 
+const zoneOptions = [
+  ['--zones <zones>', 'groups of nodes that may fail together: their sizes, such as 3,2,2, or "a=n1,n2;b=n3"'],
+  ['--today <quorums>', 'with zones: the quorums that you have now, to compare with (default: majorities)'],
+] as const;
+
 const priceOptions = [
   ['--failure <p>', 'probability that a node is down, 0 to 1 (default: 0.01)'],
   ['--zone-failure <p>', 'probability that a whole zone is down, 0 to 1 (default: 0)'],
-  ['--zones <zones>', 'groups of nodes that may fail together: their sizes, such as 3,2,2, or "a=n1,n2;b=n3"'],
-  ['--today <quorums>', 'with zones: the quorums that you have now, to compare with (default: majorities)'],
+  ...zoneOptions,
   [
     '--latency <file>',
-    'JSON file with one-way delays in ms: {"nodes": [names], "ms": [one row for each node]}, optionally "leader", "clients"',
+    'JSON file with one-way delays in ms: {"nodes" or "zones": [names], "ms": [one row for each]}, optionally "leader", "clients"',
   ],
 ] as const;
 
@@ -117,6 +121,8 @@ function addMeasure(quorum: Command, end: (status: number) => void): void {
       'for each path, kill as many nodes as it survives, then one more, and compare the progress with the prediction',
     )
     .option('--environment <name>', environmentHelp)
+    .option(...zoneOptions[0])
+    .option(...zoneOptions[1])
     .option('--seed <n>', 'seed of the measurement (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
@@ -147,7 +153,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
   withPrices(quorum.command('certify').argument('<new>', fileHelp))
     .description('examine a change of the quorums, and write a page for the change request')
     .option('--time-limit <duration>', 'time for everything, such as 20m', '20m')
-    .option('--environment <name>', 'docker, process or sim: where the nodes run', 'process')
+    .option('--environment <name>', environmentHelp)
     .option('--system <file>', 'test your own system instead of the built-in node')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)

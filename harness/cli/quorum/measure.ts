@@ -1,17 +1,20 @@
 import { randomInt } from 'node:crypto';
 import { wholeNumber } from '#foundation';
 import { systemJson, systemText } from '#quorums';
+import { lostText, type ZonesKept, zonesKept, zonesText } from '#quorums/report';
 import { exitStatus } from '../../judge/exit-status.ts';
 import { timeStamp } from '../carry-out.ts';
 import { defaultEnvironment, environmentNamed } from '../environment-named.ts';
 import { Interrupts } from '../interrupts.ts';
 import { removeAllLeftOvers } from '../remove-all-left-overs.ts';
+import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { type AskedSystem, askedSystem } from './asked-system.ts';
 import { type AvailabilityRow, compareWithPrediction, comparisonTable } from './measure/compare-with-prediction.ts';
 import { measureAvailability } from './measure/measure-availability.ts';
 
 /** The options of `quorum measure` as parsed by commander. */
 export type MeasureOptions = AskedSystem &
+  Pick<AskedCircumstances, 'zones' | 'today'> &
   Readonly<{ environment?: string; seed?: string; store: string; json?: boolean }>;
 
 /** The output of `quorum measure --json`. */
@@ -22,6 +25,8 @@ export type MeasureResults = Readonly<{
   seed: number;
   outcome: 'agrees' | 'contradicted' | 'unmeasured';
   rows: readonly AvailabilityRow[];
+  /** What the loss of one zone stops, computed from the quorums; null: no zones are known. */
+  zones: ZonesKept | null;
   /** The directories of the clusters, one per path. */
   directories: readonly string[];
 }>;
@@ -38,6 +43,7 @@ const statuses = {
  */
 export async function measureCommand(file: string | undefined, options: MeasureOptions): Promise<number> {
   const system = askedSystem(file, options);
+  const zones = zonesKept(system, askedCircumstances(options, [system]));
   const seed =
     options.seed === undefined ? randomInt(2 ** 31) : wholeNumber('--seed', options.seed, 0, Number.MAX_SAFE_INTEGER);
   const environment = await environmentNamed(options.environment ?? (await defaultEnvironment()).name, ['kill']);
@@ -63,13 +69,24 @@ export async function measureCommand(file: string | undefined, options: MeasureO
       seed,
       outcome,
       rows,
+      zones,
       directories,
     };
     process.stdout.write(`${JSON.stringify(results)}\n`);
   } else {
-    process.stdout.write(`${[...comparisonTable(rows), sentences[outcome]].join('\n')}\n`);
+    process.stdout.write(`${[...comparisonTable(rows), sentences[outcome], ...zoneLines(zones, rows)].join('\n')}\n`);
   }
   return statuses[outcome];
+}
+
+function zoneLines(zones: ZonesKept | null, rows: readonly AvailabilityRow[]): readonly string[] {
+  if (zones === null) return [];
+  const lost = lostText({ ...zones, keeping: null });
+  return [
+    ...zonesText(zones, [...new Set(rows.map(({ path }) => path))]),
+    ...(lost === null ? [] : [`  Before you change: ${lost}.`]),
+    '  This table is computed from the quorums. "run --nemesis kill@zone" tries it.',
+  ];
 }
 
 const sentences = {

@@ -5,6 +5,7 @@ const facts: AnswerTimeFacts = {
   setting: 'N=7 L=4 R=4 F=6',
   path: 'fast',
   mediansMs: [90, 70, 82],
+  rates: [100],
   predictedMs: 80,
   withoutDelaysMs: null,
   tasksPerProcessor: 0.5,

@@ -9,6 +9,8 @@ export type AnswerTime = Readonly<{
   leastMs: number;
   mostMs: number;
   runs: number;
+  /** With many clients at once. */
+  writesPerSecond: Readonly<{ median: number; least: number; most: number }>;
   /** From the delays between the nodes alone; null: they are unknown. */
   predictedMs: number | null;
   /** Whether measurement and prediction differ by at most a fifth; null: there is no prediction. */
@@ -22,6 +24,8 @@ export type AnswerTimeFacts = Readonly<{
   path: AnswerTime['path'];
   /** The median of each run. */
   mediansMs: readonly number[];
+  /** The writes per second of each run. */
+  rates: readonly number[];
   predictedMs: number | null;
   /** The same without delays between the nodes; null: it was not measured. */
   withoutDelaysMs: number | null;
@@ -35,7 +39,7 @@ const busyTasksPerProcessor = 1;
 
 /** Compares the measured answer times of a path with the prediction. Pure. */
 export function answerTime(facts: AnswerTimeFacts): AnswerTime {
-  const { setting, path, mediansMs, predictedMs } = facts;
+  const { setting, path, mediansMs, rates, predictedMs } = facts;
   const { median: medianMs } = medianInterval(mediansMs);
   const agrees = predictedMs === null ? null : isNear(medianMs, predictedMs);
   return {
@@ -45,6 +49,7 @@ export function answerTime(facts: AnswerTimeFacts): AnswerTime {
     leastMs: Math.min(...mediansMs),
     mostMs: Math.max(...mediansMs),
     runs: mediansMs.length,
+    writesPerSecond: { median: medianInterval(rates).median, least: Math.min(...rates), most: Math.max(...rates) },
     predictedMs,
     agrees,
     reason: agrees === false && predictedMs !== null ? reasonFor(medianMs, predictedMs, facts) : null,

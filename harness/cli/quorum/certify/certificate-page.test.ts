@@ -18,6 +18,8 @@ const certificate: Certificate = {
   safety: 'safe',
   objection: null,
   comparison: comparison(today, candidate, usualCircumstances),
+  proof: { today: [], candidate: [] },
+  counterexample: [],
   zones: null,
   trials: [],
   controls: [],
@@ -35,6 +37,7 @@ const facts: AnswerTimeFacts = {
   setting: 'N=5 L=3 R=3 F=4',
   path: 'fast',
   mediansMs: [42, 44, 41],
+  rates: [200, 210, 190],
   predictedMs: 40,
   withoutDelaysMs: 21,
   tasksPerProcessor: 0,
@@ -59,4 +62,14 @@ test('the page shows predicted and measured answer times side by side, and why t
 test('without delays there is nothing to compare, and no column for it', () => {
   const [cells] = answerTimeRows([answerTime({ ...facts, predictedMs: null })]);
   expect(cells).toEqual([facts.setting, 'fast path', '42.0 ms', '41.0 to 44.0 ms']);
+});
+
+test.each([
+  [[250, 260, 240], '200 writes a second, and 250 today. The new quorums were slower in every run.'],
+  [[250, 260, 205], 'this may be noise'],
+])('the throughput is compared with that of today, %j', (rates, sentence) => {
+  const measured = [answerTime(facts), answerTime({ ...facts, setting: certificate.today, path: 'classic', rates })];
+  expect(certificatePage({ ...certificate, measured }, { verdict: 'valid', words: '', reason: '' })).toContain(
+    sentence,
+  );
 });

@@ -1,8 +1,10 @@
 import { escapedXml } from '#foundation';
 import { zonesText } from '#quorums/report';
 import { htmlPage } from '../../../report/page/html-page.ts';
+import { throughputClients } from '../measure/measure-throughput.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
+import { measuredSentences } from './measured-sentences.ts';
 
 type Cell = string | number;
 
@@ -11,21 +13,28 @@ const rareFraction = 0.05;
 /** The page to attach to a change request. It needs nothing else. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
+  const { proof, counterexample } = certificate;
   const title = `${today} → ${candidate}`;
   return htmlPage(title, [
     `<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${escapedXml(reason)}.</h1>
 <p class="faint">Change of the quorums from ${escapedXml(today)} to ${escapedXml(candidate)}, examined on ${escapedXml(startedAt.slice(0, 10))}</p></header>
+${counterexample.length === 0 ? '' : `<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${comparisonSection(certificate)}
 ${zonesSection(certificate)}
+<h2>Changing over</h2>
+<p>${escapedXml(changeOver)}</p>
 ${measuredSection(certificate)}
+${throughputSection(certificate)}
+<h2>Proof and margins</h2>
+<p>New: ${escapedXml(candidate)}</p>${preformatted(proof.candidate)}
+<p>Today: ${escapedXml(today)}</p>${preformatted(proof.today)}
 <h2>What was tried</h2>
 <p>${escapedXml(nodes)}</p>
-${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'Nothing: there was no time.')}
+${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'Nothing: only safe quorums are tested.')}
+${tightEvents(certificate)}
 <h2>Would these tests notice a mistake?</h2>
 <p>The same random clusters with something broken on purpose:</p>
 ${table([['Broken on purpose', 'Noticed in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests are worth more' : ''}`])], 'Not tried.')}
-<h2>Changing over</h2>
-<p>${escapedXml(changeOver)}</p>
 <h2>Not covered</h2>
 <ul>${notCovered.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 <h2>Repeat it</h2>
@@ -35,13 +44,16 @@ ${list([...trials, ...controls].map((one) => one.command))}`,
 }
 
 /** Both settings side by side; the better value of each row is named. */
-function comparisonSection({ comparison, candidate, today }: Certificate): string {
+function comparisonSection({ comparison, candidate, today, measured }: Certificate): string {
   const rows = comparison.rows.map(({ name, texts, better }): readonly Cell[] => [
     name,
     ...texts,
     better === 'A' ? 'today' : better === 'B' ? 'new' : '',
   ]);
-  const inShort = gainsAndLosses(comparison.a.price, comparison.b.price);
+  const inShort = [
+    ...gainsAndLosses(comparison.a.price, comparison.b.price),
+    ...measuredSentences({ measured, today, candidate }),
+  ];
   return `<h2>What you gain and lose</h2>
 <ul>${inShort.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 ${table([['', `Today: ${today}`, `New: ${candidate}`, 'Better'], ...rows], '')}
@@ -78,7 +90,7 @@ function zonesSection({ zones, comparison }: Certificate): string {
     (path) => comparison.b.price.paths[path] !== null,
   );
   const [, heading = '', ...lines] = zonesText(zones, paths);
-  return `<h2>${escapedXml(heading)}</h2><pre class="scroll">${lines.map((line) => escapedXml(line.slice(2))).join('\n')}</pre>`;
+  return `<h2>${escapedXml(heading)}</h2>${preformatted(lines.map((line) => line.slice(2)))}`;
 }
 
 function measuredSection({ measured, delaysFrom, environment }: Certificate): string {
@@ -98,6 +110,30 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): st
 <p>One client at a time on ${environment === 'sim' ? 'simulated nodes, in their time' : 'this machine'}, with both settings by turns and all nodes up: the median.
 ${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages took as long as between your nodes, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
 ${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
+}
+
+function throughputSection({ measured }: Certificate): string {
+  if (measured.length === 0) return '';
+  const rows = measured.map(({ setting, path, runs, writesPerSecond: { median, least, most } }): readonly Cell[] => [
+    setting,
+    `${path} path`,
+    Math.round(median),
+    runs === 1 ? '-' : `${Math.round(least)} to ${Math.round(most)}`,
+  ]);
+  return `<h2>Throughput</h2>
+<p>The same clusters with ${throughputClients} clients at once. On the fast path their writes may collide.</p>
+${table([['Setting', 'Path', 'Writes a second', 'All runs'], ...rows], '')}`;
+}
+
+function tightEvents({ trials }: Certificate): string {
+  const counts = trials.flatMap(({ tight }) => tight ?? []);
+  if (counts.length === 0) return '';
+  const total = (kind: 'classic' | 'fast'): number => counts.reduce((sum, count) => sum + count[kind], 0);
+  return `<p>Tight events: ${total('classic')} on the classic path, ${total('fast')} on the fast path. In each, a smallest quorum decided, and a new leader had to find that decision with a smallest quorum. Wrong quorums lose writes there.</p>`;
+}
+
+function preformatted(lines: readonly string[]): string {
+  return `<pre class="scroll">${lines.map(escapedXml).join('\n')}</pre>`;
 }
 
 function inMs(value: number): string {

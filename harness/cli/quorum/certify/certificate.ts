@@ -9,6 +9,8 @@ export type Trial = Readonly<{
   command: string;
   verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
   sentence: string;
+  /** Decisions by a smallest quorum that the next leader had to find with a smallest quorum. Absent: not counted. */
+  tight?: Readonly<{ classic: number; fast: number }>;
 }>;
 
 /** Something broken on purpose, under the same tests: how often they noticed. */
@@ -25,6 +27,10 @@ export type Certificate = Readonly<{
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null: it is safe. */
   objection: string | null;
+  /** The conditions for safety with their margins, as lines. */
+  proof: Readonly<Record<'today' | 'candidate', readonly string[]>>;
+  /** Quorums that share no node, and the command that breaks them, as lines; empty unless the candidate is unsafe. */
+  counterexample: readonly string[];
   comparison: Comparison;
   zones: ZonesKept | null;
   trials: readonly Trial[];

@@ -47,7 +47,7 @@ function crashSentence(old: PathPrice, next: PathPrice, names: Names): readonly 
   const [was, will] = [old.crashesSurvived, next.crashesSurvived];
   const losesZone = old.survivesAnyZone === true && next.survivesAnyZone === false;
   if (was === null || will === null || (was === will && !losesZone)) return [];
-  const zone = losesZone ? `, and not the loss of any zone, which ${names.old} survives` : '';
+  const zone = losesZone ? `. The loss of one zone can stop it, unlike ${names.old}` : '';
   return [`${names.next} survives ${crashes(will)}, ${names.old} ${crashes(was)}${zone}.`];
 }
 

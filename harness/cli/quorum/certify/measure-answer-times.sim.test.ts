@@ -40,6 +40,9 @@ test('both settings are measured by turns, and agree with the prediction if the 
   ]);
   expect(said.slice(0, 3)).toEqual(said.slice(3, 6));
   expect(said).toHaveLength(9);
+  // 11 clients at the leader wait for two delays of 30 ms, and 21 others for four: at most 358 writes a second.
+  expect(times[2]?.writesPerSecond.median).toBeGreaterThan(300);
+  expect(times[2]?.writesPerSecond.median).toBeLessThan(358);
 });
 
 test('short delays do not agree, and the time without delays tells why', async () => {

@@ -20,7 +20,7 @@ export type AnswerTimesRequest = Readonly<{
   say: (line: string) => void;
 }>;
 
-type Measured = Readonly<{ setting: QuorumSystem; path: AnswerTime['path']; mediansMs: number[] }>;
+type Measured = Readonly<{ setting: QuorumSystem; path: AnswerTime['path']; mediansMs: number[]; rates: number[] }>;
 
 const turns = 3;
 
@@ -32,14 +32,16 @@ export async function measureAnswerTimes(request: AnswerTimesRequest): Promise<r
   const { settings, delays, hasTime, say } = request;
   const measured = settings.flatMap((setting): readonly Measured[] => {
     const paths = usesFastRounds(setting) ? (['classic', 'fast'] as const) : (['classic'] as const);
-    return paths.map((path) => ({ setting, path, mediansMs: [] }));
+    return paths.map((path) => ({ setting, path, mediansMs: [], rates: [] }));
   });
   for (let turn = 1; turn <= turns; turn += 1) {
     for (const one of measured) {
       if (!hasTime()) break;
       say(`answer times of the ${one.path} path with ${systemText(one.setting)}`);
-      const medianMs = await measuredOnce(request, one, { delays, seed: turn });
-      if (medianMs !== null) one.mediansMs.push(medianMs);
+      const run = await measuredOnce(request, one, { delays, seed: turn });
+      if (run === null) continue;
+      one.mediansMs.push(run.medianMs);
+      one.rates.push(run.writesPerSecond);
     }
   }
   const times: AnswerTime[] = [];
@@ -60,8 +62,8 @@ async function compared(request: AnswerTimesRequest, measured: Measured): Promis
   const time = answerTime(facts);
   if (time.agrees !== false || !hasTime()) return time;
   say(`the same without delays between the nodes: the ${measured.path} path with ${facts.setting}`);
-  const withoutDelaysMs = await measuredOnce(request, measured, { delays: null, seed: turns + 1 });
-  return answerTime({ ...facts, withoutDelaysMs });
+  const run = await measuredOnce(request, measured, { delays: null, seed: turns + 1 });
+  return answerTime({ ...facts, withoutDelaysMs: run?.medianMs ?? null });
 }
 
 /** As `quorum check --latency` shows it. */
@@ -74,10 +76,11 @@ async function measuredOnce(
   { environment, store, startedAt, signal, say }: AnswerTimesRequest,
   { setting, path }: Measured,
   { delays, seed }: Readonly<{ delays: DelayTable | null; seed: number }>,
-): Promise<number | null> {
+): Promise<Readonly<{ medianMs: number; writesPerSecond: number }> | null> {
   const place = { environment, delays, seed, storeDirectory: store, startedAt, signal };
   try {
-    return (await measureLatency({ system: setting, path, ...place })).medianMs;
+    const { medianMs, writesPerSecond } = await measureLatency({ system: setting, path, ...place });
+    return medianMs === null ? null : { medianMs, writesPerSecond };
   } catch (error) {
     if (!signal.aborted && !(error instanceof OperatingError)) throw error;
     if (!signal.aborted && error instanceof Error) say(error.message);

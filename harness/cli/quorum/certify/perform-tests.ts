@@ -29,6 +29,7 @@ export type CertifiedTests = Readonly<{
 type Printed = Readonly<{
   verdict: Trial['verdict'];
   sentence?: string;
+  facts?: Pick<Trial, 'tight'>;
   seeds?: number;
   operations?: number;
   failures?: readonly Readonly<{ message: string }>[];
@@ -37,8 +38,8 @@ type Printed = Readonly<{
 type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
 
 const controlSeeds = 100;
-/** Broken protocols whose bugs need other quorums than the nearest unsafe ones. */
-const brokenProtocols = ['amnesia', 'unsynced-vote', 'no-k2a', 'early-answer'] as const;
+/** Broken protocols that do harm with any quorums. */
+const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
 /** The parts of the time for real nodes, which need a minimum, and of the rest for what is broken on purpose. */
 const shares = { realNodes: 0.4, controls: 0.4 } as const;
 /** A hunt needs a moment to start and to end. */
@@ -117,7 +118,7 @@ function controlsOf(candidate: QuorumSystem): readonly PlannedControl[] {
     })),
     ...brokenProtocols.map((name) => ({
       what: `the broken protocol ${name} (${mutants.get(name)?.wrongStep})`,
-      flags: ['--mutant', name],
+      flags: [...flagsOf(candidate), '--mutant', name],
     })),
   ];
 }
@@ -166,11 +167,13 @@ async function ran(request: CertifiedTests, forSeconds: number, withinMs: number
   const args = runArgs(request, forSeconds);
   const limits = { timeLimitMs: withinMs, signal: request.signal };
   const { printed, complaint } = await runForJson<Printed>([...args, '--store', request.store], limits);
+  const tight = printed?.facts?.tight;
   return {
     what: nodesOf(request),
     command: commandOf(args),
     verdict: printed?.verdict ?? 'failed',
     sentence: printed?.sentence ?? complaint,
+    ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
   };
 }
 

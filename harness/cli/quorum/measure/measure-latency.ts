@@ -7,6 +7,7 @@ import { preparePaxosRun } from '../../../built-in/prepare-paxos-run.ts';
 import { openRun, writeJson } from '../../../run/run-store.ts';
 import { clientOf, clientsDecided } from './decided-operations.ts';
 import { openRound } from './led-cluster.ts';
+import { measureThroughput } from './measure-throughput.ts';
 
 /** The paths on which clients wait for an answer. */
 export type AnsweringPath = 'fast' | 'classic';
@@ -31,6 +32,8 @@ export type MeasuredLatency = Readonly<{
   /** Number of operations, and of those that were decided on this path and answered. */
   operations: number;
   onPath: number;
+  /** Afterwards, with many clients at once. */
+  writesPerSecond: number;
 }>;
 
 const operationsPerHome = 5;
@@ -64,11 +67,13 @@ export async function measureLatency(request: LatencyRequest): Promise<MeasuredL
     signal,
   );
   await openRound(cluster, nameOf(geography?.leader ?? 0), { kind: path, signal });
+  const homes = geography === null ? nodes : geography.homes.map(nameOf);
   const waited = await waitingTimes(cluster, {
-    homes: geography === null ? nodes : geography.homes.map(nameOf),
+    homes,
     settleMs: settleMs + Math.max(0, ...(geography?.delaysMs.flat() ?? [])),
     signal,
   });
+  const writesPerSecond = await measureThroughput(cluster, homes, signal);
   const { traces } = await readPaxosFiles(await cluster.collect(signal));
   const decided = clientsDecided(traces, path === 'fast' ? 1 : 0, window);
   const onPath = waited.map((ofHome) => ofHome.filter(({ client, isAnswered }) => isAnswered && decided.has(client)));
@@ -77,6 +82,7 @@ export async function measureLatency(request: LatencyRequest): Promise<MeasuredL
     medianMs: medians.includes(Number.NaN) ? null : medianInterval(medians).median,
     operations: waited.flat().length,
     onPath: onPath.flat().length,
+    writesPerSecond,
   };
   writeJson(`${directory}/latency.json`, measured);
   return measured;
