@@ -4,7 +4,7 @@ import { drawScenario } from './draw-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 import type { SimOperation, SimScenario } from './sim-scenario.ts';
 
-const linkMs = 1;
+const linkMs = 5;
 const syncMs = 0.3;
 
 /** The longest time from a request to its answer. */
@@ -63,7 +63,7 @@ test('votes that everybody hears answer a write after two delays while another n
     [{ from: node }, { to: node }].map((match) => ({ match, action: { kind: 'delay', byMs: farMs - linkMs } }));
   const operations = [0, 1].map(
     (which): SimOperation => ({
-      atMs: 1_000 + 2 * which,
+      atMs: 1_000 + (linkMs + 1) * which,
       client: which,
       node: which === 0 ? 'n2' : 'n3',
       f: 'write',
