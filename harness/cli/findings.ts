@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { Command } from 'commander';
-import { OperatingError, shellQuoted, suggestion, textTable, UsageError, wholeNumber } from '#foundation';
+import { OperatingError, shellQuoted, suggestion, textTable, UsageError, visibleText, wholeNumber } from '#foundation';
 import { type Finding, findingArguments, findingOptions, findings } from '#systems';
 import { exitStatus } from '../judge/exit-status.ts';
 import { verdictSentence } from '../report/summary.ts';
@@ -53,7 +53,11 @@ export async function findingsCommand(
       count,
       signal: interrupts.stop,
       say: (attempt, isControl) => say(`${finding.name}, ${attempt}: ${commandText(finding, isControl)}`),
-      tryOnce: (isControl) => tryOnce(finding, isControl, { store, interrupts }),
+      tryOnce: async (isControl) => {
+        const tried = await tryOnce(finding, isControl, { store, interrupts });
+        say(`${tried.verdict}: ${visibleText(tried.sentence)}`);
+        return tried;
+      },
     });
     reports.push(report);
     process.stdout.write(json === true ? `${JSON.stringify(report)}\n` : reportText(finding, report));
