@@ -306,9 +306,11 @@ function drawLanes(): void {
     const y = lanesTop() + node * lanePx;
     pen.fillStyle = colour(node < nodes.length ? '--lane' : '--line');
     pen.fillRect(left, y + 2, right - left, lanePx - 4);
-    if (pen.measureText(text).width + 6 > right - left) continue;
+    const labels = node < nodes.length ? [text] : [text, text.split(' ')[0] ?? '']; // a leader also without its round
+    const label = labels.find((each) => pen.measureText(each).width + 6 <= right - left);
+    if (label === undefined) continue;
     pen.fillStyle = colour('--ink');
-    pen.fillText(text, left + 3, y + 13);
+    pen.fillText(label, left + 3, y + 13);
   }
 }
 
