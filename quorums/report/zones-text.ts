@@ -14,7 +14,10 @@ export function lostHeadline(kept: ZonesKept | null): string | null {
 /** The same as the reason against a change, with the nearest setting that loses nothing. */
 export function lostText(kept: ZonesKept | null): string | null {
   if (kept === null || kept.lost.length === 0) return null;
-  const reason = `${pathsText(kept.lost)}, which goes on with ${todayText(kept)}`;
+  const [largest, second] = kept.zones.toSorted((one, other) => other.nodes.length - one.nodes.length);
+  const name = largest?.nodes.length === second?.nodes.length ? null : largest?.name;
+  const lost = kept.lost.map(({ path, zone }) => ({ path, zone: zone === name ? `the largest zone (${zone})` : zone }));
+  const reason = `${pathsText(lost)}, which goes on with ${todayText(kept)}`;
   return kept.keeping === null ? reason : `${reason}. The nearest alternative: ${keepingText(kept.keeping)}`;
 }
 

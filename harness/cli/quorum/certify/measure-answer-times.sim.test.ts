@@ -43,6 +43,8 @@ test('both settings are measured by turns, and agree with the prediction if the 
   // 11 clients at the leader wait for two delays of 30 ms, and 21 others for four: at most 358 writes a second.
   expect(times[2]?.writesPerSecond.median).toBeGreaterThan(300);
   expect(times[2]?.writesPerSecond.median).toBeLessThan(358);
+  // Colliding writes are answered too, after about five delays.
+  expect(times[1]?.writesPerSecond.median).toBeGreaterThan(150);
 });
 
 test('short delays do not agree, and the time without delays tells why', async () => {

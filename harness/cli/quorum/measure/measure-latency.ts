@@ -6,7 +6,7 @@ import { paxosSystem, readPaxosFiles } from '#systems';
 import { preparePaxosRun } from '../../../built-in/prepare-paxos-run.ts';
 import { openRun, writeJson } from '../../../run/run-store.ts';
 import { clientOf, clientsDecided } from './decided-operations.ts';
-import { openRound } from './led-cluster.ts';
+import { openRound, steeringOf } from './led-cluster.ts';
 import { measureThroughput } from './measure-throughput.ts';
 
 /** The paths on which clients wait for an answer. */
@@ -73,6 +73,7 @@ export async function measureLatency(request: LatencyRequest): Promise<MeasuredL
     settleMs: settleMs + Math.max(0, ...(geography?.delaysMs.flat() ?? [])),
     signal,
   });
+  await steeringOf(cluster).letGo(); // steered nodes recover no collisions
   const writesPerSecond = await measureThroughput(cluster, homes, signal);
   const { traces } = await readPaxosFiles(await cluster.collect(signal));
   const decided = clientsDecided(traces, path === 'fast' ? 1 : 0, window);
