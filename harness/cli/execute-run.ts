@@ -1,6 +1,7 @@
 import { OperatingError, UsageError } from '#foundation';
 import type { Cluster, Environment, System } from '#ports';
 import { ownWorkloads, type PaxosPlan } from '#systems';
+import { withNodeLog } from '../environments/with-node-log.ts';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { performScript } from '../replay/play/perform-script.ts';
@@ -18,7 +19,6 @@ import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
-import { withNodeLog } from '../run/with-node-log.ts';
 import { workloadOf } from '../run/workloads.ts';
 import { faultsOfPlan } from './environment-named.ts';
 

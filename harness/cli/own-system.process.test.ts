@@ -49,6 +49,25 @@ describe('a system of processes', () => {
     expect(status).toBe(254);
   });
 
+  test('is refused with the end of a log if its client fails', async () => {
+    const path = join(folder, 'client.yaml');
+    const start = ': {address} {port}; until [ -e n1.up ]; do sleep 0.1; done';
+    const client = `${start}; while read -r line; do echo '{"type":"ok","value":null}'; done`; // never reads what it wrote
+    writeFileSync(path, JSON.stringify({ process: `echo here I am; touch {node}.up; ${command}`, client }));
+    const { status, stderr } = await callBallotproof(
+      'run',
+      '--system',
+      path,
+      '--nemesis',
+      'none',
+      '--time-limit',
+      '1',
+      '--store',
+      folder,
+    );
+    expect([status, stderr]).toEqual([254, expect.stringContaining('The log of n1 ends with: here I am')]);
+  });
+
   test('that does not start leaves no secret in its log', async () => {
     process.env[secret] = 'swordfish';
     const { status, stderr } = await run(`echo {${secret}}; exit 3`, '--nemesis', 'none', '--time-limit', '3');

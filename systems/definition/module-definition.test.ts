@@ -19,6 +19,8 @@ const cases = {
     `export default { comand: '', image: 'x', ${rest} };`,
     'unknown key "comand"; did you mean "command"',
   ],
+  'port.mjs': [`export default { port: 80, image: 'x', ${rest} };`, '"port" exists only in YAML'],
+  'files.mjs': [`export default { files: {}, image: 'x', ${rest} };`, '"files" has to be a function, such as'],
   'nothing.mjs': ['export const a = 1;', 'nothing.mjs: it has to export its definition'],
   'no-image.mjs': [`export default { ${rest} };`, 'it names no image'],
   'throws.mjs': ['\nthrow new Error("no driver");', 'throws.mjs:2: no driver'],

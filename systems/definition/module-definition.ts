@@ -107,8 +107,8 @@ function objectionTo(definition: unknown): string | null {
   if (typeof definition !== 'object' || definition === null) {
     return 'it has to export its definition: "export default defineSystem({ ... })".';
   }
-  const unknownKey = Object.keys(definition).find((key) => !Object.hasOwn(keys, key));
-  if (unknownKey !== undefined) return `unknown key "${unknownKey}"; ${suggestion(unknownKey, Object.keys(keys))}`;
+  const [wrongKey] = Object.entries(definition).flatMap(([key, value]) => keyObjection(key, value) ?? []);
+  if (wrongKey !== undefined) return wrongKey;
   const { packages, image, dockerfile, compose, containers, process, nodes, ready, workloads } =
     definition as Partial<SystemDefinition>;
   const isForeign = compose !== undefined || containers !== undefined;
@@ -117,12 +117,31 @@ function objectionTo(definition: unknown): string | null {
     return 'it names no image; add "packages", "image", "dockerfile", "compose" or "containers", or "process" to run without containers.';
   }
   if (isForeign && origins.length > 1) return '"compose" and "containers" replace an image, and each other.';
-  if (!isForeign && (!Number.isInteger(nodes) || Number(nodes) < 1)) return '"nodes" has to be a number from 1.';
+  if (!isForeign && (!Number.isInteger(nodes) || Number(nodes) < 1))
+    return '"nodes" has to be a number from 1; write "nodes: 3".';
   if (typeof ready !== 'function') return '"ready" has to be a function that says whether a node serves clients.';
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" has to have a client for at least one workload, such as "register".';
   }
   return processesObjection(definition);
+}
+
+/** Keys that are texts in YAML and functions in a module, each with an example. */
+const functionExamples: Readonly<Record<string, string>> = {
+  command: "(node, settings) => 'exec my-store'",
+  process: "(node, settings) => 'exec ./my-store'",
+  files: "(node, settings) => ({ '/path': 'text' })",
+  environment: "(settings, node) => ({ NAME: 'value' })",
+};
+
+function keyObjection(key: string, value: unknown): string | null {
+  if (['port', 'register', 'client', 'tls'].includes(key)) {
+    return `"${key}" exists only in YAML; in a module, "ready" and the clients in "workloads" connect by themselves.`;
+  }
+  if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
+  const example = functionExamples[key];
+  if (example === undefined || value === undefined || typeof value === 'function') return null;
+  return `"${key}" has to be a function, such as ${example}.`;
 }
 
 function processesObjection({ processes, command }: Partial<SystemDefinition>): string | null {

@@ -24,6 +24,7 @@ export function processFaults(names: readonly string[]): Readonly<Record<string,
     names.flatMap((name) => {
       const { launcher, pid, killed } = filesOf(name);
       const send = (signal: string): string => `kill -${signal} -$(cat ${pid})`;
+      // The environment has the log of a node at this path in its container.
       const relaunch = `[ -e ${pid} ] || setsid -f sh ${launcher} >>/node/node.log 2>&1`;
       return [
         [`kill@${name}`, processFault(name, 'gone', { inject: `touch ${killed}; ${send('KILL')}`, heal: relaunch })],

@@ -24,6 +24,7 @@ import { removeLabelled } from '../docker/remove-cluster.ts';
 import { visitedLabel } from '../docker/visited-containers.ts';
 import { NodeFaultInjector } from '../faults/node-fault-injector.ts';
 import { NodeFiles } from '../node-files.ts';
+import { withNodeLog } from '../with-node-log.ts';
 import { startProject } from './compose-project.ts';
 import { FollowingEndpoint } from './following-endpoint.ts';
 import { containersLabelled, serviceLabel } from './foreign-containers.ts';
@@ -88,7 +89,7 @@ export class ForeignCluster implements Cluster {
       readyTimeoutMs: setup.readyTimeoutMs,
       clock: this.clock,
     });
-    await setup.prepare(places());
+    await withNodeLog(this, () => setup.prepare(places()), { system, signal });
   }
 
   connect(node: string): Endpoint {

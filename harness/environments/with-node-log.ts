@@ -1,6 +1,6 @@
 import { hiddenSecrets, UsageError } from '#foundation';
 import type { Cluster, System } from '#ports';
-import { logTail } from '../environments/log-file.ts';
+import { logTail } from './log-file.ts';
 
 const linesMax = 3;
 
