@@ -81,11 +81,12 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
     say('nodes with faults along the quorums');
     return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare);
   };
-  // without a run there is no answer, so the first one goes before the answer times
+  // Without a verdict of a run there is no answer, so the first one, and its repetition, go before the answer times.
   const first = await runsWithin({ leftMs, aroundMs, runsMax: 1, run });
+  const again = first[0]?.verdict === 'unknown' ? await runsWithin({ leftMs, aroundMs, runsMax: 1, run }) : [];
   const measured = system === null ? await answerTimes(request, leftMs) : [];
   const others = await runsWithin({ leftMs, aroundMs, run });
-  const runs = first.length === 0 ? [notRun(request)] : [...first, ...others];
+  const runs = first.length === 0 ? [notRun(request)] : [...first, ...again, ...others];
   return { trials: [...trials, ...runs], controls, measured };
 }
 
