@@ -68,6 +68,9 @@ function violationSection(explanation: ExplanationForms | null): readonly string
   ];
 }
 
+/** One bug can cause a hundred findings, which would push the votes and the diagram out of sight. */
+const findingsShown = 5;
+
 const headings: Readonly<Record<VerdictKind, string>> = {
   invalid: 'What convicts it',
   unknown: 'What is missing for a proof',
@@ -82,8 +85,14 @@ function findingSections({ verdict: decided, findings }: Judgement): readonly st
     // A violation often stops the cluster, so that much else is missing.
     return decided === 'invalid' && kind === 'unknown'
       ? [`<details><summary>Also missing for a proof (${sentences.length})</summary>${list(sentences)}</details>`]
-      : [listSection(headings[kind], sentences)];
+      : [listSection(headings[kind], sentences.slice(0, findingsShown)), ...folded(sentences.slice(findingsShown))];
   });
+}
+
+function folded(sentences: readonly string[]): readonly string[] {
+  return sentences.length === 0
+    ? []
+    : [`<details><summary>${sentences.length} more</summary>${list(sentences)}</details>`];
 }
 
 function chart(data: PageData): string {

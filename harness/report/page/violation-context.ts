@@ -14,7 +14,7 @@ export function violationContext(
     clientSentences[history?.verdict.kind ?? 'unknown'],
     ...(system.violation === null
       ? []
-      : [`Protocol: instance ${system.violation.instance} is at fault. Its votes are below.`]),
+      : [`Protocol: the first violation is in instance ${system.violation.instance}. Its votes are below.`]),
     ...(span === null ? [] : [faultSentence(span, windows)]),
   ];
 }
