@@ -133,8 +133,9 @@ function nodesText(system: string | undefined): string {
     : `The nodes were those of ${system}, with the quorums that its definition gives them.`;
 }
 
-function notCovered({ system, latency, zones, environment }: CertifyOptions): readonly string[] {
+function notCovered({ system, latency, zones, today, environment }: CertifyOptions): readonly string[] {
   return [
+    ...(today === undefined ? ['Your quorums of today: majorities were assumed, and --today takes others.'] : []),
     ...(environment === 'sim' && system === undefined ? ['Real nodes: all of these were simulated.'] : []),
     ...(system === undefined
       ? ['Your own implementation: certify it with --system, or check its votes with "ballotproof check --claims".']

@@ -121,7 +121,7 @@ function throughputSection({ measured }: Certificate): string {
     runs === 1 ? '-' : `${Math.round(least)} to ${Math.round(most)}`,
   ]);
   return `<h2>Throughput</h2>
-<p>The same clusters with ${throughputClients} clients at once. On the fast path their writes may collide.</p>
+<p>The same clusters with ${throughputClients} clients at once, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
 ${table([['Setting', 'Path', 'Writes a second', 'All runs'], ...rows], '')}`;
 }
 

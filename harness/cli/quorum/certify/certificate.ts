@@ -85,6 +85,6 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     words: 'NO OBJECTION FOUND',
     reason: isBuiltIn
       ? `the tests found nothing wrong, and noticed each of ${controls.length} things that were broken on purpose`
-      : 'the tests found nothing wrong; how many mistakes of these nodes they would notice is unknown',
+      : 'the tests found nothing wrong; how many mistakes of these nodes they would notice is unknown, and so is whether the nodes use these quorums',
   };
 }
