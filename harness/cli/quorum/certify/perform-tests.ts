@@ -38,7 +38,7 @@ type Printed = Readonly<{
 type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
 
 const controlSeeds = 100;
-/** Broken protocols that do harm with any quorums. */
+/** Broken protocols that are hunted with the quorums of the candidate. */
 const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
 /** The parts of the time for real nodes, which need a minimum, and of the rest for what is broken on purpose. */
 const shares = { realNodes: 0.4, controls: 0.4 } as const;
