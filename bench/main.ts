@@ -34,6 +34,7 @@ try {
 async function bench(args: readonly string[]): Promise<number> {
   if (args.length === 0 || args.join(' ') === 'start') return measureStart();
   if (args.join(' ') === 'environment') return measured('harness/environments/docker/measure-docker.ts', []);
+  if (args.join(' ') === 'collisions') return measured('harness/cli/measure-collisions.ts', []);
   // a young generation as in the threads of a hunt
   if (args[0] === 'sim')
     return measured('harness/cli/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);

@@ -23,6 +23,8 @@ export type BenchOptions = Readonly<{
 export const benchUsage = `Usage: npm run bench [-- start]
                         start-up time of commands, compared with "node -e 0"; exit status 1: over 5 times as long
        npm run bench -- environment
+       npm run bench -- collisions
+                        waiting times of colliding writes while three of ten nodes are down
        npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]
                         events per second of simulated clusters; --seconds is simulated time (default: 240)
        npm run bench -- record [--protocols NAME,…] [--nodes N] [--clients NUMBER] [--clusters NUMBER] [--pairs NUMBER] [--seconds NUMBER]

@@ -2,8 +2,10 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { cardinalityFamily } from '#quorums';
 import { Collisions } from './collisions.ts';
 import { Learner } from './learner.ts';
+import { OpenProposals } from './open-proposals.ts';
 import { paceOf } from './pace.ts';
 import type { Recovery } from './recovery.ts';
+import { Rivals } from './rivals.ts';
 import { roundOf } from './round.ts';
 import { Rounds } from './rounds.ts';
 import { paxosRules } from './rules.ts';
@@ -34,6 +36,7 @@ beforeEach(() => {
     paxosRules,
     new Rounds(quorums),
     learner,
+    new Rivals(new Rounds(quorums), learner, new OpenProposals(4, paxosRules, learner)),
   );
   steps = [];
 });
@@ -81,9 +84,9 @@ describe('an instance of a fast round', () => {
   test('is suspected after a time without a decision, and waits for the reports of a phase-1 quorum', () => {
     vote(0, 'x');
     vote(1, 'y');
-    expect(collisions.suspect(instance, fast, at(pace.suspicionMs - 1))).toBeNull();
+    expect(collisions.suspect(instance, fast, 0b1111, at(pace.suspicionMs - 1))).toBeNull();
     expect(collisions.counts.suspected).toBe(0);
-    expect(collisions.suspect(instance, fast, at(pace.suspicionMs))).toBeNull();
+    expect(collisions.suspect(instance, fast, 0b1111, at(pace.suspicionMs))).toBeNull();
     expect(collisions.counts.suspected).toBe(1);
     expect(asked()).toEqual([2, 3]);
     const report = { kind: 'phase1b-instance', round: recovered, instance, vote: null } as const;
@@ -93,7 +96,7 @@ describe('an instance of a fast round', () => {
   test('is not recovered once it is decided', () => {
     vote(0, 'x');
     vote(1, 'y');
-    collisions.suspect(instance, fast, at(pace.suspicionMs));
+    collisions.suspect(instance, fast, 0b1111, at(pace.suspicionMs));
     collisions.forget(instance);
     expect(collisions.onReport(3, { kind: 'phase1b-instance', round: recovered, instance, vote: null })).toBeNull();
   });

@@ -1,4 +1,4 @@
-import type { NodeSet } from '#quorums';
+import { fullNodeSet, type NodeSet } from '#quorums';
 import { broadcastExcept } from './broadcast.ts';
 import type { ReplicaConfiguration } from './configuration.ts';
 import { InstanceMap } from './instance-map.ts';
@@ -6,6 +6,7 @@ import { isCollision } from './is-collision.ts';
 import type { Learner } from './learner.ts';
 import type { MessageOf } from './messages.ts';
 import { Recovery } from './recovery.ts';
+import type { Rivals } from './rivals.ts';
 import { type Round, roundStep, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
@@ -22,16 +23,18 @@ export class Collisions {
   readonly #rules: Rules;
   readonly #rounds: Rounds;
   readonly #learner: Learner;
+  readonly #rivals: Rivals;
   readonly #recoveries = new Map<number, Recovery>();
   /** The time at which each undecided instance was first seen in use, by a vote or because a later one is in use. */
   readonly #watchedSinceMs = new InstanceMap<number>();
   readonly counts: Record<'certain' | 'suspected', number> = { certain: 0, suspected: 0 };
 
-  constructor(configuration: ReplicaConfiguration, rules: Rules, rounds: Rounds, learner: Learner) {
+  constructor(configuration: ReplicaConfiguration, rules: Rules, rounds: Rounds, learner: Learner, rivals: Rivals) {
     this.#configuration = configuration;
     this.#rules = rules;
     this.#rounds = rounds;
     this.#learner = learner;
+    this.#rivals = rivals;
   }
 
   /**
@@ -54,8 +57,14 @@ export class Collisions {
     if (roundStep(round) === 1 && this.#rounds.areRecoveredByAcceptors(round)) return null; // the acceptors try first
     const awaited = this.#rules.awaited(answering, this.#rounds.nodes);
     return isCollision(this.#learner.talliesOf(instance), round, awaited, this.#rounds)
-      ? this.#recover(instance, round, true, step)
+      ? this.#recover(instance, round, { certain: true, survivors: this.survivors(answering) }, step)
       : null;
+  }
+
+  /** Starts the recovery of `instance` if its commands have the missing votes in other instances. */
+  recoverIfStranded(instance: number, round: Round, survivors: NodeSet, step: Step): Recovery | null {
+    if (this.#recoveries.has(instance) || !this.#rivals.isStranded(instance, round, survivors)) return null;
+    return this.#recover(instance, round, { certain: true, survivors }, step);
   }
 
   /** Handles the report of an acceptor that has no vote in the fast round. */
@@ -70,17 +79,21 @@ export class Collisions {
    * Starts the recovery of `instance` of the fast round `round` if it has been undecided for too long: too few votes
    * arrived, or the acceptors skipped it.
    */
-  suspect(instance: number, round: Round, step: Step): Recovery | null {
-    if (this.#recoveries.has(instance)) return null;
+  suspect(instance: number, round: Round, answering: NodeSet, step: Step): Recovery | null {
+    const running = this.#recoveries.get(instance);
+    if (running !== undefined) return this.#takeIfReady(running);
     const sinceMs = this.#watchedSinceMs.get(instance);
     if (sinceMs === undefined) this.#watchedSinceMs.set(instance, step.nowMs);
-    else if (step.nowMs - sinceMs >= step.pace.suspicionMs) return this.#recover(instance, round, false, step);
+    else if (step.nowMs - sinceMs >= step.pace.suspicionMs)
+      return this.#recover(instance, round, { certain: false, survivors: this.survivors(answering) }, step);
     return null;
   }
 
   /** Starts the recovery of `instance` of the fast round `round`, unless it is running. */
   recover(instance: number, round: Round, step: Step): Recovery | null {
-    return this.#recoveries.has(instance) ? null : this.#recover(instance, round, false, step);
+    return this.#recoveries.has(instance)
+      ? null
+      : this.#recover(instance, round, { certain: false, survivors: null }, step);
   }
 
   /** Repeats the requests for missing reports. */
@@ -88,6 +101,7 @@ export class Collisions {
     for (const recovery of this.#recoveries.values()) {
       if (step.nowMs - recovery.askedAtMs < step.pace.resendMs) continue;
       recovery.askedAtMs = step.nowMs;
+      recovery.awaited = null;
       this.#ask(recovery, step);
     }
   }
@@ -117,8 +131,21 @@ export class Collisions {
     this.#watchedSinceMs.clear();
   }
 
-  #recover(instance: number, round: Round, certain: boolean, step: Step): Recovery | null {
+  /** The awaited nodes, if some are down. */
+  survivors(answering: NodeSet): NodeSet | null {
+    const { nodes } = this.#rounds;
+    const awaited = this.#rules.awaited(answering, nodes);
+    return awaited === fullNodeSet(nodes) ? null : awaited;
+  }
+
+  #recover(
+    instance: number,
+    round: Round,
+    { certain, survivors }: Readonly<{ certain: boolean; survivors: NodeSet | null }>,
+    step: Step,
+  ): Recovery | null {
     const recovery = new Recovery(instance, this.#rules.recoveryRound(round), withStep(round, 1), step.nowMs);
+    recovery.awaited = survivors;
     for (const { round: voted, value, voters } of this.#learner.talliesOf(instance)) {
       if (withStep(voted, 1) !== recovery.from || !this.#rules.isReport({ round: voted, value })) continue;
       for (const [node] of this.#configuration.names.entries()) {
@@ -140,7 +167,8 @@ export class Collisions {
 
   #takeIfReady(recovery: Recovery): Recovery | null {
     const { reports, round, from } = recovery;
-    if (this.#rules.decide(reports, round, from, this.#rounds) === 'wait') return null;
+    const pick = this.#rules.decide(reports, round, from, this.#rounds);
+    if (pick === 'wait' || this.#rivals.mayBecomeFree(recovery, pick)) return null;
     this.#recoveries.delete(recovery.instance);
     return recovery;
   }

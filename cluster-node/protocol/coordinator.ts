@@ -87,7 +87,7 @@ export class Coordinator {
     this.#proposals = new OpenProposals(this.#rounds.nodes, rules, learner);
     this.#classicStep = new ClassicStep(this.#proposals);
     this.#fastStep = new FastStep(configuration, rules, rounds, learner, this.#proposals);
-    this.#picking = new Picking(configuration, rules, rounds, learner);
+    this.#picking = new Picking(configuration, rules, rounds, learner, this.#fastStep.rivals);
     this.#fastChoice = new FastChoice();
     this.#heartbeats = new Heartbeats(configuration, rules, learner, settled);
   }
@@ -234,7 +234,10 @@ export class Coordinator {
   /** Handles a vote that the learner has counted and that completed no quorum. */
   onVote(from: number, vote: MessageOf<'phase2b'>, step: Step): void {
     if (this.#mode !== 'fast' || !this.#initiative.isOwn) return;
-    this.#complete(this.#fastStep.onVote(from, vote, this.#heartbeats.answering(step), step), step);
+    const answering = this.#heartbeats.answering(step);
+    this.#complete(this.#fastStep.onVote(from, vote, answering, step), step);
+    if (this.#mode !== 'fast') return; // after an alarm
+    for (const recovery of this.#fastStep.recoverAround(vote.instance, answering, step)) this.#complete(recovery, step);
   }
 
   /** Recovers `instance` of its open fast round on request. This is safe at any time, with or without a collision. */
@@ -300,7 +303,9 @@ export class Coordinator {
     if (isHeartbeatDue) this.#heartbeat(step);
     this.#proposals.resend(step);
     this.#fastStep.resend(step);
-    if (this.#mode === 'fast') for (const recovery of this.#fastStep.suspect(step)) this.#complete(recovery, step);
+    if (this.#mode === 'fast')
+      for (const recovery of this.#fastStep.suspect(this.#heartbeats.answering(step), step))
+        this.#complete(recovery, step);
     this.#considerFast(step);
   }
 

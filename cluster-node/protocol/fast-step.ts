@@ -7,6 +7,7 @@ import type { Message, MessageOf } from './messages.ts';
 import type { OpenProposals } from './open-proposals.ts';
 import type { Recovery } from './recovery.ts';
 import { recoveryReporters } from './recovery-reporters.ts';
+import { Rivals, rivalsReach } from './rivals.ts';
 import { noRound, type Round, roundOwner, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
@@ -18,6 +19,7 @@ import type { Step } from './step.ts';
  * protocol.md 4.3 and 4.4.
  */
 export class FastStep {
+  readonly rivals: Rivals;
   readonly #rules: Rules;
   readonly #rounds: Rounds;
   readonly #learner: Learner;
@@ -39,7 +41,8 @@ export class FastStep {
     this.#rounds = rounds;
     this.#learner = learner;
     this.#proposals = proposals;
-    this.#collisions = new Collisions(configuration, rules, rounds, learner);
+    this.rivals = new Rivals(rounds, learner, proposals);
+    this.#collisions = new Collisions(configuration, rules, rounds, learner, this.rivals);
   }
 
   /** The first open instance. */
@@ -78,6 +81,22 @@ export class FastStep {
     return this.#collisions.onVote(from, vote, { isPicked: this.#proposals.isIn(instance), answering }, step);
   }
 
+  /**
+   * While nodes are down, starts the recovery of the instances around a vote that cannot be decided any more. One acceptor that
+   * skips an instance would otherwise stop the log until a timeout. Returns the recoveries that have enough reports.
+   */
+  recoverAround(voted: number, answering: NodeSet, step: Step): readonly Recovery[] {
+    const survivors = this.#collisions.survivors(answering);
+    if (survivors === null || this.#rounds.areRecoveredByAcceptors(this.#round)) return [];
+    const ready: Recovery[] = [];
+    for (let instance = Math.max(this.#from, voted - rivalsReach); instance <= voted + rivalsReach; instance += 1) {
+      if (this.#learner.isChosen(instance) || this.#proposals.isIn(instance)) continue;
+      const recovery = this.#collisions.recoverIfStranded(instance, this.#round, survivors, step);
+      if (recovery !== null) ready.push(recovery);
+    }
+    return ready;
+  }
+
   /** Handles the report of an acceptor on one instance. */
   onReport(from: number, message: MessageOf<'phase1b-instance'>): Recovery | null {
     return this.#collisions.onReport(from, message);
@@ -87,11 +106,11 @@ export class FastStep {
    * Starts the recovery of instances that have been undecided for too long. It is a generator so that the coordinator
    * picks a value for each before the next one starts.
    */
-  *suspect(step: Step): Generator<Recovery> {
+  *suspect(answering: NodeSet, step: Step): Generator<Recovery> {
     const first = Math.max(this.#from, this.#learner.chosenThrough + 1);
     for (let instance = first; instance <= this.#learner.highestSeen; instance += 1) {
       if (this.#learner.isChosen(instance) || this.#proposals.isIn(instance)) continue;
-      const recovery = this.#collisions.suspect(instance, this.#round, step);
+      const recovery = this.#collisions.suspect(instance, this.#round, answering, step);
       if (recovery !== null) yield recovery;
     }
   }

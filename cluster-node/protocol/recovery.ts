@@ -15,6 +15,8 @@ export class Recovery {
   readonly from: Round;
   readonly #reports = new Map<number, Vote | null>();
   askedAtMs: number;
+  /** The live nodes, whose reports may lead to a better pick (`Rivals`). Null: none is down, or they took too long. */
+  awaited: NodeSet | null = null;
 
   constructor(instance: number, round: Round, from: Round, nowMs: number) {
     this.instance = instance;

@@ -35,27 +35,35 @@ function calm(given: Partial<SimScenario>): SimScenario {
   };
 }
 
-test('with three of ten nodes down, no colliding write waits longer than three round trips and their syncs', () => {
-  const down = ['n8', 'n9', 'n10'];
-  const homes = ['n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
-  const pairs = Array.from({ length: 100 }, (_, pair): readonly SimOperation[] =>
-    [0, 1].map((which) => ({
-      atMs: 2_000 + 40 * pair,
-      client: 2 * pair + which,
-      node: homes[(pair + which * (1 + (pair % 5))) % homes.length] ?? 'n2',
-      f: 'write',
-      key: 'k',
-      value: 2 * pair + which,
-    })),
-  );
-  const scenario = calm({
-    operations: pairs.flat(),
-    faults: [{ atMs: 1_000, kind: 'crash', nodes: down, forMs: 1e6 }],
-    healAtMs: 7_000,
-    lostForGood: down,
-  });
-  expect(slowestMs(scenario)).toBeLessThan(6 * linkMs + 4 * syncMs);
-});
+test.each([
+  { down: ['n8', 'n9', 'n10'], delayMinMs: linkMs, apartMs: 0 },
+  { down: ['n2', 'n5', 'n7'], delayMinMs: 4, apartMs: 0 },
+  { down: ['n3', 'n4', 'n9'], delayMinMs: 1, apartMs: 0 },
+  { down: ['n2', 'n6', 'n10'], delayMinMs: 1, apartMs: 2 },
+])(
+  'with three of ten nodes down, no colliding write waits longer than three round trips and their syncs: %o',
+  ({ down, delayMinMs, apartMs }) => {
+    const homes = Array.from({ length: 10 }, (_, index) => `n${index + 1}`).filter((node) => !down.includes(node));
+    const pairs = Array.from({ length: 100 }, (_, pair): readonly SimOperation[] =>
+      [0, 1].map((which) => ({
+        atMs: 2_000 + 32 * pair + apartMs * which,
+        client: 2 * pair + which,
+        node: homes[(pair + which * (1 + (pair % 6))) % homes.length] ?? 'n1',
+        f: 'write',
+        key: 'k',
+        value: 2 * pair + which,
+      })),
+    );
+    const scenario = calm({
+      network: { delayMinMs, delayMaxMs: linkMs, straggling: 0, lost: 0, duplicated: 0 },
+      operations: pairs.flat(),
+      faults: [{ atMs: 1_000, kind: 'crash', nodes: down, forMs: 1e6 }],
+      healAtMs: 7_000,
+      lostForGood: down,
+    });
+    expect(slowestMs(scenario)).toBeLessThan(6 * linkMs + 4 * syncMs);
+  },
+);
 
 test('votes that everybody hears answer a write after two delays while another node writes and the leader is far away', () => {
   const farMs = 50;
