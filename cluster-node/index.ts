@@ -1,4 +1,5 @@
 export { peerFrameBytesMax } from './adapters/peer-protocol.ts';
+export { wholeJournal, wholeTrace } from './adapters/whole-files.ts';
 export {
   type Answer,
   type ClientHello,
@@ -45,6 +46,7 @@ export type { Message } from './protocol/messages.ts';
 export { changeCommand, quorumCommandText } from './protocol/quorum-changes.ts';
 export type { ReadBasis } from './protocol/read-index.ts';
 export type { JournalRecord } from './protocol/records.ts';
+export { recoveryReporters } from './protocol/recovery-reporters.ts';
 export { Replica } from './protocol/replica.ts';
 export type { ReplicaDescription, ReplicaStatus } from './protocol/replica-status.ts';
 export {

@@ -60,6 +60,23 @@ export function encodeJournalFrame(number: number, records: readonly JournalReco
 }
 
 /**
+ * A journal in which `records`, beginning with a snapshot, replace the first `frames` frames. An empty frame follows them, so that
+ * damage to the snapshot is never mistaken for a torn tail.
+ */
+export function encodeCompacted(frames: number, records: readonly JournalRecord[]): Buffer {
+  return Buffer.concat([encodeJournalFrame(frames - 1, records), encodeJournalFrame(frames, [])]);
+}
+
+/** The number of frames that the snapshot of a journal replaces, 0 without one, and the bytes that were appended since. */
+export function splitCompacted(bytes: Buffer): Readonly<{ replacedFrames: number; appended: Buffer }> {
+  const first = goodFrameAt(bytes, 0);
+  if (first === null || recordsOf(first.frame, 0)[0]?.kind !== 'snapshot')
+    return { replacedFrames: 0, appended: bytes };
+  const replacedFrames = first.number + 1;
+  return { replacedFrames, appended: bytes.subarray(first.sizeBytes + encodeJournalFrame(replacedFrames, []).length) };
+}
+
+/**
  * Decodes the records of one append, which consists of one or more complete frames. @throws JournalDamage if a frame is
  * incomplete
  */
@@ -104,8 +121,11 @@ export function decodeJournal(
   while (offset < bytes.length) {
     const frame = goodFrameAt(bytes, offset);
     if (frame === null) break;
-    if (frame.number !== frames + 1) throw new JournalDamage(`frame ${frames + 1} is missing at byte ${offset}`);
-    records.push(...recordsOf(frame.frame, offset));
+    const framed = recordsOf(frame.frame, offset);
+    const isSnapshot = offset === 0 && framed[0]?.kind === 'snapshot';
+    if (frame.number !== frames + 1 && !isSnapshot)
+      throw new JournalDamage(`frame ${frames + 1} is missing at byte ${offset}`);
+    for (const record of framed) records.push(record);
     frames = frame.number;
     offset += frame.sizeBytes;
   }

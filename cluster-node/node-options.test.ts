@@ -21,6 +21,7 @@ describe('the options of a node', () => {
       dataDirectory: '/data',
       traceFile: '/trace',
       recordsInputs: false,
+      takesSnapshots: false,
       protocol: 'fast-flexible',
       quorums: { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 },
       onBrokenPick: 'stop',

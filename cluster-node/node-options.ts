@@ -20,6 +20,7 @@ export type NodeOptions = Readonly<{
   traceFile: string;
   /** Whether the events of the replica are recorded in `inputs/` beside the journal. */
   recordsInputs: boolean;
+  takesSnapshots: boolean;
   protocol: string;
   quorums: QuorumSystem;
   onBrokenPick: 'stop' | 'choose';
@@ -43,6 +44,7 @@ export const nodeUsage: string = `Usage: node cluster-node/main.ts [options]
   --data DIR              directory of the journal; created if missing
   --trace FILE            file for trace events, one JSON line each
   --record-inputs         record all events in DIR/inputs, so that the node can be replayed
+  --snapshots             keep journal and trace small, and archive their old parts; not with --record-inputs
   --protocol NAME         classic, flexible, fast or fast-flexible (default: fast-flexible)
   --phase1 L --classic R --fast F   quorum sizes; classic and flexible have no F
   --quorum-system JSON    quorum system of these nodes, instead of the sizes
@@ -68,6 +70,8 @@ export function parseNodeOptions(argv: readonly string[]): NodeOptions {
     throw new NodeUsageError(`--nodes names ${names.length} nodes; the maximum is ${nodeSetNodesMax}.`);
   if (!names.includes(id)) throw new NodeUsageError(`--id ${id} is not one of --nodes ${names.join(',')}.`);
   if (new Set(names).size !== names.length) throw new NodeUsageError(`--nodes ${names.join(',')} names a node twice.`);
+  if (values['snapshots'] === true && values['record-inputs'] === true)
+    throw new NodeUsageError('a node with --snapshots cannot be replayed; leave out --record-inputs.');
   const protocol = oneOf(values, 'protocol', ['fast-flexible', 'classic', 'flexible', 'fast']);
   return {
     id,
@@ -82,6 +86,7 @@ export function parseNodeOptions(argv: readonly string[]): NodeOptions {
     dataDirectory: required(values, 'data'),
     traceFile: required(values, 'trace'),
     recordsInputs: values['record-inputs'] === true,
+    takesSnapshots: values['snapshots'] === true,
     protocol,
     quorums: quorumsOf(values, names, protocol),
     onBrokenPick: oneOf(values, 'on-broken-pick', ['stop', 'choose']),
@@ -131,6 +136,7 @@ function parsed(argv: readonly string[]): ArgumentValues {
         data: one,
         trace: one,
         'record-inputs': { type: 'boolean' },
+        snapshots: { type: 'boolean' },
         protocol: one,
         phase1: one,
         classic: one,

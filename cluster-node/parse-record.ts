@@ -1,4 +1,4 @@
-import type { JournalRecord } from './protocol/records.ts';
+import type { JournalRecord, Snapshot } from './protocol/records.ts';
 import { isRound } from './protocol/round.ts';
 
 /** Parses a journal record; null: `value` is not one. */
@@ -21,9 +21,22 @@ export function parseRecord(value: unknown): JournalRecord | null {
         : null;
     case 'chosen':
       return isCount(instance) && typeof chosen === 'string' ? { kind, instance, value: chosen } : null;
+    case 'snapshot':
+      return parseSnapshot(value as Record<string, unknown>);
     default:
       return null;
   }
+}
+
+function parseSnapshot({ instance, state, quorumCommands, votes }: Record<string, unknown>): Snapshot | null {
+  if (!(instance === 0 || isCount(instance)) || !(votes === 0 || isCount(votes))) return null;
+  return typeof state === 'string' && Array.isArray(quorumCommands) && quorumCommands.every(isLogEntry)
+    ? { kind: 'snapshot', instance, state, quorumCommands, votes }
+    : null;
+}
+
+function isLogEntry(value: unknown): value is [instance: number, value: string] {
+  return Array.isArray(value) && isCount(value[0]) && typeof value[1] === 'string';
 }
 
 /** True for a whole number from 1. */

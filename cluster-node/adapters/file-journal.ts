@@ -13,6 +13,7 @@ import { dirname } from 'node:path';
 import { type DecodedJournal, decodeJournal, JournalDamage } from '../journal-codec.ts';
 import type { JournalStorage } from '../ports.ts';
 import { paxosRules, type Rules } from '../protocol/rules.ts';
+import { replaceFile, syncDirectory } from './durable-files.ts';
 
 const appending = constants.O_APPEND | constants.O_CREAT | constants.O_RDWR;
 
@@ -24,14 +25,18 @@ const appending = constants.O_APPEND | constants.O_CREAT | constants.O_RDWR;
 export class FileJournal implements JournalStorage {
   /** The content of the file when it was opened, without a torn tail. */
   readonly found: DecodedJournal;
-  readonly #descriptor: number;
+  readonly path: string;
+  readonly #flags: number;
+  #descriptor: number;
   #offset: number;
 
   /** Opens the file, or creates it. @throws JournalDamage when it is damaged */
   constructor(path: string, { keepsLastFrame, syncs }: Pick<Rules, 'keepsLastFrame' | 'syncs'> = paxosRules) {
     const isSynced = syncs();
     mkdirSync(dirname(path), { recursive: true });
-    this.#descriptor = openSync(path, appending | (isSynced ? constants.O_DSYNC : 0));
+    this.path = path;
+    this.#flags = appending | (isSynced ? constants.O_DSYNC : 0);
+    this.#descriptor = openSync(path, this.#flags);
     try {
       this.found = decodeJournal(contentOf(this.#descriptor), keepsLastFrame);
     } catch (error) {
@@ -44,6 +49,18 @@ export class FileJournal implements JournalStorage {
     if (!isSynced) return;
     fsyncSync(this.#descriptor);
     syncDirectory(dirname(path));
+  }
+
+  get sizeBytes(): number {
+    return this.#offset;
+  }
+
+  /** Replaces the content atomically. No append may be in progress. */
+  replace(bytes: Buffer): void {
+    const replaced = this.#descriptor;
+    this.#descriptor = replaceFile(this.path, bytes, this.#flags);
+    this.#offset = bytes.length;
+    closeSync(replaced);
   }
 
   append(bytes: Buffer, done: (error: Error | null) => void): void {
@@ -73,14 +90,4 @@ function contentOf(descriptor: number): Buffer {
     at += read;
   }
   return bytes;
-}
-
-/** Syncs a directory, so that a new file in it is durable. */
-function syncDirectory(path: string): void {
-  const descriptor = openSync(path, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
 }

@@ -13,6 +13,7 @@ import { KeyValueStore } from '../state-machine/key-value-store.ts';
 import type { NodeStatus } from '../status.ts';
 import { adminServer } from './admin-server.ts';
 import { ClientServer } from './client-server.ts';
+import { CompactingJournal } from './compacting-journal.ts';
 import { FileJournal } from './file-journal.ts';
 import { InputFile } from './input-file.ts';
 import { type Logger, stderrLogger } from './logger.ts';
@@ -58,13 +59,13 @@ export class NodeProcess {
     mkdirSync(options.dataDirectory, { recursive: true });
     this.#journal = new FileJournal(join(options.dataDirectory, 'journal'), options.rules);
     const { records, frames, tornBytes } = this.#journal.found;
-    this.#incarnation = 1 + records.filter((record) => record.kind === 'start').length;
+    this.#incarnation = 1 + (records.findLast((record) => record.kind === 'start')?.incarnation ?? 0);
     this.#logger = stderrLogger({ node: id, incarnation: this.#incarnation });
     if (tornBytes > 0) this.#logger.warn('cut a torn tail off the journal', { tornBytes });
     this.#store = new KeyValueStore(options.rules);
     this.#replica = new Replica(configurationOf(options), options.rules, this.#store);
     for (const record of options.rules.remembered(records)) this.#replica.restore(record);
-    this.#trace = new TraceFile(options.traceFile, this.#incarnation);
+    this.#trace = new TraceFile(options.traceFile, this.#incarnation, { isArchived: options.takesSnapshots });
     this.#inputs = options.recordsInputs
       ? new InputFile(join(options.dataDirectory, inputsDirectory), self, { node: id, incarnation: this.#incarnation })
       : null;
@@ -80,7 +81,9 @@ export class NodeProcess {
       self,
       rules: options.rules,
       frames: frames + 1,
-      storage: this.#journal,
+      storage: options.takesSnapshots
+        ? new CompactingJournal(this.#journal, options.rules, () => this.#replica.forgottenThrough)
+        : this.#journal,
       network: { send: (to, messages) => this.#links.get(to)?.send(messages) },
       clock: this.#clock,
       observer: {

@@ -1,17 +1,27 @@
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, writeSync } from 'node:fs';
 import type { TraceEvent } from '../protocol/trace-event.ts';
+import { Archive } from './archive.ts';
+import { unlessOutOfFiles } from './durable-files.ts';
 
 const flushEveryMs = 50;
 const flushAtLines = 256;
+const archiveAtBytes = 256 * 1024;
 
 /** Appends trace events to a file, a few milliseconds late; a crash loses the tail. */
 export class TraceFile {
-  readonly #descriptor: number;
+  readonly #path: string;
+  readonly #isArchived: boolean;
   readonly #incarnation: number;
   readonly #timer: NodeJS.Timeout;
+  #descriptor: number;
+  /** The number of the open file in the archive, until a new file could be opened. */
+  #part: number | null = null;
   #lines: string[] = [];
 
-  constructor(path: string, incarnation: number) {
+  /** `isArchived`: the file moves to its archive whenever it has become large. */
+  constructor(path: string, incarnation: number, { isArchived }: Readonly<{ isArchived: boolean }>) {
+    this.#path = path;
+    this.#isArchived = isArchived;
     this.#descriptor = openSync(path, 'a');
     this.#incarnation = incarnation;
     // a crash may have left half a line; an empty line is harmless
@@ -31,6 +41,17 @@ export class TraceFile {
     if (this.#lines.length === 0) return;
     writeSync(this.#descriptor, `${this.#lines.join('\n')}\n`);
     this.#lines = [];
+    if (this.#isArchived && fstatSync(this.#descriptor).size >= archiveAtBytes) unlessOutOfFiles(() => this.#archive());
+  }
+
+  #archive(): void {
+    const archive = new Archive(this.#path);
+    this.#part ??= archive.takeFile();
+    const [part, full] = [this.#part, this.#descriptor];
+    this.#descriptor = openSync(this.#path, 'a');
+    this.#part = null;
+    closeSync(full);
+    archive.compress(part);
   }
 
   close(): void {

@@ -17,7 +17,7 @@ export type Bug = Readonly<{
   notInTheNode?: Readonly<{ kind: 'client'; because: string }> | Readonly<{ kind: 'needs'; capability: string }>;
 }>;
 
-const snapshots = 'snapshots';
+const snapshots = 'the transfer of snapshots';
 
 /** All bugs, by number. */
 export const bugs: readonly Bug[] = [

@@ -3,6 +3,7 @@ import type { Learner } from './learner.ts';
 import type { PendingCommands } from './pending-commands.ts';
 import type { QuorumChanges } from './quorum-changes.ts';
 import type { Reads } from './reads.ts';
+import type { Snapshot } from './records.ts';
 import type { Rules } from './rules.ts';
 import type { CommandOutcome, StateMachine } from './state-machine.ts';
 import type { Step } from './step.ts';
@@ -40,6 +41,14 @@ export class Execution {
     this.#acceptor = acceptor;
     this.#learner = learner;
     this.#reads = reads;
+  }
+
+  /** Continues after a snapshot, as if its instances had been executed and forgotten. */
+  restore(snapshot: Snapshot): void {
+    this.#stateMachine.restore(snapshot.state);
+    this.#changes.restore(snapshot);
+    this.#learner.beginAfter(snapshot.instance);
+    this.#acceptor.forgetThrough(snapshot.instance);
   }
 
   /** True when `value` is known to be chosen, so that proposing it again is useless. */

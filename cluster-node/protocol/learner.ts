@@ -71,6 +71,20 @@ export class Learner {
     return this.#highestSeen;
   }
 
+  /** The values up to this instance are no longer in memory. */
+  get forgottenThrough(): number {
+    return this.#forgottenThrough;
+  }
+
+  /** Lets a new learner continue after the instances of a snapshot. */
+  beginAfter(instance: number): void {
+    this.#chosenThrough = instance;
+    this.#highestChosen = instance;
+    this.#applied = instance;
+    this.#highestSeen = instance;
+    this.#forgottenThrough = instance;
+  }
+
   /** The complete state, for comparison: learners with equal descriptions behave alike from then on. */
   describe(): LearnerDescription {
     return {

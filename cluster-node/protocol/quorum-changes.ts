@@ -10,6 +10,7 @@ import {
 } from '#quorums';
 import type { ReplicaConfiguration } from './configuration.ts';
 import type { Learner } from './learner.ts';
+import type { Snapshot } from './records.ts';
 import { settingsMax } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
@@ -27,7 +28,9 @@ export type QuorumChange = Readonly<{ id: string; number: number; system: Quorum
 const examinedMax = 100_000;
 
 /** The commands about quorums begin like a JSON object, commands of clients like an array. */
-const opening = '{';
+export function isQuorumCommand(value: string): boolean {
+  return value.startsWith('{');
+}
 
 export function changeCommand({ id, number, system }: QuorumChange): Value {
   return asValue(JSON.stringify({ change: id, number, quorums: systemJson(system) }));
@@ -40,7 +43,7 @@ export function settledCommand(setting: number): Value {
 
 /** A command about quorums as text: `quorums 1 are N=3 L=2 R=2`; null: it is another command. */
 export function quorumCommandText(value: string): string | null {
-  const command = value.startsWith(opening) ? parsed(value) : null;
+  const command = isQuorumCommand(value) ? parsed(value) : null;
   if (command === null) return null;
   if (command.kind === 'settled') return `quorums ${command.setting} are settled`;
   return `quorums ${command.number} are ${systemText(command.system)}`;
@@ -80,12 +83,17 @@ export class QuorumChanges {
     return this.#decided.get(value)?.outcome ?? null;
   }
 
+  restore({ instance: through, quorumCommands }: Snapshot): void {
+    for (const [instance, value] of quorumCommands) this.#take(instance, asValue(value), null);
+    this.#takenThrough = through;
+  }
+
   /** Takes the commands up to the first instance whose value is unknown. */
   advance(step: Step): void {
     while (this.#takenThrough < this.#learner.chosenThrough) {
       this.#takenThrough += 1;
       const value = this.#learner.chosenIn(this.#takenThrough);
-      if (value?.startsWith(opening) === true) this.#take(this.#takenThrough, value, step);
+      if (value !== undefined && isQuorumCommand(value)) this.#take(this.#takenThrough, value, step);
     }
     const { chosenThrough, highestChosen } = this.#learner;
     for (let later = chosenThrough + 1; later <= this.#rules.settledThrough(chosenThrough, highestChosen); later += 1)
@@ -94,12 +102,12 @@ export class QuorumChanges {
 
   /** The result of executing `value` in `instance`. Null: it is a command for the state machine. */
   resultOf(instance: number, value: Value): Readonly<{ outcome: CommandOutcome | null; isDuplicate: boolean }> | null {
-    if (!value.startsWith(opening)) return null;
+    if (!isQuorumCommand(value)) return null;
     const decided = this.#decided.get(value);
     return { outcome: decided?.outcome ?? null, isDuplicate: decided !== undefined && decided.instance !== instance };
   }
 
-  #take(instance: number, value: Value, step: Step): void {
+  #take(instance: number, value: Value, step: Step | null): void {
     const command = parsed(value);
     if (command === null || this.#decided.has(value)) return;
     if (command.kind === 'settled') return this.#settle(value);
@@ -107,7 +115,7 @@ export class QuorumChanges {
     if (refusal === null) {
       this.#rounds.add(quorumFamily(command.system));
       this.#current = command.system;
-      step.trace({ kind: 'quorums', number: command.number, system: systemJson(command.system) });
+      step?.trace({ kind: 'quorums', number: command.number, system: systemJson(command.system) });
     }
     const outcome: CommandOutcome =
       refusal === null

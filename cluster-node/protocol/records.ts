@@ -17,4 +17,17 @@ export type JournalRecord =
   | Readonly<{ kind: 'promise-instance'; instance: number; round: number }>
   | Readonly<{ kind: 'vote'; instance: number; round: number; value: string }>
   /** The learner knows that `value` is chosen. It speeds up a restart; no message waits for it. */
-  | Readonly<{ kind: 'chosen'; instance: number; value: string }>;
+  | Readonly<{ kind: 'chosen'; instance: number; value: string }>
+  | Snapshot;
+
+/** Stands for all records of the instances up to `instance`, which no node will ask for. protocol.md 4.8. */
+export type Snapshot = Readonly<{
+  kind: 'snapshot';
+  instance: number;
+  /** The data and sessions of the state machine after `instance`. */
+  state: string;
+  /** The commands that changed the quorums or tried to, in the order of the log. */
+  quorumCommands: readonly (readonly [instance: number, value: string])[];
+  /** The number of these instances with a vote of this node. */
+  votes: number;
+}>;

@@ -31,6 +31,7 @@ export class Replica {
   readonly #heard: HeartbeatAnswers;
   readonly #alarms: string[] = [];
   #isRestarted = false;
+  #votesInSnapshot = 0;
   #pace: Pace = paceOf(electionTimeoutMinMs);
   #latestStep = new Step(this.#pace, 0);
 
@@ -51,13 +52,19 @@ export class Replica {
   restore(record: JournalRecord): void {
     this.#isRestarted = true;
     this.#roles.leadership.onRestart();
+    if (record.kind === 'snapshot') this.#votesInSnapshot = record.votes;
     restoreRecord(record, this.#roles, this.#rules);
   }
 
   /** The promise for all instances and the number of votes that its acceptor remembers, for the record of a start. */
   get memory(): Readonly<{ promised: Round; votes: number }> {
     const { promised, votes } = this.#roles.acceptor;
-    return { promised, votes };
+    return { promised, votes: votes + this.#votesInSnapshot };
+  }
+
+  /** No node will ask for the instances up to this one, so a snapshot may replace them. */
+  get forgottenThrough(): number {
+    return this.#roles.learner.forgottenThrough;
   }
 
   /** What this node would tell a read that arrived now, outside of the log; null while it does not lead. */

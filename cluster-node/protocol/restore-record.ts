@@ -7,13 +7,15 @@ import { asValue } from './value.ts';
 
 /** Restores the state from one record of the journal. protocol.md 2.2 and 4.1. */
 export function restoreRecord(record: JournalRecord, roles: Roles, rules: Rules): void {
-  const { acceptor, coordinator, leadership, learner, reads } = roles;
+  const { acceptor, coordinator, execution, leadership, learner, reads } = roles;
   switch (record.kind) {
     case 'start':
       return reads.beginIncarnation(record.incarnation);
     case 'chosen':
       learner.learn(record.instance, asValue(record.value));
       return;
+    case 'snapshot':
+      return execution.restore(record);
     case 'began':
       coordinator.restoreBegan(rules.rememberedRound(record.round as Round));
       break;

@@ -12,8 +12,8 @@ export class Settled {
   readonly #rules: SettledRules;
   readonly #self: number;
   /**
-   * The instance up to which each node is known to have everything on disk. It never decreases, because a journal only
-   * grows.
+   * The instance up to which each node is known to have everything on disk. It never decreases, because a node keeps
+   * each value or a snapshot of it.
    */
   readonly #recorded: number[];
   #heard = 0;

@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { assertNever } from '#foundation';
-import type { KeyValueOperation, Scalar } from '../client-protocol.ts';
+import type { Held, KeyValueOperation, Scalar } from '../client-protocol.ts';
 import { learnerRules } from '../protocol/learner-rules.ts';
 import type { CommandOutcome, StateMachine } from '../protocol/state-machine.ts';
 import type { Value } from '../protocol/value.ts';
 import { type Command, decodeCommand } from './command.ts';
 import { type DataRules, dataRules } from './data-rules.ts';
-import { type SessionRules, Sessions } from './sessions.ts';
+import { type SessionEntry, type SessionRules, Sessions } from './sessions.ts';
 import { TransactionStore } from './transaction-store.ts';
+
+type State = [registers: [string, Scalar][], transactions: [string, Held][], sessions: SessionEntry[]];
 
 /**
  * The replicated key-value store: read, write, cas, and transactions. Each (client, sequence) is executed
@@ -52,10 +54,21 @@ export class KeyValueStore implements StateMachine {
 
   /** SHA-256, in hexadecimal, of all data and sessions. */
   digest(): string {
+    return createHash('sha256').update(this.state()).digest('hex');
+  }
+
+  /** All data and sessions as JSON, the same on every replica. */
+  state(): string {
     const data = [...this.#data].sort(([a], [b]) => (a < b ? -1 : 1));
-    return createHash('sha256')
-      .update(JSON.stringify([data, this.#transactions.entries(), this.#sessions.entries()]))
-      .digest('hex');
+    return JSON.stringify([data, this.#transactions.entries(), this.#sessions.entries()]);
+  }
+
+  /** `state`: a result of `state()`, which the checksum of the journal protects. */
+  restore(state: string): void {
+    const [registers, transactions, sessions] = JSON.parse(state) as State;
+    for (const [key, value] of registers) this.#data.set(key, value);
+    this.#transactions.restore(transactions);
+    this.#sessions.restore(sessions);
   }
 
   #keyOf({ sequence, acknowledged }: Command): number {

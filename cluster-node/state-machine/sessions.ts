@@ -4,6 +4,12 @@ import type { CommandOutcome } from '../protocol/state-machine.ts';
 /** The rules by which a command that was executed before is recognised. */
 export type SessionRules = Pick<LearnerRules, 'outcomeBefore' | 'sessionKey'>;
 
+export type SessionEntry = readonly [
+  client: string,
+  acknowledged: number,
+  outcomes: readonly (readonly [sequence: number, outcome: CommandOutcome])[],
+];
+
 type KeptSession = { acknowledged: number; readonly outcomes: Map<number, CommandOutcome> };
 
 /**
@@ -40,8 +46,13 @@ export class Sessions {
     for (const sequence of session.outcomes.keys()) if (sequence < acknowledged) session.outcomes.delete(sequence);
   }
 
-  /** All sessions, in an order that is the same on every replica; for digests. */
-  entries(): unknown[] {
+  restore(entries: readonly SessionEntry[]): void {
+    for (const [client, acknowledged, outcomes] of entries)
+      this.#sessions.set(client, { acknowledged, outcomes: new Map(outcomes) });
+  }
+
+  /** All sessions, in an order that is the same on every replica. */
+  entries(): readonly SessionEntry[] {
     return [...this.#sessions]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([client, { acknowledged, outcomes }]) => [client, acknowledged, [...outcomes].sort(([a], [b]) => a - b)]);

@@ -41,7 +41,11 @@ export class TransactionStore {
     return { kind: 'ok', value: results };
   }
 
-  /** Everything that is held, in an order that is the same on every replica; for digests. */
+  restore(entries: readonly (readonly [key: string, held: Held])[]): void {
+    for (const [key, held] of entries) this.#held.set(key, held);
+  }
+
+  /** Everything that is held, in an order that is the same on every replica. */
   entries(): readonly (readonly [key: string, held: Held])[] {
     return [...this.#held].sort(([a], [b]) => (a < b ? -1 : 1));
   }

@@ -52,6 +52,7 @@ function describeRecord(record: JournalRecord): string | null {
       return `votes for ${describeValue(record.value)} in instance ${record.instance}, round ${describeRound(record.round)}`;
     case 'start':
     case 'began':
+    case 'snapshot':
     case 'chosen':
       return null;
   }

@@ -14,7 +14,8 @@ export function preparePaxosRun(scenario: string, asked: AskedPaxosRun): PaxosRu
   const combination = { name: scenario, description: '', options: { workload: scenario } };
   const plan = prepareRun(scenario, asked, planned, scenario.includes(',') ? [combination] : []);
   const workloads = plan.workload.split(',').length;
-  if (plan.concurrency >= workloads) return plan;
+  const takesSnapshots = plan.scenario === 'long' && plan.environment !== 'sim';
+  if (plan.concurrency >= workloads) return { ...plan, ...(takesSnapshots && { takesSnapshots }) };
   throw new UsageError(
     `--concurrency ${plan.concurrency}: each of the ${workloads} workloads needs a client of its own.`,
   );

@@ -314,6 +314,7 @@ function observed(store: KeyValueStore, executed: (outcome: CommandOutcome) => v
       executed(result.outcome);
       return result;
     },
+    restore: (state) => store.restore(state),
     outcomeOf: (value) => store.outcomeOf(value),
     readLocally: (value) => store.readLocally(value),
   };

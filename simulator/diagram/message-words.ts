@@ -112,6 +112,7 @@ export function recordsWords(records: readonly JournalRecord[], names: readonly 
   const words = records.flatMap((record): string[] => {
     switch (record.kind) {
       case 'start':
+      case 'snapshot':
       case 'chosen':
         return [];
       case 'began':

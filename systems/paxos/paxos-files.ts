@@ -1,5 +1,4 @@
-import { createReadStream, existsSync, readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
+import { existsSync } from 'node:fs';
 import type { FileState, JournalClaim, JournalClaims, TimedClaim, TraceClaim, TraceClaims } from '#checker';
 import {
   decodeJournal,
@@ -9,6 +8,8 @@ import {
   type Round,
   type RoundKind,
   roundKind,
+  wholeJournal,
+  wholeTrace,
 } from '#cluster-node';
 import { invariant } from '#foundation';
 import type { CollectedNode } from '#ports';
@@ -71,7 +72,7 @@ function readJournal(
     return { claims: { node, state: 'missing', records: [] }, problem: 'there is none' };
   }
   try {
-    const { records } = decodeJournal(readFileSync(journal));
+    const { records } = decodeJournal(wholeJournal(journal));
     const claims = records.flatMap((record, index) => journalClaim(record, index + 1, kindOf) ?? []);
     return { claims: { node, state: 'complete', records: claims }, problem: null };
   } catch (error) {
@@ -84,6 +85,7 @@ function readJournal(
 function journalClaim(record: JournalRecord, number: number, kindOf: KindOfRound): JournalClaim | null {
   switch (record.kind) {
     case 'began':
+    case 'snapshot':
       return null;
     case 'vote':
       return { record: number, ...record, roundKind: kindOf(checkedRound(record.round)) };
@@ -117,8 +119,10 @@ async function readTrace(
   const events: TraceClaim[] = [];
   const incarnations = new Set<number>();
   let tornLines = 0;
-  for await (const line of createInterface({ input: createReadStream(path) })) {
-    if (line === '') continue; // a node begins with an empty line at each start, in case the last line is torn
+  let lacksPart = false;
+  for await (const line of wholeTrace(path)) {
+    lacksPart ||= line === null;
+    if (line === null || line === '') continue; // a node begins with an empty line at each start, in case the last line is torn
     const event = parsedEvent(line);
     if (event === null) {
       tornLines += 1;
@@ -133,7 +137,7 @@ async function readTrace(
     if (event.fields['kind'] === 'alarm') alarms.push({ node, message: String(event.fields['message']) });
   }
   // A crash can tear one line: the one that was being written.
-  const state: FileState = tornLines > incarnations.size ? 'damaged' : 'complete';
+  const state: FileState = lacksPart || tornLines > incarnations.size ? 'damaged' : 'complete';
   return { node, state, events };
 }
 

@@ -29,6 +29,7 @@ export type PaxosSettings = Readonly<{
   variants?: ProtocolOptions;
   /** Absent: the current one. */
   rulesVersion?: RulesVersion;
+  takesSnapshots?: boolean;
 }>;
 
 /** `roundsBy: 'request'` is for runs with a schedule of messages. It allows unsafe quorums, because nodes require that. */
@@ -47,7 +48,7 @@ export function paxosSystem(plan: PaxosSettings, { roundsBy }: PaxosSteering = {
       args: [
         posix.join(start.installation.sources, fileAsRun('cluster-node/main.ts')),
         ...placeArguments(start, plan.nodes),
-        '--record-inputs',
+        plan.takesSnapshots === true ? '--snapshots' : '--record-inputs',
         ...ruleArguments(isSteered ? { ...plan, unsafeQuorums: true } : plan),
         ...(isSteered ? ['--rounds-by', roundsBy] : []),
       ],

@@ -87,6 +87,7 @@ export class DurableMemory {
         while (this.#recorded.delete(this.#recordedThrough + 1)) this.#recordedThrough += 1;
         return;
       case 'start':
+      case 'snapshot':
         return;
     }
   }

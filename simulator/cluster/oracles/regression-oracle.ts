@@ -41,6 +41,7 @@ function objectionTo(record: JournalRecord, memory: DurableMemory, names: readon
       }
       if (record.votes >= memory.votedInstances) return null;
       return `starts again with the votes of ${record.votes} instances and had voted in ${memory.votedInstances}`;
+    case 'snapshot':
     case 'chosen':
       return null;
   }

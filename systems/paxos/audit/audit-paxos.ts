@@ -68,10 +68,13 @@ export async function auditPaxos(
     hasDigests: true,
     countsLeaseReads: plan.reads === 'lease',
     witness: await witnessRun(plan, { files, paxos }, { ...record, alarms }),
-    notJudged: isShortened ? [shortenedText] : [],
+    notJudged: [...(isShortened ? [shortenedText] : []), ...(plan.takesSnapshots === true ? [unrecordedText] : [])],
     facts,
   };
 }
+
+const unrecordedText =
+  'Nodes record no inputs in a long run. So requests and cut links were not compared with what the nodes received.';
 
 const shortenedText =
   'The end of a journal was removed, which no node can notice. So votes were not judged, and only a violation says something about the nodes.';

@@ -18,6 +18,8 @@ export type PaxosPlan = Readonly<{
   mutant: string | null;
   /** The version of the nodes' rules; a stored run is replayed by the rules that its nodes had. */
   rulesVersion: RulesVersion;
+  /** Whether real nodes take snapshots instead of recording their inputs; absent: they do not. */
+  takesSnapshots?: boolean;
   /** A scenario to play to the nodes, message by message, before the workload; null: none. */
   messages: SimScenario | null;
 }>;

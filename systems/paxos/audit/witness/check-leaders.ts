@@ -1,5 +1,5 @@
-import { createReadStream, existsSync } from 'node:fs';
-import { createInterface } from 'node:readline';
+import { existsSync } from 'node:fs';
+import { wholeTrace } from '#cluster-node';
 import type { CollectedNode } from '#ports';
 import { type Call, seenCommand } from './calls.ts';
 import type { InjectedFault } from './injected-faults.ts';
@@ -48,8 +48,8 @@ async function changesIn({ node, trace }: CollectedNode, calls: ReadonlyMap<stri
   const changes: Change[] = [];
   let aheadMs = Number.POSITIVE_INFINITY;
   let life = { incarnation: 0, lastMs: 0 };
-  for await (const line of createInterface({ input: createReadStream(trace) })) {
-    const event = parsed(line);
+  for await (const line of wholeTrace(trace)) {
+    const event = line === null ? null : parsed(line);
     if (event === null) continue;
     const atMs = event.atNs / 1e6;
     if (event.incarnation !== life.incarnation) changes.push({ node, atMs: life.lastMs, round: 0, leads: false });

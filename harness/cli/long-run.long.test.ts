@@ -1,0 +1,20 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+
+test('nodes of a long run restart from snapshots, and the verdict needs their archives', async () => {
+  const store = mkdtempSync(join(tmpdir(), 'ballotproof-long-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const options = '--environment process --nodes 3 --rate 200 --nemesis kill --nemesis-interval 8 --time-limit 24';
+  const run = await callBallotproof('run', 'long', ...options.split(' '), '--seed', '1', '--store', store);
+  expect(run.status, `${run.stdout}${run.stderr}`).toBe(0);
+  expect(run.stdout).toContain('Nodes record no inputs in a long run.');
+
+  const archive = join(store, 'latest/nodes/n1/data/journal.archive');
+  expect(existsSync(archive)).toBe(true);
+  rmSync(archive, { recursive: true });
+  const check = await callBallotproof('check', join(store, 'latest'));
+  expect([check.status, check.stdout]).toEqual([2, expect.stringContaining('its archive has 0 of')]);
+});
