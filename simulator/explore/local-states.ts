@@ -1,4 +1,3 @@
-import { nodeNames } from '#quorums';
 import { Deliveries, type Delivery, eventOfDelivery } from './deliveries.ts';
 import { type ExploreScope, isNarrow } from './explore-scope.ts';
 import { type ClusterParts, clusterParts, ExploredNode, type RuleViolation } from './explored-node.ts';
@@ -9,6 +8,7 @@ import type { LocalEvent } from './local-event.ts';
 import { type NodePermutation, permutedEvent } from './node-symmetry.ts';
 import { messageFilterOf } from './obsolete-messages.ts';
 import type { Outboxes } from './outboxes.ts';
+import { PairTable } from './pair-table.ts';
 import { mayBegin, nextNumber, relevantState, stateAfterCrash } from './relevant-state.ts';
 
 /** A vote on the disk of its node. */
@@ -59,19 +59,21 @@ export class LocalStates {
   readonly #parts: ClusterParts;
   readonly #states = new Interned<LocalState>();
   readonly #ofShape = new Map<string, number[]>();
-  readonly #dominating: Readonly<{ known: number; ids: readonly number[] }>[] = [];
+  readonly #dominating: number[][] = [];
   readonly #stepped: Map<string, readonly Outcome[]>[] = [];
   readonly #own: (readonly Outcome[])[] = [];
-  readonly #byInboxes: Map<number, readonly Outcome[]>[] = [];
+  /** Numbers lists of inboxes, each as a shorter list and one more inbox. */
+  readonly #inboxLists = new PairTable();
+  /** Numbers the pairs of a state and a list of inboxes, for `#byInboxes`. */
+  readonly #situations = new PairTable();
+  readonly #byInboxes: (readonly Outcome[])[] = [];
   readonly #permuted = new Map<NodePermutation, number[]>();
-  readonly #setsMax: number;
 
   constructor(scope: ExploreScope, outboxes: Outboxes) {
     this.#scope = scope;
     this.#outboxes = outboxes;
     this.#deliveries = new Deliveries(scope, outboxes);
     this.#parts = clusterParts(scope);
-    this.#setsMax = 2 ** Math.floor(53 / Math.max(1, nodeNames(scope.system).length - 1));
   }
 
   get size(): number {
@@ -97,16 +99,11 @@ export class LocalStates {
 
   /** Possible results in state `id` of messages from the sets `inboxes`, one for each sender. */
   byMessages(id: number, inboxes: readonly number[]): readonly Outcome[] {
-    const known = this.#byInboxes[id] ?? new Map<number, readonly Outcome[]>();
-    this.#byInboxes[id] = known;
-    const key = this.#keyOf(this.state(id).node, inboxes);
-    const before = known.get(key);
-    if (before !== undefined) return before;
-    const next = distinct(
+    let key = 0;
+    for (const inbox of inboxes) key = this.#inboxLists.idOf(key, inbox) + 1;
+    return (this.#byInboxes[this.#situations.idOf(id, key)] ??= distinct(
       this.#deliveries.to(this.state(id), inboxes).flatMap((event) => this.#afterDelivery(id, event)),
-    );
-    known.set(key, next);
-    return next;
+    ));
   }
 
   /** Finds the event that led from state `id` to `outcome`. */
@@ -125,17 +122,7 @@ export class LocalStates {
 
   /** States that can do everything that state `id` can, with fewer crashes used. */
   dominating(id: number): readonly number[] {
-    const { shape, crashes, disk } = this.state(id);
-    const alike = this.#ofShape.get(shape) ?? [];
-    const before = this.#dominating[id];
-    if (before?.known === alike.length) return before.ids;
-    const isLast = crashes === this.#scope.crashes;
-    const ids = alike.filter((other) => {
-      const one = this.state(other);
-      return one.crashes < crashes && (isLast || one.disk === disk);
-    });
-    this.#dominating[id] = { known: alike.length, ids };
-    return ids;
+    return this.#dominating[id] ?? [];
   }
 
   /** The state `id` with the nodes renamed by `permutation`. */
@@ -153,17 +140,6 @@ export class LocalStates {
     const explored = this.#replay(from);
     explored.apply(by);
     return this.#intern(explored, { from, by });
-  }
-
-  /** Combines the ids of the message sets from all other nodes into one number. */
-  #keyOf(node: number, inboxes: readonly number[]): number {
-    let key = 0;
-    for (let from = 0; from < inboxes.length; from += 1) {
-      const inbox = inboxes[from] ?? 0;
-      if (inbox >= this.#setsMax) throw new RangeError(`there are more than ${this.#setsMax} sets of messages`);
-      if (from !== node) key = key * this.#setsMax + inbox;
-    }
-    return key;
   }
 
   #localEvents(id: number): readonly LocalEvent[] {
@@ -270,8 +246,20 @@ export class LocalStates {
         : null,
       violation,
     }));
-    if (id === known && isNarrow(this.#scope)) this.#ofShape.set(shape, [...(this.#ofShape.get(shape) ?? []), id]);
+    if (id === known && isNarrow(this.#scope)) this.#compareWithAlike(id, shape);
     return id;
+  }
+
+  #compareWithAlike(id: number, shape: string): void {
+    const alike = this.#ofShape.get(shape) ?? [];
+    this.#dominating[id] = alike.filter((other) => this.#dominates(other, id));
+    for (const other of alike) if (this.#dominates(id, other)) this.#dominating[other]?.push(id);
+    this.#ofShape.set(shape, [...alike, id]);
+  }
+
+  #dominates(oneId: number, otherId: number): boolean {
+    const [one, other] = [this.state(oneId), this.state(otherId)];
+    return one.crashes < other.crashes && (other.crashes === this.#scope.crashes || one.disk === other.disk);
   }
 
   #voteId({ instance, round, value }: DurableVote): number {

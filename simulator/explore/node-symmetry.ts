@@ -1,4 +1,5 @@
-import { nodeNames, type QuorumSystem } from '#quorums';
+import { recoveryReporters } from '#cluster-node';
+import { fullNodeSet, nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
 import { type ListedQuorums, listedQuorums } from '../cluster/oracles/listed-quorums.ts';
 import { recoveredBy } from '../cluster/oracles/recovered-by.ts';
 import { type ExploreScope, isNarrow } from './explore-scope.ts';
@@ -15,13 +16,22 @@ export type NodePermutation = readonly number[];
  */
 export function nodeSymmetries(scope: ExploreScope): readonly NodePermutation[] {
   const nodes = nodeNames(scope.system).map((_, node) => node);
-  // where acceptors recover collisions, ANY names some nodes
-  if (!isNarrow(scope) || recoveredBy(scope.rules) === 'acceptors') return [nodes];
+  if (!isNarrow(scope)) return [nodes];
   const named = new Set([...scope.homes, ...scope.rounds.map(({ node }) => node)]);
   const bystanders = nodes.filter((node) => !named.has(node));
   return permutations(bystanders)
     .map((order) => nodes.map((node) => order[bystanders.indexOf(node)] ?? node))
-    .filter((permutation) => keepsQuorums(scope.system, permutation));
+    .filter((permutation) => keepsQuorums(scope.system, permutation) && keepsReporters(scope, permutation));
+}
+
+/** Where acceptors recover collisions, ANY names some nodes. Time stands still, so a leader always counts all nodes as answering. */
+function keepsReporters({ system, rules, rounds }: ExploreScope, permutation: NodePermutation): boolean {
+  if (recoveredBy(rules) === 'coordinator') return true;
+  return rounds.every(({ node: owner, kind }) => {
+    const reporters = recoveryReporters(fullNodeSet(permutation.length), quorumFamily(system), owner);
+    const isNamed = (node: number): boolean => (reporters & (1 << node)) !== 0;
+    return kind === 'classic' || permutation.every((index, node) => isNamed(index) === isNamed(node));
+  });
 }
 
 /** `event` with the senders of its messages permuted. */

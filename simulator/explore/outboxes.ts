@@ -3,9 +3,7 @@ import type { Sent } from './explored-node.ts';
 import { Interned } from './interned.ts';
 import type { NodePermutation } from './node-symmetry.ts';
 import { effectiveMessages, type MessageFilter } from './obsolete-messages.ts';
-
-/** Ids are below this limit, so that two of them fit into one safe integer. */
-const idsMax = 2 ** 24;
+import { PairTable } from './pair-table.ts';
 
 /**
  * The messages that nodes have ever sent. A message can arrive at any time after it was sent, any number of times. So
@@ -18,9 +16,9 @@ export class Outboxes {
   readonly #sets = new Interned<readonly number[]>();
   readonly #outboxes = new Interned<readonly number[]>();
   readonly #messageFilters = new Interned<MessageFilter>();
-  readonly #joined = new Map<number, number>();
-  readonly #heard = new Map<number, number>();
-  readonly #relevantSets = new Map<number, number>();
+  readonly #joined = new PairTable();
+  readonly #heard = new PairTable();
+  readonly #relevantSets = new PairTable();
 
   constructor(nodes: number) {
     this.#nodes = nodes;
@@ -41,7 +39,7 @@ export class Outboxes {
   }
 
   messageFilter(messageFilter: MessageFilter): number {
-    return checked(this.#messageFilters.id(JSON.stringify(messageFilter), () => messageFilter));
+    return this.#messageFilters.id(JSON.stringify(messageFilter), () => messageFilter);
   }
 
   outboxOf(sent: readonly Sent[]): number {
@@ -52,29 +50,24 @@ export class Outboxes {
 
   /** The union of two outboxes. */
   join(one: number, other: number): number {
-    const key = one * idsMax + other;
-    const known = this.#joined.get(key);
-    if (known !== undefined) return known;
+    const known = this.#joined.get(one, other);
+    if (known >= 0) return known;
     const more = this.#outboxes.at(other);
     const sets = this.#outboxes
       .at(one)
       .map((set, to) => this.#setId(new Set([...this.#sets.at(set), ...this.#sets.at(more[to] ?? 0)])));
-    const joined = this.#outboxId(sets);
-    this.#joined.set(key, joined);
-    return joined;
+    return this.#joined.add(one, other, this.#outboxId(sets));
   }
 
   /** The outbox without messages to node `to` that are obsolete for its filter. */
   relevantTo(outbox: number, to: number, messageFilter: number): number {
-    const key = (outbox * this.#nodes + to) * idsMax + messageFilter;
-    const known = this.#heard.get(key);
-    if (known !== undefined) return known;
+    const receiver = messageFilter * this.#nodes + to;
+    const known = this.#heard.get(outbox, receiver);
+    if (known >= 0) return known;
     const sets = this.#outboxes
       .at(outbox)
       .map((set, node) => (node === to ? this.#relevantSet(set, messageFilter) : set));
-    const heard = this.#outboxId(sets);
-    this.#heard.set(key, heard);
-    return heard;
+    return this.#heard.add(outbox, receiver, this.#outboxId(sets));
   }
 
   /** The outbox with the nodes permuted. */
@@ -90,23 +83,21 @@ export class Outboxes {
   }
 
   #relevantSet(set: number, messageFilter: number): number {
-    const key = set * idsMax + messageFilter;
-    const known = this.#relevantSets.get(key);
-    if (known !== undefined) return known;
+    const known = this.#relevantSets.get(set, messageFilter);
+    if (known >= 0) return known;
     const listens = this.#messageFilters.at(messageFilter);
     const effective = this.#sets.at(set).flatMap((id) => effectiveMessages(this.#messages.at(id), listens));
     const heard = this.#setId(new Set(effective.map((message) => this.#messageId(message))));
-    this.#relevantSets.set(key, heard);
-    return heard;
+    return this.#relevantSets.add(set, messageFilter, heard);
   }
 
   #outboxId(sets: readonly number[]): number {
-    return checked(this.#outboxes.id(sets.join(), () => sets));
+    return this.#outboxes.id(sets.join(), () => sets);
   }
 
   #setId(messages: ReadonlySet<number>): number {
     const sorted = [...messages].sort((a, b) => a - b);
-    return checked(this.#sets.id(sorted.join(), () => sorted));
+    return this.#sets.id(sorted.join(), () => sorted);
   }
 }
 
@@ -117,9 +108,4 @@ function contentOf(message: Message): string {
       ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
       : value,
   );
-}
-
-function checked(id: number): number {
-  if (id >= idsMax) throw new RangeError(`more than ${idsMax} ids of one kind`);
-  return id;
 }

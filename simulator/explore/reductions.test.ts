@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { paxosRules } from '#cluster-node';
+import { defaultProtocolOptions, paxosRules, rulesWith } from '#cluster-node';
 import { type ExploreScope, messagesThatChoose } from './explore-scope.ts';
 import { nodeSymmetries } from './node-symmetry.ts';
 import { roundOrders } from './round-orders.ts';
@@ -35,7 +35,7 @@ it('nodes without a round and without a client are interchangeable', () => {
   ]);
 });
 
-it('nodes are not permuted that quorums x', () => {
+it('nodes with different weights are not interchangeable', () => {
   const weighted: ExploreScope['system'] = {
     kind: 'weighted',
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
@@ -45,6 +45,14 @@ it('nodes are not permuted that quorums x', () => {
     fast: 5,
   };
   expect(nodeSymmetries({ ...scope, system: weighted })).toEqual([[0, 1, 2, 3, 4]]);
+});
+
+it('where acceptors recover collisions, a node that ANY names is interchangeable only with another named one', () => {
+  const rules = rulesWith(paxosRules, { ...defaultProtocolOptions, recovery: 'uncoordinated' });
+  expect(nodeSymmetries({ ...scope, rules, homes: [0, 1] })).toEqual([
+    [0, 1, 2, 3, 4],
+    [0, 1, 3, 2, 4],
+  ]);
 });
 
 it('no nodes are interchangeable if states are not merged', () => {

@@ -1,11 +1,12 @@
 import { nodeNames } from '#quorums';
 import { Agreement } from './agreement.ts';
+import { CanonicalRows } from './canonical-rows.ts';
 import type { Exploration, ExploreLimits, PathStep } from './explore.ts';
 import type { ExploreScope } from './explore-scope.ts';
 import { type LocalState, LocalStates, type Outcome } from './local-states.ts';
-import { type NodePermutation, nodeSymmetries } from './node-symmetry.ts';
+import { nodeSymmetries } from './node-symmetry.ts';
 import { Outboxes } from './outboxes.ts';
-import { StateTable } from './state-table.ts';
+import { copyRow, StateTable } from './state-table.ts';
 
 const statesPerPause = 1 << 14;
 
@@ -21,9 +22,9 @@ export class Search {
   readonly #locals: LocalStates;
   readonly #table: StateTable;
   readonly #agreement: Agreement;
-  readonly #nodeSymmetries: readonly NodePermutation[];
-  readonly #permuted: Int32Array;
-  readonly #canonical: Int32Array;
+  readonly #canonical: CanonicalRows;
+  readonly #current: Int32Array;
+  readonly #next: Int32Array;
   readonly #inboxes: number[];
   #transitions = 0;
   #depth = 0;
@@ -37,9 +38,9 @@ export class Search {
     this.#locals = new LocalStates(scope, this.#outboxes);
     this.#table = new StateTable(2 * this.#nodes);
     this.#agreement = new Agreement(scope, (id) => this.#locals.votes.at(id));
-    this.#nodeSymmetries = nodeSymmetries(scope).slice(1);
-    this.#permuted = this.#row();
-    this.#canonical = this.#row();
+    this.#canonical = new CanonicalRows(nodeSymmetries(scope), this.#locals, this.#outboxes);
+    this.#current = this.#row();
+    this.#next = this.#row();
     this.#inboxes = Array.from({ length: this.#nodes }, () => 0);
   }
 
@@ -70,8 +71,8 @@ export class Search {
   }
 
   #expand(index: number): void {
-    const row = this.#row();
-    const next = this.#row();
+    const row = this.#current;
+    const next = this.#next;
     this.#table.read(index, row);
     for (let node = 0; node < this.#nodes; node += 1) {
       const state = row[2 * node] ?? 0;
@@ -86,8 +87,9 @@ export class Search {
   #visit(index: number, row: Int32Array, node: number, outcome: Outcome, next: Int32Array): void {
     this.#transitions += 1;
     if (!this.#step(row, node, outcome, next)) return;
-    const isKnown = this.#isDominated(next, 0, false) || !this.#table.add(this.#canonicalOf(next), index);
-    if (isKnown || this.#violation !== null) return;
+    if (this.#table.has(this.#canonical.of(next)) || this.#isDominated(next, 0, false)) return;
+    this.#table.add(this.#canonical.of(next), index);
+    if (this.#violation !== null) return;
     const cluster = this.#statesOf(next);
     const before = this.#locals.state(row[2 * node] ?? 0);
     const after = this.#locals.state(outcome.state);
@@ -107,7 +109,7 @@ export class Search {
       for (let to = 0; to < this.#nodes; to += 1)
         if (to !== node) outbox = this.#relevantTo(outbox, to, this.#locals.state(row[2 * to] ?? 0));
     if (state === stateBefore && outbox === outboxBefore) return false;
-    next.set(row);
+    copyRow(row, next);
     next[2 * node] = state;
     next[2 * node + 1] = outbox;
     const after = this.#locals.state(state);
@@ -126,7 +128,7 @@ export class Search {
    * often. At least one node from `from` on has to be such a node, unless an earlier one is (`isLess`).
    */
   #isDominated(row: Int32Array, from: number, isLess: boolean): boolean {
-    if (from === this.#nodes) return isLess && this.#table.has(this.#canonicalOf(row));
+    if (from === this.#nodes) return isLess && this.#table.has(this.#canonical.of(row));
     if (this.#isDominated(row, from + 1, isLess)) return true;
     const state = row[2 * from] ?? 0;
     let isDominated = false;
@@ -138,20 +140,6 @@ export class Search {
     return isDominated;
   }
 
-  /** The representative of all states that are equivalent to `row` by symmetry: the lexicographically smallest row. */
-  #canonicalOf(row: Int32Array): Int32Array {
-    if (this.#nodeSymmetries.length === 0) return row;
-    this.#canonical.set(row);
-    for (const permutation of this.#nodeSymmetries) {
-      for (const [node, index] of permutation.entries()) {
-        this.#permuted[2 * index] = this.#locals.permuted(row[2 * node] ?? 0, permutation);
-        this.#permuted[2 * index + 1] = this.#outboxes.permuted(row[2 * node + 1] ?? 0, permutation);
-      }
-      if (isBefore(this.#permuted, this.#canonical)) this.#canonical.set(this.#permuted);
-    }
-    return this.#canonical;
-  }
-
   /** For each sender the id of the set of messages that it has sent to `node`. */
   #inboxesOf(row: Int32Array, node: number): readonly number[] {
     for (let from = 0; from < this.#nodes; from += 1)
@@ -160,7 +148,9 @@ export class Search {
   }
 
   #statesOf(row: Int32Array): readonly LocalState[] {
-    return Array.from({ length: this.#nodes }, (_, node) => this.#locals.state(row[2 * node] ?? 0));
+    const states: LocalState[] = [];
+    for (let node = 0; node < this.#nodes; node += 1) states.push(this.#locals.state(row[2 * node] ?? 0));
+    return states;
   }
 
   #pathTo(index: number): readonly PathStep[] {
@@ -215,12 +205,4 @@ export class Search {
       tableBytes: this.#table.sizeBytes,
     };
   }
-}
-
-function isBefore(one: Int32Array, other: Int32Array): boolean {
-  for (let cell = 0; cell < one.length; cell += 1) {
-    const difference = (one[cell] ?? 0) - (other[cell] ?? 0);
-    if (difference !== 0) return difference < 0;
-  }
-  return false;
 }

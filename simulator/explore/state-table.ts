@@ -6,8 +6,8 @@ export class StateTable {
   readonly #width: number;
   #cells: Int32Array;
   #parents: Int32Array;
-  /** Hash table with open addressing: the index of a state plus one. 0: free. */
-  #slots: Uint32Array;
+  /** Hash table with open addressing. A slot has the index of a state plus one (0: free), and its hash. */
+  #slots: Int32Array;
   #size = 0;
 
   /** `width`: numbers per state. */
@@ -15,7 +15,7 @@ export class StateTable {
     this.#width = width;
     this.#cells = new Int32Array(width * 1024);
     this.#parents = new Int32Array(1024);
-    this.#slots = new Uint32Array(4096);
+    this.#slots = new Int32Array(4096);
   }
 
   get size(): number {
@@ -39,29 +39,31 @@ export class StateTable {
 
   /** Returns false if `cluster` was already in the table. */
   add(cluster: Int32Array, parent: number): boolean {
-    const mask = this.#slots.length - 1;
-    let slot = hashOf(cluster) & mask;
-    for (let held = this.#slots[slot] ?? 0; held !== 0; held = this.#slots[slot] ?? 0) {
-      if (this.#holds(held - 1, cluster)) return false;
-      slot = (slot + 1) & mask;
-    }
+    const hash = hashOf(cluster);
+    const at = this.#find(cluster, hash);
+    if (this.#slots[at] !== 0) return false;
     if (this.#size === this.#parents.length) this.#growStates();
     this.#cells.set(cluster, this.#size * this.#width);
     this.#parents[this.#size] = parent;
     this.#size += 1;
-    this.#slots[slot] = this.#size;
-    if (this.#size * 2 > this.#slots.length) this.#growSlots();
+    this.#slots[at] = this.#size;
+    this.#slots[at + 1] = hash;
+    if (this.#size * 3 > this.#slots.length) this.#growSlots();
     return true;
   }
 
   has(cluster: Int32Array): boolean {
-    const mask = this.#slots.length - 1;
-    let slot = hashOf(cluster) & mask;
-    for (let held = this.#slots[slot] ?? 0; held !== 0; held = this.#slots[slot] ?? 0) {
-      if (this.#holds(held - 1, cluster)) return true;
-      slot = (slot + 1) & mask;
+    return this.#slots[this.#find(cluster, hashOf(cluster))] !== 0;
+  }
+
+  /** Where the slot of `cluster` begins, or the free one that it would get. */
+  #find(cluster: Int32Array, hash: number): number {
+    const slots = this.#slots;
+    const mask = slots.length - 2;
+    for (let at = hash & mask; ; at = (at + 2) & mask) {
+      const held = slots[at] ?? 0;
+      if (held === 0 || (slots[at + 1] === hash && this.#holds(held - 1, cluster))) return at;
     }
-    return false;
   }
 
   #holds(index: number, cluster: Int32Array): boolean {
@@ -81,26 +83,32 @@ export class StateTable {
   }
 
   #growSlots(): void {
-    const slots = new Uint32Array(this.#slots.length * 2);
-    const mask = slots.length - 1;
-    const cluster = new Int32Array(this.#width);
-    for (let index = 0; index < this.#size; index += 1) {
-      this.read(index, cluster);
-      let slot = hashOf(cluster) & mask;
-      while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = index + 1;
+    const old = this.#slots;
+    const slots = new Int32Array(old.length * 2);
+    const mask = slots.length - 2;
+    for (let from = 0; from < old.length; from += 2) {
+      const held = old[from] ?? 0;
+      if (held === 0) continue;
+      const hash = old[from + 1] ?? 0;
+      let at = hash & mask;
+      while (slots[at] !== 0) at = (at + 2) & mask;
+      slots[at] = held;
+      slots[at + 1] = hash;
     }
     this.#slots = slots;
   }
 }
 
+/** Faster than `set` for a few numbers. */
+export function copyRow(from: Int32Array, to: Int32Array): void {
+  for (let cell = 0; cell < from.length; cell += 1) to[cell] = from[cell] ?? 0;
+}
+
 function hashOf(cluster: Int32Array): number {
-  let hash = 0x9e3779b9;
-  for (const cell of cluster) {
-    hash = Math.imul(hash ^ cell, 0x85ebca6b);
-    hash ^= hash >>> 13;
-    hash = Math.imul(hash, 0xc2b2ae35);
-    hash ^= hash >>> 16;
+  let hash = 0;
+  for (let cell = cluster.length - 1; cell >= 0; cell -= 1) {
+    hash = Math.imul(hash ^ (cluster[cell] ?? 0), 0x85ebca6b);
+    hash ^= hash >>> 15;
   }
-  return hash >>> 0;
+  return hash;
 }
