@@ -311,6 +311,11 @@ describe('what is not held against a run', () => {
     expect(rowsOf({ windows: [goodWindow(), ring] })).toEqual([]);
   });
 
+  test('a long window with reads only, if a short one of its kind had writes too', () => {
+    const short = goodWindow({ number: 2, startMs: 0, endMs: 1000 });
+    expect(rowsOf({ windows: [goodWindow({ during: { reads: 5, writes: 0 } }), short] })).toEqual([]);
+  });
+
   test('a host whose clock drifted by little, or that was set in a run without clock faults', () => {
     expect(rowsOf({ hostClockMovedMs: 100, clocks: clocksThatLied })).toEqual([]);
     expect(rowsOf({ hostClockMovedMs: 3000, clocks: null })).toEqual([]);

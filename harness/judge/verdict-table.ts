@@ -157,8 +157,8 @@ export const verdictTable: readonly VerdictRow[] = [
     find: ({ faultKinds, windows, hasReads }) =>
       faultKinds
         .filter((kind) => {
-          const demanding = windows.filter((window) => window.kind === kind && isDemanding(window));
-          return demanding.length > 0 && !demanding.some(({ during }) => isEach(during, hasReads));
+          const ofKind = windows.filter((window) => window.kind === kind && leavesQuorum(window));
+          return ofKind.some(isDemanding) && !ofKind.some(({ during }) => isEach(during, hasReads));
         })
         .map(
           (kind) =>
@@ -243,8 +243,8 @@ export const verdictTable: readonly VerdictRow[] = [
   {
     name: 'a busy machine',
     verdict: 'valid',
-    find: ({ hostLoad, faultKinds }) =>
-      hostLoad !== null && hostLoad > hostLoadUsual && !faultKinds.includes('starve')
+    find: ({ hostLoad }) =>
+      hostLoad !== null && hostLoad > hostLoadUsual
         ? [
             `this machine was overloaded: ${Math.round(hostLoad)} tasks wanted each processor. Nodes may stall and faults may take no effect, so that runs end unknown: do less at the same time, or lower --rate and --concurrency`,
           ]
@@ -322,8 +322,12 @@ function isEffective({ outcome }: WindowFacts): boolean {
   return outcome === 'effective';
 }
 
+function leavesQuorum(window: WindowFacts): boolean {
+  return isEffective(window) && window.prediction === 'must';
+}
+
 function isDemanding(window: WindowFacts): boolean {
-  return isEffective(window) && window.prediction === 'must' && window.endMs - window.startMs >= demandingWindowMs;
+  return leavesQuorum(window) && window.endMs - window.startMs >= demandingWindowMs;
 }
 
 function isNothing({ reads, writes }: Successes): boolean {
