@@ -10,6 +10,10 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} certainly without effect, ${ops.info} unknown).`,
     ...faultKinds.map((kind) => faultSentence(kind, facts)),
   ];
+  if (faultKinds.includes('link')) {
+    const hit = facts.isDefined === true ? 'IP packets, in a relay' : 'single messages';
+    sentences.push(`Link faults hit ${hit} between the nodes.`);
+  }
   if (clocks !== null && clocks.leaseReads !== null) {
     sentences.push(`${clocks.leaseReads} reads were served on leases in windows in which clocks were proved to lie.`);
   }

@@ -53,7 +53,6 @@ test.each<[Partial<AskedDefinedRun>, string]>([
   [{ set: ['isolation=repeatable'] }, '--set isolation "repeatable" is unknown; did you mean "repeatable read"?'],
   [{ set: ['cache=big'] }, '--set cache takes a whole number from 0'],
   [{ set: ['isolatoin=serializable'] }, 'did you mean "isolation"?'],
-  [{ linkDelay: '5' }, 'their links cannot be delayed'],
   [{ nemesis: 'quorums' }, '"quorums": only the built-in node can change its quorums while it runs.'],
 ])('%o is refused in one line', (asked, sentence) => {
   expect(() => planned('append', asked)).toThrow(UsageError);
@@ -80,6 +79,8 @@ describe('nodes that are defined elsewhere', () => {
     [{ nodes: '5' }, ['a'], '--nodes does not work here: the nodes are a, which are defined elsewhere.'],
     [{ image: 'x' }, ['a'], '--image does not work here'],
     [{}, ['a', 'clients'], 'a node cannot be called "clients"'],
+    [{ linkDelay: '5' }, ['a', 'b'], 'its links cannot be delayed'],
+    [{ nemesis: 'link' }, ['a', 'b', 'c'], 'its packets cannot be relayed'],
     [{ nemesis: 'power' }, ['a'], 'without disks that could fail'],
     [{ workload: 'append' }, ['a'], 'may have data of earlier runs; remove it in "prepare"'],
   ])('%o with nodes %o is refused in one line', (asked, nodes, sentence) => {

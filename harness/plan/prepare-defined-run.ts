@@ -51,7 +51,7 @@ function planned(
   refuseOldData(given.workload, { name, definition });
   refuseEnvironment(given.environment, { name, definition });
   const isProcess = given.environment === 'process';
-  if (!isProcess && canRunInContainers(definition)) refuseLinkDelay(given, name);
+  if (foreign !== null) refuseLinkDelay(given, name);
   return {
     nodes,
     quorums: neededQuorums(nodes.length, needs),
@@ -79,7 +79,12 @@ function planned(
     refusedFaults: {
       clock: `the clocks of ${name} cannot be changed`,
       quorum: `${name} has no quorums that could be chosen`,
-      link: `the nodes of ${name} speak to each other directly, so single messages cannot be late or lost`,
+      ...(foreign !== null && {
+        link: `the networks of ${name} are defined elsewhere, so its packets cannot be relayed`,
+      }),
+      ...((isProcess || !canRunInContainers(definition)) && {
+        link: `only packets between containers can be relayed; run ${name} with --environment docker`,
+      }),
       ...diskRefusals(data, foreign === null ? null : `the nodes of ${name} are defined elsewhere`, name),
       ...(isProcess && sameForDisks(`processes of ${name} have no disks of their own; use --environment docker`)),
     },
@@ -107,7 +112,7 @@ function ownFaultObjections(
 function refuseLinkDelay({ linkDelay = '0' }: Partial<AskedDefinedRun>, name: string): void {
   if (Number(linkDelay) === 0) return;
   throw new UsageError(
-    `--link-delay: the containers of ${name} reach each other directly, so their links cannot be delayed; leave it out.`,
+    `--link-delay: the networks of ${name} are defined elsewhere, so its links cannot be delayed; leave it out.`,
   );
 }
 
@@ -141,6 +146,11 @@ function refuseEnvironment(
   if (environment === 'process' && definition.start === 'first-alone') {
     throw new UsageError(
       `--environment process: the first node of ${name} has to start alone, which only containers do; use --environment docker.`,
+    );
+  }
+  if (environment === 'process' && definition.processes !== undefined) {
+    throw new UsageError(
+      `--environment process: only containers start the "processes" of ${name}; use --environment docker.`,
     );
   }
   if (environment === 'docker' && !canRunInContainers(definition)) {

@@ -1,15 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { UsageError } from '#foundation';
 import type { Capabilities, Cluster, ContainerSetup, Environment, ForeignNodes, RunPlace, System } from '#ports';
 import { ForeignCluster } from '../compose/foreign-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { startedOrDisposed } from '../started-or-disposed.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
-import { engineOrThrow, findEngine, isEngine } from './engine.ts';
+import { type Engine, engineOrThrow, findEngine, isEngine } from './engine.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { workingPacketFilter } from './packet-filter.ts';
+import { missingTunnels, needsRelay, tunnelPackages } from './relay/relayed-links.ts';
 import { addressPoolError } from './run-network.ts';
 import { ensureSystemImage } from './system-image.ts';
 
@@ -84,18 +86,27 @@ export class DockerEnvironment implements Environment {
     if (setup !== undefined && source !== undefined && isForeign(source)) {
       return startedOrDisposed(new ForeignCluster({ ...parts, setup, source, announce: this.#announce }), signal);
     }
+    const store = dirname(dirname(directory)); // a run is stored in STORE/SCENARIO/RUN
+    const tunnelImage = needsRelay(system, place) ? await this.#tunnelImage(prepared.engine, store) : null;
     const image =
       source === undefined || isForeign(source)
         ? prepared.holderImage
         : await ensureSystemImage(prepared.engine, {
             system: system.name,
             source,
-            store: dirname(dirname(directory)), // a run is stored in STORE/SCENARIO/RUN
+            store,
             announce: this.#announce,
           });
     signal.throwIfAborted();
     const readyTimeoutMs = setup?.readyTimeoutMs ?? this.#readyTimeoutMs;
-    return startedOrDisposed(new DockerCluster({ ...parts, image, readyTimeoutMs }), signal);
+    return startedOrDisposed(new DockerCluster({ ...parts, image, tunnelImage, readyTimeoutMs }), signal);
+  }
+
+  #tunnelImage(engine: Engine, store: string): Promise<string> {
+    const missing = missingTunnels();
+    if (missing !== null) throw new UsageError(`${missing}.`);
+    const source = { packages: tunnelPackages };
+    return ensureSystemImage(engine, { system: 'the tunnels between nodes', source, store, announce: this.#announce });
   }
 }
 

@@ -8,6 +8,8 @@ export type RuleSetRequest = Readonly<{
   cutSenders: readonly string[];
   /** The ports of the links; null: a link is everything that comes from its sender. */
   ports?: Readonly<{ peer: number; client: number }> | null;
+  /** The UDP port of a tunnel, whose packets come from the controller but are not those of clients. */
+  tunnelPort?: number | null;
 }>;
 
 /** Numbers of packets from one sender that a node received, and that were dropped. */
@@ -18,10 +20,11 @@ export type LinkCounters = Readonly<{ passed: number; dropped: number }>;
  * link has two more before it: they drop incoming packets, and the node's responses on the same connections, which are therefore
  * silent in both directions. Connections that the node itself dials belong to other links.
  */
-export function ruleSet({ peers, cutSenders, ports = nodePorts }: RuleSetRequest): string {
+export function ruleSet({ peers, cutSenders, ports = nodePorts, tunnelPort = null }: RuleSetRequest): string {
   const rules = ports === null ? rulesByAddress(peers, cutSenders) : rulesByPort(peers, cutSenders, ports);
+  const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
-  return `${['*filter', ...chains, ...rules, 'COMMIT'].join('\n')}\n`;
+  return `${['*filter', ...chains, ...tunnel, ...rules, 'COMMIT'].join('\n')}\n`;
 }
 
 /**

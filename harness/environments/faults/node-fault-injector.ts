@@ -3,7 +3,7 @@ import type { Clock, ClusterNode, Fault, NodeFault, QuorumNode, System } from '#
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { BadLinks } from '../links/bad-links.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
-import { LinkFault } from '../links/link-fault.ts';
+import { LinkFault, type PacketLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
 import { BegunFaults, type PreparedFault } from './begun-faults.ts';
 import { DamagedData } from './damaged-data.ts';
@@ -30,6 +30,8 @@ export type NodeFaultInjectorParts = Readonly<{
   links: CuttableLinks;
   /** Links that can be bad; null or absent: the run has no such faults. */
   badLinks?: BadLinks | null;
+  /** Null or absent: bad links affect messages. */
+  packets?: PacketLinks | null;
   /** Time limit for a node to answer `/health` after a heal. */
   readyTimeoutMs: number;
   /** The controller's clock, with which those of the nodes are compared. */
@@ -50,9 +52,9 @@ function prepareFault(fault: Fault, parts: NodeFaultInjectorParts, changer: Quor
     case 'partition':
       return new PartitionFault(fault, links);
     case 'link': {
-      const { badLinks = null } = parts;
+      const { badLinks = null, packets = null } = parts;
       invariant(badLinks !== null, 'a run with link faults has links that can be bad');
-      return new LinkFault({ fault, links: badLinks, clock });
+      return new LinkFault({ fault, links: badLinks, packets, clock });
     }
     case 'clock':
       return new ClockFault({ fault, nodes: parts.nodes.map((node) => clockedNode(node, clock)), clock });

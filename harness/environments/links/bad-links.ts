@@ -25,7 +25,6 @@ export class BadLinks {
     }
   }
 
-  /** Returns what `owner` has done to the messages. */
   end(owner: object): void {
     for (const [key, bad] of this.#ofLink) {
       const left = bad.filter((one) => one.owner !== owner);

@@ -4,17 +4,25 @@ import type { PreparedFault } from '../faults/begun-faults.ts';
 import { waitOnClock } from '../faults/wait-on-clock.ts';
 import type { BadLinks, LinkCounts } from './bad-links.ts';
 
+/** Links on which faults hit IP packets instead of messages. */
+export interface PacketLinks {
+  /** Sends a packet from the network of the sender. A probe needs that, because links may be idle, and TCP pauses after losses. */
+  sendPacket(link: Link): Promise<void>;
+}
+
 export type LinkFaultParts = Readonly<{
   fault: Extract<Fault, { kind: 'link' }>;
   links: BadLinks;
+  packets?: PacketLinks | null;
   clock: Clock;
 }>;
 
-/** So many messages have to suffer. */
+/** The number of affected messages that proves the fault. */
 const sufferedMin = 3;
+const packetsPerLook = 10;
 const proofTimeoutMs = 4_000;
 
-/** Makes links bad. The proof are the messages that suffer during the probe. */
+/** Makes links bad. The probe counts the affected messages. */
 export class LinkFault implements PreparedFault {
   readonly fault: LinkFaultParts['fault'];
   readonly #links: readonly Link[];
@@ -31,12 +39,13 @@ export class LinkFault implements PreparedFault {
   }
 
   async probe(): Promise<ProbeResult> {
-    const { links, clock } = this.#parts;
+    const { links, packets = null, clock } = this.#parts;
     const before = totalOf(links.countsOf(this));
     let seen = before;
     const hasSuffered = await waitOnClock(
       clock,
-      () => {
+      async () => {
+        await this.#sendPackets();
         const counts = links.countsOf(this);
         seen = totalOf(counts);
         return counts.length === 0 || seen.suffered >= before.suffered + sufferedMin;
@@ -44,12 +53,20 @@ export class LinkFault implements PreparedFault {
       { timeoutMs: proofTimeoutMs },
     );
     const isBad = links.countsOf(this).length > 0;
-    const evidence = `${seen.suffered - before.suffered} of ${seen.sent - before.sent} messages suffered on ${this.#links.length} links`;
+    const unit = packets === null ? 'messages' : 'relayed packets';
+    const evidence = `${seen.suffered - before.suffered} of ${seen.sent - before.sent} ${unit} suffered on ${this.#links.length} links`;
     return { effective: isBad && hasSuffered, healed: !isBad, evidence: isBad ? evidence : 'the links are good again' };
   }
 
   async heal(): Promise<void> {
     this.#parts.links.end(this);
+  }
+
+  async #sendPackets(): Promise<void> {
+    const { packets } = this.#parts;
+    const [link] = this.#links;
+    if (packets === undefined || packets === null || link === undefined) return;
+    await Promise.all(Array.from({ length: packetsPerLook }, () => packets.sendPacket(link)));
   }
 }
 

@@ -1,0 +1,76 @@
+import { createSocket, type RemoteInfo } from 'node:dgram';
+import { once } from 'node:events';
+import type { Link } from '#nemesis';
+import type { Address } from '#ports';
+import type { BadLinks } from '../../links/bad-links.ts';
+import type { LinkDelays } from '../../links/link-delays.ts';
+import { nodePorts } from '../node-ports.ts';
+import { destinationOf, opensConnectionTo } from './ip-packet.ts';
+
+/** The UDP port of each node's tunnel, above the ports that Linux hands out to programs. */
+export const tunnelPort = 61_987;
+
+export type PacketRelayParts = Readonly<{
+  /** The address of each node. */
+  addresses: Readonly<Record<string, string>>;
+  badLinks: BadLinks;
+  delays: LinkDelays;
+}>;
+
+/**
+ * Passes IP packets from the tunnel of one node to that of another, late, twice or never if their link is bad. It knows no protocol of the
+ * nodes, and needs no `sch_netem` in the kernel.
+ */
+export class PacketRelay implements Disposable {
+  readonly #badLinks: BadLinks;
+  readonly #delays: LinkDelays;
+  readonly #nodeAt: ReadonlyMap<string, string>;
+  readonly #socket = createSocket({ type: 'udp4', recvBufferSize: 4 * 1024 * 1024 });
+  readonly #senders = new Set<string>();
+  #isClosed = false;
+
+  constructor({ addresses, badLinks, delays }: PacketRelayParts) {
+    this.#badLinks = badLinks;
+    this.#delays = delays;
+    this.#nodeAt = new Map(Object.entries(addresses).map(([node, address]) => [address, node]));
+    this.#socket.on('message', (packet, sender) => this.#pass(packet, sender));
+  }
+
+  /** Listens on a free port of `host`, and returns where tunnels have to send their packets. */
+  async listen(host: string): Promise<Address> {
+    await once(this.#socket.bind(0, host), 'listening');
+    return { host, port: this.#socket.address().port };
+  }
+
+  /** Whether a packet has come through the tunnel of `node`. */
+  hasHeard(node: string): boolean {
+    return this.#senders.has(node);
+  }
+
+  [Symbol.dispose](): void {
+    if (!this.#isClosed) this.#socket.close();
+    this.#isClosed = true;
+  }
+
+  #pass(packet: Buffer, sender: RemoteInfo): void {
+    const destination = destinationOf(packet) ?? '';
+    const [from, to] = [this.#nodeAt.get(sender.address), this.#nodeAt.get(destination)];
+    if (from === undefined || to === undefined) return;
+    this.#senders.add(from);
+    const send = (): void => {
+      // A packet that cannot be sent is lost, as in any network.
+      if (!this.#isClosed) this.#socket.send(packet, tunnelPort, destination, () => {});
+    };
+    for (const delayMs of this.#delaysOf(packet, { from, to })) {
+      if (delayMs === 0) send();
+      else setTimeout(send, delayMs).unref();
+    }
+  }
+
+  #delaysOf(packet: Buffer, link: Link): readonly number[] {
+    // The probe of a partition has to reach the packet filter of the receiver, also over a bad link.
+    if (opensConnectionTo(nodePorts.peer, packet)) return [0];
+    const delays = this.#badLinks.delaysOf(link, () => packet.length, performance.now()) ?? [0];
+    return delays.map((delayMs) => delayMs + this.#delays(link));
+  }
+}

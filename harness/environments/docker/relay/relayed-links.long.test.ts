@@ -1,0 +1,46 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Cluster, Fault } from '#ports';
+import { definedSystem, loadDefinition } from '#systems';
+import { DockerEnvironment } from '../docker-environment.ts';
+import { engineOrThrow } from '../engine.ts';
+import { runInContainer } from '../run-in-container.ts';
+import { isDockerAbsent } from '../testing/is-docker-absent.ts';
+
+const never = new AbortController().signal;
+const runId = `relay-${process.pid}`;
+const loss: Fault = { kind: 'link', variant: 'loss', links: { n2: ['n1'] }, trouble: { lost: 1 } };
+
+/** Two nodes of etcd, which need each other for every write. */
+async function startEtcd(): Promise<Cluster> {
+  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-relay-'));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const { name, definition } = await loadDefinition('etcd');
+  const { settings = {} } = definition;
+  const system = definedSystem({ name, definition, settings, nodes: ['n1', 'n2'], workload: 'register', image: null });
+  return new DockerEnvironment().start(system, { runId, directory, seed: 1, hasBadLinks: true }, never);
+}
+
+async function canWrite(cluster: Cluster): Promise<boolean> {
+  await using endpoint = cluster.connect('n1');
+  const write = { client: 'c', sequence: 1, acknowledged: 0, f: 'write', key: 'k', value: 1 };
+  return (await endpoint.attempt(write, 2000)).kind === 'ok';
+}
+
+test.skipIf(isDockerAbsent)('lost packets stop etcd, and the probe notices packets that bypass the relay', async () => {
+  await using cluster = await startEtcd();
+  await expect.poll(() => canWrite(cluster), { timeout: 30_000 }).toBe(true);
+  const active = await cluster.faults.inject(loss, never);
+  expect(await active.probe(never)).toMatchObject({ effective: true, evidence: expect.stringContaining('packets') });
+  expect(await canWrite(cluster)).toBe(false);
+  await active.heal(never);
+  await expect.poll(() => canWrite(cluster), { timeout: 30_000 }).toBe(true);
+
+  const { docker } = await engineOrThrow();
+  const [tunnel] = await docker.listContainers({ filters: { name: [`${runId}-.*-n1-tunnel`] } });
+  await runInContainer(docker.getContainer(tunnel?.Id ?? ''), 'ip route flush dev relay', {});
+  const sabotaged = await cluster.faults.inject(loss, never);
+  expect(await sabotaged.probe(never)).toMatchObject({ effective: false });
+});
