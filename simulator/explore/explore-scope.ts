@@ -1,6 +1,5 @@
 import type { Message, RoundKind, Rules } from '#cluster-node';
 import type { QuorumSystem } from '#quorums';
-import { recoveredBy } from '../cluster/oracles/recovered-by.ts';
 
 /** `fast`: the node opens it as a fast round as soon as it can. `classic`: the round stays classic. */
 export type PlannedRound = Readonly<{ node: number; kind: RoundKind }>;
@@ -68,12 +67,4 @@ export const messageKinds: readonly Message['kind'][] = [
  */
 export function isNarrow({ reduces, instances, delivered }: ExploreScope): boolean {
   return reduces && instances === 1 && [...delivered].every((kind) => messagesThatChoose.includes(kind));
-}
-
-/**
- * True if an ANY need only be delivered right before the proposal or command that depends on it. Where acceptors recover collisions,
- * they can do so only once they have received it.
- */
-export function maySaveAny(scope: ExploreScope): boolean {
-  return isNarrow(scope) && recoveredBy(scope.rules) === 'coordinator';
 }

@@ -1,6 +1,6 @@
 import { type Message, type Round, roundNumber, roundOwner, roundStep } from '#cluster-node';
 import { recoveredBy } from '../cluster/oracles/recovered-by.ts';
-import { type ExploreScope, maySaveAny } from './explore-scope.ts';
+import { type ExploreScope, isNarrow } from './explore-scope.ts';
 import { permutations } from './permutations.ts';
 
 /** A sent message, with its id and sender. */
@@ -11,9 +11,9 @@ export type PendingMessage = Readonly<{ from: number; id: number; message: Messa
  *
  * A correct node that has counted some reports or votes, but not a quorum, behaves like one that has counted none,
  * because each message may arrive again. So reports and votes are delivered only once they complete a quorum
- * (`isPremature`), one from each sender. In narrow scopes ANY is delivered only right before a proposal or command that
- * depends on the open round. An acceptor that has not opened the round can still do everything else and receive ANY
- * later.
+ * (`isPremature`), one from each sender. In narrow scopes ANY is delivered only right before something that
+ * depends on the open round: a proposal, a command, or the votes from which an acceptor recovers a collision. An acceptor
+ * that has not opened the round can still do everything else and receive ANY later.
  */
 export function groupedDeliveries(
   scope: ExploreScope,
@@ -21,15 +21,14 @@ export function groupedDeliveries(
   pending: readonly PendingMessage[],
 ): readonly (readonly PendingMessage[])[] {
   if (!scope.reduces) return pending.map((entry) => [entry]);
-  const openers = maySaveAny(scope) ? pending.filter(opensRound) : [];
+  const openers = isNarrow(scope) ? pending.filter(opensRound) : [];
   const others = pending.filter((entry) => !openers.includes(entry));
   const alone = others.filter(({ message }) => quorumKeys(scope, node, message).length === 0);
-  const proposals = alone.filter(({ message }) => message.kind === 'propose');
-  return [
-    ...alone.map((entry) => [entry]),
-    ...openers.flatMap((opener) => proposals.map((proposal) => [opener, proposal])),
-    ...combinations(scope, node, others),
-  ];
+  const groups = [...alone.map((entry) => [entry]), ...combinations(scope, node, others)];
+  const needingOpenRound = groups.filter((group) =>
+    group.every(({ message }) => message.kind === 'propose' || informsAcceptor(scope, message)),
+  );
+  return [...groups, ...openers.flatMap((opener) => needingOpenRound.map((group) => [opener, ...group]))];
 }
 
 /** Messages delivered right before a client command: an ANY that opens the round for the command. */
@@ -37,7 +36,7 @@ export function deliveredBeforeCommand(
   scope: ExploreScope,
   pending: readonly PendingMessage[],
 ): readonly (readonly PendingMessage[])[] {
-  return maySaveAny(scope) ? pending.filter(opensRound).map((opener) => [opener]) : [];
+  return isNarrow(scope) ? pending.filter(opensRound).map((opener) => [opener]) : [];
 }
 
 /** Votes delivered right before `node` starts to recover `instance`. The recovery picks from these votes. */
@@ -114,10 +113,13 @@ function quorumKeys(scope: ExploreScope, node: number, message: Message): readon
   return [
     votes,
     ...(informsRecovery(scope, node, message) ? [recoveryKey(round, instance)] : []),
-    ...(recoveredBy(scope.rules) === 'acceptors' && roundStep(round) === 1
-      ? [`${recovery} by acceptors ${round} ${instance}`]
-      : []),
+    ...(informsAcceptor(scope, message) ? [`${recovery} by acceptors ${round} ${instance}`] : []),
   ];
+}
+
+/** Whether `message` is a vote from which acceptors recover a collision without the coordinator. */
+function informsAcceptor({ rules }: ExploreScope, message: Message): boolean {
+  return message.kind === 'phase2b' && roundStep(message.round) === 1 && recoveredBy(rules) === 'acceptors';
 }
 
 /** Whether `message` is a vote that can affect what the coordinator `node` picks when it recovers a collision. */

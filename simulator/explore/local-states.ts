@@ -2,7 +2,7 @@ import { Deliveries, type Delivery, eventOfDelivery } from './deliveries.ts';
 import { type ExploreScope, isNarrow } from './explore-scope.ts';
 import { type ClusterParts, clusterParts, ExploredNode, type RuleViolation } from './explored-node.ts';
 import { isPremature } from './grouped-deliveries.ts';
-import { isHarmlessCrash } from './harmless-crash.ts';
+import { isHarmlessCrash, isLikeCrashAfter } from './harmless-crash.ts';
 import { Interned } from './interned.ts';
 import type { LocalEvent } from './local-event.ts';
 import { type NodePermutation, permutedEvent } from './node-symmetry.ts';
@@ -183,7 +183,11 @@ export class LocalStates {
       if (!picks || silent.slice(0, event.heard.length).includes(false)) return [];
     }
     if (explored.votes.some(({ instance }) => instance > this.#scope.instances)) return [];
-    if (event.kind === 'crash' && isHarmlessCrash(this.#scope, explored, before)) return [];
+    if (event.kind === 'crash' && isHarmlessCrash(this.#scope, explored, before)) {
+      // Other paths can end in the same state, for example if the node learns the decision and forgets it in a crash.
+      if (isNarrow(this.#scope)) this.#addDominating(this.#intern(explored, { from: id, by: event }), id);
+      return [];
+    }
     // A command without effect is sent later, when it has one.
     if (event.kind === 'command' && !silent.includes(false)) return [];
     const outcomes = [this.#outcome(explored, id, event, sentBefore)];
@@ -195,6 +199,7 @@ export class LocalStates {
         const within: LocalEvent = { kind: 'crash-within', event, batches: index, frames: kept };
         const crashed = this.#replay(id);
         crashed.apply(within);
+        if (isLikeCrashAfter(this.#scope, crashed, explored)) continue;
         outcomes.push(this.#outcome(crashed, id, within, sentBefore));
       }
     }
@@ -253,8 +258,12 @@ export class LocalStates {
   #compareWithAlike(id: number, shape: string): void {
     const alike = this.#ofShape.get(shape) ?? [];
     this.#dominating[id] = alike.filter((other) => this.#dominates(other, id));
-    for (const other of alike) if (this.#dominates(id, other)) this.#dominating[other]?.push(id);
+    for (const other of alike) if (this.#dominates(id, other)) this.#addDominating(other, id);
     this.#ofShape.set(shape, [...alike, id]);
+  }
+
+  #addDominating(id: number, dominating: number): void {
+    if (!this.dominating(id).includes(dominating)) this.#dominating[id]?.push(dominating);
   }
 
   #dominates(oneId: number, otherId: number): boolean {

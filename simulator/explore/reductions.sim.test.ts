@@ -17,6 +17,7 @@ type Sizes = readonly [nodes: number, phase1: number, classic: number, fast: num
 
 const fast: ExploreScope['rounds'][number] = { node: 0, kind: 'fast' };
 const classic = (node: number): ExploreScope['rounds'][number] => ({ node, kind: 'classic' });
+const uncoordinated = rulesWith(paxosRules, { ...defaultProtocolOptions, recovery: 'uncoordinated' });
 
 function scopeOf(
   [nodes, phase1, phase2, fastSize]: Sizes,
@@ -86,13 +87,9 @@ describe('an exploration with merged states', () => {
     ['a fast round on two nodes, and crashes', scopeOf([2, 2, 1, 2], [fast], 1)],
     [
       'a fast round that acceptors recover, and a recovery by the coordinator',
-      scopeOf(
-        [2, 2, 1, 2],
-        [fast, classic(1)],
-        0,
-        rulesWith(paxosRules, { ...defaultProtocolOptions, recovery: 'uncoordinated' }),
-      ),
+      scopeOf([2, 2, 1, 2], [fast, classic(1)], 0, uncoordinated),
     ],
+    ['a fast round that acceptors recover, and crashes', scopeOf([2, 2, 1, 2], [fast], 1, uncoordinated)],
     ['four nodes, two of them interchangeable', scopeOf([4, 3, 2, null], [classic(0)], 0)],
   ])('reaches the same votes and beliefs as a full exploration: %s', (_, scope) => {
     const reduced = exploreAll(scope);
@@ -101,6 +98,19 @@ describe('an exploration with merged states', () => {
     expect(whole.found).toMatchObject({ end: 'complete', violation: null });
     expect(reduced.summaries).toEqual(whole.summaries);
     expect(reduced.found.states * 2).toBeLessThan(whole.found.states);
+  });
+
+  it('lets a coordinator learn a decision after a crash, if it would otherwise propose the loser again', () => {
+    let hasLearned = false;
+    explore(scopeOf([3, 2, 2, 3], [fast], 1, uncoordinated), {
+      statesMax: 1_000_000,
+      shouldStop: () => hasLearned,
+      progress: () => undefined,
+      onState: (cluster) => {
+        hasLearned ||= cluster.every(({ votes }) => votes.length === 3) && cluster[0]?.beliefs.length === 1;
+      },
+    });
+    expect(hasLearned).toBe(true);
   });
 
   it.each([

@@ -1,5 +1,5 @@
 import { type ReplicaDescription, roundNumber, roundOwner } from '#cluster-node';
-import { type ExploreScope, isNarrow, maySaveAny } from './explore-scope.ts';
+import { type ExploreScope, isNarrow } from './explore-scope.ts';
 import type { ExploredNode } from './explored-node.ts';
 
 /** The only instance in a narrow scope. */
@@ -13,9 +13,9 @@ const first = 1;
  * - The state of a classic coordinator that has sent its 2a in instance 1, or knows that the instance is decided:
  *   everything that it would still do concerns higher instances.
  * - A fast round of another node that this node has opened without voting in it. ANY can arrive again, right before the
- *   proposal or command that needs the open round (`grouped-deliveries.ts`). The open round of an active coordinator is
- *   kept, since it prevents the coordinator from proposing, and so is that of an acceptor that may recover a collision. After a vote it matters whether the acceptor remembers the
- *   value that it voted for.
+ *   proposal, command or recovery that needs the open round (`grouped-deliveries.ts`). The open round of an active
+ *   coordinator is kept, since it prevents the coordinator from proposing. After a vote it matters whether the acceptor
+ *   remembers the value that it voted for.
  * - The rounds that it has seen, except whether they prevent its own next round. Its reaction to rounds of other nodes
  *   depends on its promise.
  * - Where to continue after instance 1, the commands that its clients wait for, and executed commands, which follow
@@ -33,7 +33,7 @@ export function relevantState(scope: ExploreScope, explored: ExploredNode, descr
     acceptor.promised,
     acceptor.highestPromised,
     acceptor.instances.filter(([instance]) => instance === first),
-    openRound(acceptor, explored.node, coordination !== null || !maySaveAny(scope)),
+    openRound(acceptor, explored.node, coordination !== null),
     Math.min(acceptor.cursor, first + 1),
     coordination,
     begins && scope.numbers === null ? roundNumber(office.highestRound) : begins,
