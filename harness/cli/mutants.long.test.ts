@@ -30,3 +30,16 @@ test('the schedule of a mutant, played to processes, convicts it by what clients
   expect(mutant?.control?.verdict).not.toBe('invalid');
   expect(status).toBe(0);
 });
+
+test('the schedules of mutants, played in virtual time, convict them at once, whether messages come twice, nodes crash or clocks lie', async () => {
+  const { status, report } = await playOn(
+    'sim',
+    'duplicate-vote,recovery-too-small,apply-reads-clock,lease-on-wall-clock',
+  );
+  expect(report.survived).toEqual([]);
+  for (const { tries, control } of report.mutants) {
+    expect(tries).toHaveLength(1);
+    expect(control?.verdict).toBe('valid');
+  }
+  expect(status).toBe(0);
+});

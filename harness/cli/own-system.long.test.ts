@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -6,11 +6,13 @@ import { isDockerAbsent } from '../environments/docker/testing/is-docker-absent.
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
+const secret = 'BALLOTPROOF_TEST_TOKEN';
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'ballotproof-own-system-'));
 });
 afterEach(() => {
+  delete process.env[secret];
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -24,4 +26,23 @@ test.skipIf(isDockerAbsent)('a system that is described in YAML is tested like a
   const { status, stdout, stderr } = await run(join(examples, 'my-kv.yaml'));
   const { verdict, findings } = JSON.parse(stdout || '{}') as Readonly<{ verdict?: string; findings?: unknown }>;
   expect([status, verdict], `${JSON.stringify(findings)} ${stderr}`).toEqual([0, 'valid']);
+});
+
+test.skipIf(isDockerAbsent)('a command that ends at once is refused with its log, without secrets', async () => {
+  const text = readFileSync(join(examples, 'my-kv.yaml'), 'utf8')
+    .replace('./my-kv', join(examples, 'my-kv'))
+    .replace('exec python3 /server.py', `echo "{${secret}}"; exec python3 /sever.py`);
+  const path = join(folder, 'broken.yaml');
+  writeFileSync(path, `secrets: [${secret}]\n${text}`);
+  process.env[secret] = 'swordfish';
+  const { status, stderr } = await run(path);
+  expect(stderr).toContain(`[${secret}]`);
+  const files = globSync('store/**/*', { cwd: folder, withFileTypes: true }).filter((entry) => entry.isFile());
+  const kept = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join('\n');
+  expect(kept).toContain(`[${secret}]`);
+  expect(`${stderr}${kept}`).not.toContain('swordfish');
+  expect(status, stderr).toBe(254);
+  expect(stderr).toMatch(
+    /\nbroken: n\d exited with status 2 before it was ready\. .*can't open file '\/sever\.py'.*node\.log\)\n$/,
+  );
 });

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { expectProof } from './testing/transaction-run.ts';
 
-test.each(['index', 'lease'] as const)(
+test.each(['log', 'index', 'lease'] as const)(
   'transactions of a sound cluster, with reads by %s, are strict-serializable under faults, and the run proves it',
   (reads) => expectProof(reads),
 );

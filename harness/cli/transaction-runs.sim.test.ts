@@ -1,17 +1,9 @@
 import { expect, test } from 'vitest';
 import { checkFile } from '#checker';
 import { judgeRun } from '../judge/judge-run.ts';
-import { expectProof, transactionRun as run } from './testing/transaction-run.ts';
+import { transactionRun as run } from './testing/transaction-run.ts';
 
 const never = new AbortController().signal;
-
-test(
-  'transactions of a sound cluster are strict-serializable under faults, and the run proves it',
-  {
-    timeout: 120_000,
-  },
-  () => expectProof('log'),
-);
 
 test('a run of transactions is judged the same again, and its history alone as what it is', {
   timeout: 120_000,

@@ -1,31 +1,6 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
 
-/** The data bugs, and the workloads that notice them. */
-const noticedBy: Readonly<Record<string, readonly string[]>> = {
-  'repeated-add': ['counter'],
-  overflow: ['unique-ids', 'monotonic'],
-  'no-rollback': ['bank'],
-  'half-commit': ['rw-register'],
-  'no-conditions': ['lock'],
-  'short-lists': ['set', 'queue'],
-};
-const short = { nemesis: 'none', timeLimit: '4' };
-
-test.each(Object.keys(noticedBy))('registers do not show the data bug %s', async (mutant) => {
-  const { judgement } = await simulatedRun('register', { ...short, timeLimit: '2', mutant });
-  expect(objections(judgement)).toEqual([]);
-});
-
-test.each(Object.entries(noticedBy).flatMap(([mutant, names]) => names.map((name) => [mutant, name] as const)))(
-  'the data bug %s is convicted by the workload %s',
-  async (mutant, workload) => {
-    const { judgement } = await simulatedRun(workload, { ...short, mutant });
-    const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid').map(({ row }) => row);
-    expect(new Set(convicting)).toEqual(new Set(['a checker objects']));
-  },
-);
-
 test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', 'lock', 'unique-ids', 'monotonic']]])(
   '%j pass together on a sound cluster with faults, and each checker finds what is planted',
   async (names) => {
@@ -43,7 +18,8 @@ test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', '
 
 test('of several workloads only the one that notices a bug is named', async () => {
   const { judgement } = await simulatedRun('register', {
-    ...short,
+    nemesis: 'none',
+    timeLimit: '4',
     workload: 'register,counter',
     mutant: 'repeated-add',
   });

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest';
+import type { AskedPaxosRun } from '../built-in/prepare-paxos-run.ts';
+import * as clients from './testing/broken-clients.ts';
+import { oneDirection } from './testing/one-direction.ts';
+import { type Sabotage, sabotagedRun } from './testing/sabotaged-run.ts';
+
+const asked: AskedPaxosRun = {
+  seed: '1',
+  rate: '80',
+  nodes: '3',
+  timeLimit: '16',
+  nemesisInterval: '5',
+  nemesis: 'partition,kill',
+};
+
+const smallest = { kind: 'cardinality', phase1: 1, classic: 1, fast: 1 } as const;
+
+/** Each breaks one part of the harness. The nodes are correct, so the run shows nothing about them. */
+const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, Partial<AskedPaxosRun>?]>> = {
+  'operations without an answer are reported as never sent': [
+    { connect: clients.timeoutsFail() },
+    'certainly without effect, but a node got them',
+  ],
+  'nothing is sent twice': [{ connect: clients.neverResend() }, 'were to be sent more than once'],
+  'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing in the history'],
+  'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes as other ones'],
+  'reads come from a cache of the clients': [
+    { connect: clients.cacheReads() },
+    'succeeded without having reached a node',
+  ],
+  'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave'],
+  'rejections are reported as successes': [{ connect: clients.ignoreRejections() }, 'with an answer that no node gave'],
+  'all clients speak to one node': [{ connect: clients.oneNode }, 'reached other nodes than the recorded ones'],
+  'clients do not wait for their answers': [{ connect: clients.impatient }, 'ms had passed'],
+  'links are cut in one direction only': [
+    { fault: (fault) => oneDirection(fault) },
+    'window 1 (partition) is recorded as in force, but',
+    { nemesis: 'partition:halves' },
+  ],
+  'the leader is always n1': [
+    { status: (report) => ({ ...report, leads: report.node === 'n1' }) },
+    'is recorded as a fault on the leader n1, but',
+    { nemesis: 'kill@leader' },
+  ],
+  'killed nodes go on': [{ fault: () => null }, 'is recorded as in force, but', { nemesis: 'kill' }],
+  'paused nodes go on': [{ fault: () => null }, 'went on working', { nemesis: 'pause' }],
+  'messages do not suffer on bad links': [
+    { fault: () => null },
+    'the messages on its links did not suffer',
+    { nemesis: 'link:loss,link:delay' },
+  ],
+  'faults are not healed': [{ heals: false }, 'is recorded as healed, but', { nemesis: 'kill@one,pause@one' }],
+  'all digests are the same': [{ digest: () => 'abc' }, 'has another state after instance'],
+  'nodes are started with quorums that are too small': [
+    { nodes: (plan) => ({ ...plan, unsafeQuorums: true, quorums: { ...smallest, nodes: plan.nodes.length } }) },
+    'was started with',
+  ],
+  'nodes are started with other reads': [
+    { nodes: (plan) => ({ ...plan, reads: 'index' }) },
+    'was started with --reads index instead of log',
+  ],
+  'fast rounds are never begun': [{ nodes: withoutFastRounds }, 'fast rounds are on'],
+};
+
+describe('a broken harness never ends in a verdict', () => {
+  test.each(Object.entries(sabotages))('%s', async (_, [sabotage, sentence, options]) => {
+    const { judgement } = await sabotagedRun('register', { ...asked, ...options }, sabotage);
+    expect(judgement.verdict).toBe('unknown');
+    expect(judgement.findings.map((finding) => finding.sentence).join('\n')).toContain(sentence);
+  });
+});
+
+function withoutFastRounds<Plan extends Parameters<NonNullable<Sabotage['nodes']>>[0]>(plan: Plan): Plan {
+  const { quorums } = plan;
+  return {
+    ...plan,
+    protocol: 'flexible',
+    quorums: quorums.kind === 'cardinality' ? { ...quorums, fast: null } : quorums,
+  };
+}
