@@ -43,7 +43,13 @@ export class InstanceMap<Item extends string | number | object> {
     const last = Math.floor(instance / pageSize);
     for (const number of this.#pages.keys()) if (number < last) this.#pages.delete(number);
     if (this.#lastNumber < last) this.#forgetLast();
-    for (let known = last * pageSize; known <= instance; known += 1) this.delete(known);
+    const page = this.#pages.get(last);
+    if (page === undefined) return;
+    for (let place = instance % pageSize; place >= 0 && page.used > 0; place -= 1) {
+      if (page.items[place] === undefined) continue;
+      page.items[place] = undefined;
+      page.used -= 1;
+    }
   }
 
   clear(): void {

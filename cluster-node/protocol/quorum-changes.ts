@@ -80,7 +80,7 @@ export class QuorumChanges {
 
   /** The outcome of a request that the log has decided, else null. */
   outcomeOf(value: Value): CommandOutcome | null {
-    return this.#decided.get(value)?.outcome ?? null;
+    return isQuorumCommand(value) ? (this.#decided.get(value)?.outcome ?? null) : null;
   }
 
   restore({ instance: through, quorumCommands }: Snapshot): void {

@@ -62,9 +62,9 @@ function commandIn(value: Value): Command | null {
     return null;
   }
   if (!Array.isArray(fields)) return null;
-  const [client, sequence, acknowledged, f, ...operands]: unknown[] = fields;
+  const [client, sequence, acknowledged, f]: unknown[] = fields;
   if (typeof client !== 'string' || !isSequence(sequence) || !isSequence(acknowledged)) return null;
-  const operation = operationOf(f, operands);
+  const operation = operationOf(f, fields.slice(4));
   return operation === null ? null : { client, sequence, acknowledged, operation };
 }
 

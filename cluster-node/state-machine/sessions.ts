@@ -33,9 +33,10 @@ export class Sessions {
   }
 
   record(client: string, sequence: number, outcome: CommandOutcome): void {
-    const session = this.#sessions.get(client) ?? { acknowledged: 0, outcomes: new Map<number, CommandOutcome>() };
-    this.#sessions.set(client, session);
-    session.outcomes.set(sequence, outcome);
+    const session = this.#sessions.get(client);
+    if (session === undefined)
+      this.#sessions.set(client, { acknowledged: 0, outcomes: new Map([[sequence, outcome]]) });
+    else session.outcomes.set(sequence, outcome);
   }
 
   /** Drops the outcomes below `acknowledged`, which the client no longer needs. */

@@ -49,6 +49,9 @@ export type SimEvent =
   /** An oracle or a checker objects. */
   | Readonly<{ kind: 'violation'; judge: string; message: string }>;
 
+/** The events inside a process. They follow from the others, so the hash of a run leaves them out. */
+export type InternalEvent = Extract<SimEvent, { kind: 'stepped' | 'sent' | 'executed' | 'trace' }>;
+
 /** The current position in a run. */
 export interface SimMoment {
   /** Virtual time. */
@@ -59,5 +62,7 @@ export interface SimMoment {
 
 /** Observes all events of a simulated cluster. Observing changes nothing. */
 export interface SimObserver {
+  /** True spares it the internal events, which are the most frequent ones. */
+  readonly ignoresInternals?: boolean;
   observe(event: SimEvent, moment: SimMoment): void;
 }

@@ -19,7 +19,7 @@ import {
 } from '#cluster-node';
 import { fractionFor, mixed, streamSeed, textHash } from './chance.ts';
 import type { SimDisk } from './sim-disk.ts';
-import type { SimEvent } from './sim-event.ts';
+import type { InternalEvent, SimEvent } from './sim-event.ts';
 import { SimNodeClock } from './sim-node-clock.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
@@ -50,7 +50,7 @@ export class SimNode {
   readonly #timers: number;
   readonly #send: (to: number, message: Message) => void;
   readonly #observe: (event: SimEvent) => void;
-  readonly #hasWitness: boolean;
+  readonly #observeInternal: ((event: InternalEvent) => void) | null;
   #process: Process | null = null;
   /** Actions of a paused process that wait for its resumption. null: it is not paused. */
   #asleep: (() => void)[] | null = null;
@@ -67,8 +67,8 @@ export class SimNode {
     seed: number;
     send: (to: number, message: Message) => void;
     observe: (event: SimEvent) => void;
-    /** Whether anybody observes what a process does inside: its steps, decisions and executed commands. */
-    hasWitness: boolean;
+    /** Null: nobody observes internal events, so none are made. */
+    observeInternal: ((event: InternalEvent) => void) | null;
   }) {
     const { self, names } = parts.configuration;
     this.index = self;
@@ -81,7 +81,7 @@ export class SimNode {
     this.#timers = streamSeed(parts.seed, 'timers', this.name);
     this.#send = parts.send;
     this.#observe = parts.observe;
-    this.#hasWitness = parts.hasWitness;
+    this.#observeInternal = parts.observeInternal;
   }
 
   get isRunning(): boolean {
@@ -135,9 +135,9 @@ export class SimNode {
     const replica = new Replica(
       this.#configuration,
       this.#rules,
-      this.#hasWitness
-        ? observed(store, (outcome) => this.#observe({ kind: 'executed', node: this.index, outcome }))
-        : store,
+      this.#observeInternal === null
+        ? store
+        : observed(store, (outcome) => this.#observeInternal?.({ kind: 'executed', node: this.index, outcome })),
     );
     for (const record of this.#rules.remembered(journal.records)) replica.restore(record);
     const process: Process = {
@@ -203,7 +203,7 @@ export class SimNode {
 
   #runtimeFor(replica: Replica, frames: number, processOf: () => Process): Runtime {
     const observe = this.#observe;
-    const hasWitness = this.#hasWitness;
+    const observeInternal = this.#observeInternal;
     const node = this.index;
     // what goes into the bytes of an append is remembered beside them, so that it is parsed only after a restart
     let written: readonly JournalRecord[] = [];
@@ -223,7 +223,7 @@ export class SimNode {
         step: (event, nowMs, wallMs) => {
           this.#steps += 1;
           const effects = replica.step(event, nowMs, wallMs);
-          if (hasWitness) observe({ kind: 'stepped', node, input: event, effects });
+          observeInternal?.({ kind: 'stepped', node, input: event, effects });
           return effects;
         },
       },
@@ -234,7 +234,7 @@ export class SimNode {
       network: { send: (to, messages) => this.#sendAll(to, messages) },
       clock: this.#clockFor(processOf),
       observer: {
-        trace: (trace) => (hasWitness ? observe({ kind: 'trace', node, trace }) : undefined),
+        trace: (trace) => observeInternal?.({ kind: 'trace', node, trace }),
         answer: (value, outcome) => observe({ kind: 'answered', node, value, outcome }),
         alarm: (message) => observe({ kind: 'alarm', node, message }),
         halt: (reason) => this.#halt(reason),

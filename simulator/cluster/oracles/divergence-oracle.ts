@@ -94,6 +94,8 @@ function hashOf(outcome: CommandOutcome): number {
   const { kind } = outcome;
   if (kind === 'unavailable') return 1;
   const { value } = outcome;
+  const seed = kind === 'ok' ? 2 : 3;
+  if (typeof value === 'number' && value === (value | 0)) return mixed(-seed, value);
   const text = typeof value === 'object' && value !== null ? JSON.stringify(value) : `${typeof value} ${String(value)}`;
-  return mixed(kind === 'ok' ? 2 : 3, textHash(text));
+  return mixed(seed, textHash(text));
 }

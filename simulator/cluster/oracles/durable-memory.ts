@@ -83,8 +83,9 @@ export class DurableMemory {
         return;
       }
       case 'chosen':
-        this.#recorded.add(record.instance);
-        while (this.#recorded.delete(this.#recordedThrough + 1)) this.#recordedThrough += 1;
+        if (record.instance === this.#recordedThrough + 1) this.#recordedThrough += 1;
+        else this.#recorded.add(record.instance);
+        while (this.#recorded.size > 0 && this.#recorded.delete(this.#recordedThrough + 1)) this.#recordedThrough += 1;
         return;
       case 'start':
       case 'snapshot':

@@ -103,8 +103,9 @@ export class Oracles {
     this.#sent = message;
     this.#sender = node;
     judgeDurability(this.#name(node), message, this.#memory(node), this.#names);
-    if (message.kind === 'heartbeat' && message.settled !== undefined) this.#judgeSettled(node, message.settled);
-    if (message.kind === 'phase2a') this.#judgeObsolete(node, message.round, message.value);
+    const { kind } = message;
+    if (kind === 'heartbeat' && message.settled !== undefined) this.#judgeSettled(node, message.settled);
+    if (kind === 'phase2a') this.#judgeObsolete(node, message.round, message.value);
   }
 
   /**
@@ -176,14 +177,15 @@ export class Oracles {
   }
 
   #judgeTrace(node: number, event: TraceEvent): void {
-    if (event.kind === 'decided') return this.agreement.onLearned(node, event.instance, event.value);
-    if (event.kind === 'quorums') return this.#quorums.onChanged(this.#name(node), event.number, event.system);
-    if (event.kind === 'round' && event.what === 'led') {
+    const { kind } = event;
+    if (kind === 'decided') return this.agreement.onLearned(node, event.instance, event.value);
+    if (kind === 'quorums') return this.#quorums.onChanged(this.#name(node), event.number, event.system);
+    if (kind === 'round' && event.what === 'led') {
       // where reads are outside of the log, a node may know values that it has not executed yet
       const knownThrough = this.#reads === 'log' ? this.divergence.appliedBy(node) : this.#chosenThrough;
       return this.picking.onLed(event.round, knownThrough);
     }
-    if (event.kind !== 'applied') return;
+    if (kind !== 'applied') return;
     this.agreement.onLearned(node, event.instance, event.value);
     this.#repetitions.onApplied(node, event.instance, event.value, event.duplicate);
     this.divergence.onApplied(node, event.instance, event.value);
@@ -218,6 +220,7 @@ export class Oracles {
 
 /** The number of the quorums of which the command `value` says that they are settled; null: it is another command. */
 function settledIn(value: string): number | null {
+  if (!value.startsWith('{')) return null;
   const number = /^\{"settled":(\d+)\}$/.exec(value)?.[1];
   return number === undefined ? null : Number(number);
 }

@@ -27,9 +27,9 @@ export class ReportOracle {
 
   /** `node` takes in `message`. @throws OracleViolation */
   onReceived(node: number, from: number, message: Message): void {
-    if (message.kind === 'phase1b') this.#onReport(node, from, message);
-    else if (message.kind === 'phase1b-instance')
-      this.#judge(from, message.round, message.instance, message.vote ?? undefined);
+    const { kind } = message;
+    if (kind === 'phase1b') this.#onReport(node, from, message);
+    else if (kind === 'phase1b-instance') this.#judge(from, message.round, message.instance, message.vote ?? undefined);
   }
 
   #onReport(node: number, from: number, message: Phase1b): void {

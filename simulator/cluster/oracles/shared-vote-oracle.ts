@@ -52,8 +52,9 @@ export class SharedVoteOracle {
 
   /** `node` sends `message`. @throws OracleViolation */
   onSent(node: number, message: ObservedMessage): void {
+    if (this.#quorums.recoveryStep === 2 || message.kind !== 'phase2b') return;
     const round = Number(message['round']);
-    if (message.kind !== 'phase2b' || this.#quorums.recoveryStep === 2 || round % 4 !== 2) return;
+    if (round % 4 !== 2) return;
     const instance = Number(message['instance']);
     const acceptor = this.#acceptors[node];
     if (acceptor === undefined || windowOf(acceptor.voted, round).get(instance) !== undefined) return;
