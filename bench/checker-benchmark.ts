@@ -32,8 +32,8 @@ export type CheckerMeasurement = Readonly<{
 export type CellTask = Readonly<{ cell: CheckerCell; folder: string; options: CheckerBenchOptions }>;
 
 /**
- * Times the checker and the plain reference on each history. Each history gets a process of its own, so that memory use
- * of one does not affect another. Recorded histories are in `folder`.
+ * Times the checker and the plain reference on each history. Each history runs in a separate process, so that the memory
+ * use of one does not affect another. Recorded histories are in `folder`.
  * @throws Error if a process does not answer
  */
 export function benchmarkChecker(

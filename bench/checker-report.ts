@@ -36,8 +36,8 @@ export function checkerLine({ plain, ...measured }: CheckerMeasurement): string 
 }
 
 /**
- * How much longer the plain reference takes on the whole: the geometric mean where both decided. Then the same against what
- * Porcupine needed elsewhere, and how the time for one operation grows with the history.
+ * The overall slowdown of the plain reference: the geometric mean over the histories that both decided. Also the comparison
+ * with Porcupine's times on another machine, and the growth of the time per operation with the size of the history.
  */
 export function checkerSummary(measurements: readonly CheckerMeasurement[]): string {
   const ratios = measurements.flatMap(({ plain, checkMs, verdict }) =>
@@ -58,7 +58,7 @@ export function checkerSummary(measurements: readonly CheckerMeasurement[]): str
   return [againstPlain, ...againstPorcupine(measurements), ...growth(measurements)].join('\n');
 }
 
-/** What Porcupine needs at least this long for is compared with; below, starting up and warming up count most. */
+/** Only histories that take Porcupine at least this long are compared; below that, start-up and warm-up dominate. */
 const comparedMs = 50;
 
 function againstPorcupine(measurements: readonly CheckerMeasurement[]): readonly string[] {
@@ -77,13 +77,16 @@ function againstPorcupine(measurements: readonly CheckerMeasurement[]): readonly
   ];
 }
 
-/** The least of a range such as "3.9-8.9 s"; null when it did not end, or was not tried. */
+/** The lower bound of a range such as "3.9-8.9 s"; null if the check did not finish or was not tried. */
 function millisecondsIn(text: string | null): number | null {
   const [, least, unit] = /^([\d.]+)(?:-[\d.]+)? (ms|s)$/.exec(text ?? '') ?? [];
   return least === undefined ? null : Number(least) * (unit === 's' ? 1_000 : 1);
 }
 
-/** The time for one operation in the largest history against a smaller one of the same kind; n log n is 1.5 times from 10k to 1M. */
+/**
+ * The time per operation in the largest history relative to a smaller one of the same kind. For n log n the ratio from 10k
+ * to 1M is 1.5.
+ */
 function growth(measurements: readonly CheckerMeasurement[]): readonly string[] {
   return measurements.flatMap(({ cell, checkMs }) => {
     if (cell.kind === 'recorded' || cell.operations !== 1_000_000) return [];

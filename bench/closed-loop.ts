@@ -12,8 +12,8 @@ const value = 'v'.repeat(64);
 const lastAnswersMs = 30_000;
 
 /**
- * Each client has one outstanding write and its own key. Clients use `connections` in turn. Returns after the last
- * answer.
+ * Each client has one outstanding write and its own key. Clients are assigned to `connections` round-robin. Returns after
+ * the last answer.
  * @throws Error if some writes are not answered within half a minute after the end
  */
 export async function closedLoop(

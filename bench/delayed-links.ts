@@ -1,6 +1,6 @@
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 
-/** Ports in front of other ones on loopback. What passes through them takes longer. */
+/** Loopback proxies that delay all traffic. */
 export class DelayedLinks implements AsyncDisposable {
   readonly #servers: readonly Server[];
   readonly #sockets = new Set<Socket>();
@@ -23,7 +23,7 @@ export class DelayedLinks implements AsyncDisposable {
     await Promise.all(this.#servers.map((server) => new Promise((resolve) => server.close(resolve))));
   }
 
-  /** Hands everything on after the delay, the end as well. Timers of equal length fire in order. */
+  /** Forwards all data, and the end of the stream, after the delay. Timers of equal length fire in order. */
   #pass(from: Socket, to: Socket): void {
     this.#sockets.add(from);
     from.setNoDelay(true);

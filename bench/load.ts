@@ -4,8 +4,8 @@ import type { LoadedCluster } from './cluster.ts';
 import type { Throughput } from './latencies.ts';
 
 /**
- * The target of a load. Each client has one outstanding write. Clients use the nodes in turn and share a few
- * connections per node.
+ * The target of a load. Each client has one outstanding write. Clients are assigned to the nodes round-robin and share a
+ * few connections per node.
  */
 export type LoadTarget = Readonly<{
   kind: LoadedCluster['kind'];

@@ -17,10 +17,14 @@ import { recordHeading, recordLine, recordVerdict } from './record-report.ts';
 import { Report } from './report.ts';
 import { measureStarts, startReport } from './start-benchmark.ts';
 
-// `npm run bench`: how long commands take to start; `npm run bench -- node`: what a cluster of local nodes commits; `npm run bench -- quorum`: what a decision costs, and
-// whom; `npm run bench -- record`: what recording their inputs costs nodes; `npm run bench -- checker`: how long verdicts take;
-// `npm run bench -- sim`: how fast simulated clusters live; `npm run bench -- environment`: how fast containers start, are
-// partitioned and are removed. Exit status: 0, 1 what is measured costs too much, 2 that cannot be told, 254 wrong usage, 255 it failed.
+// `npm run bench`: the start-up time of commands
+// `npm run bench -- node`: the write throughput of a cluster of local nodes
+// `npm run bench -- quorum`: the cost of a decision for each role
+// `npm run bench -- record`: the cost of recording the inputs of nodes
+// `npm run bench -- checker`: the time to check histories
+// `npm run bench -- sim`: the speed of simulated clusters
+// `npm run bench -- environment`: the time to start, partition and remove containers
+// Exit status: 0, 1 the measured cost is too high, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(255));
 
@@ -35,7 +39,7 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args.length === 0 || args.join(' ') === 'start') return measureStart();
   if (args.join(' ') === 'environment') return measured('harness/environments/docker/measure-docker.ts', []);
   if (args.join(' ') === 'collisions') return measured('harness/cli/measure-collisions.ts', []);
-  // a young generation as in the threads of a hunt
+  // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')
     return measured('harness/cli/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
   if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
@@ -115,7 +119,7 @@ function measureChecker(args: readonly string[]): void {
   console.log(checkerSummary(measurements));
 }
 
-/** What lies behind no face is measured by a program of its own. */
+/** Runs a separate program, to measure code that its folder does not export. */
 function measured(program: string, args: readonly string[], nodeOptions: readonly string[] = []): number {
   const file = join(import.meta.dirname, '..', program);
   return spawnSync(process.execPath, [...nodeOptions, file, ...args], { stdio: 'inherit' }).status ?? 255;

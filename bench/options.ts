@@ -16,7 +16,7 @@ export type BenchOptions = Readonly<{
   profileDirectory: string | null;
   /** Nodes record their inputs, as in a run. */
   recordsInputs: boolean;
-  /** Additional delay of everything between two nodes, etcd's as well. */
+  /** Additional delay of all traffic between two nodes, also for etcd. */
   linkDelayMs: number;
 }>;
 
@@ -117,7 +117,7 @@ export function numberOfClients(text: string): number {
   return count('clients', text);
 }
 
-/** How many there are of something, at least one. @throws BenchUsageError */
+/** Parses a count of at least one. @throws BenchUsageError */
 export function count(option: string, text: string): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1 || value > 10_000) {
@@ -126,7 +126,7 @@ export function count(option: string, text: string): number {
   return value;
 }
 
-/** How many nodes. @throws BenchUsageError */
+/** Parses a number of nodes. @throws BenchUsageError */
 export function clusterSize(text: string): number {
   if (text !== '3' && text !== '5') throw new BenchUsageError(`--nodes must be 3 or 5, not ${text}.`);
   return Number(text);

@@ -14,10 +14,7 @@ export type RecordBenchOptions = Readonly<{
   protocols: readonly Protocol[];
   nodes: number;
   clients: number;
-  /**
-   * Number of times that both clusters are restarted. Processes of the same program differ in speed for their whole
-   * life.
-   */
+  /** Number of times that both clusters are restarted. Processes of the same program differ in speed for as long as they run. */
   clusters: number;
   /** Number of pairs of slices for each two clusters. */
   pairs: number;

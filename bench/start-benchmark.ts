@@ -19,7 +19,7 @@ const commands: Readonly<Record<string, readonly string[]>> = {
 /** Start-up times of each command in milliseconds, one for each repetition. The first command is the reference. */
 export type StartTimes = Readonly<Record<string, readonly number[]>>;
 
-/** Starts the commands in turn, so that other load on the machine affects all of them. */
+/** Alternates between the commands, so that other load on the machine affects all of them. */
 export function measureStarts(repetitions: number): StartTimes {
   const times = Object.fromEntries(Object.keys(commands).map((name): [string, number[]] => [name, []]));
   const warmUps = 2; // fill the compile cache

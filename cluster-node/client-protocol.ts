@@ -46,7 +46,7 @@ export type MicroOperation =
 
 export type ListElement = Exclude<Scalar, null>;
 
-/** What a key holds. */
+/** The value of a key. */
 export type Held = Scalar | readonly ListElement[];
 
 /** A micro-operation with its result. A read of a key without a value returns null. */

@@ -3,9 +3,10 @@ import type { Effect } from './protocol/effects.ts';
 const longTextCharacters = 24;
 
 /**
- * A running 32-bit checksum of the messages, answers and timers that a node requests. Equal checksums show that two replicas have
- * behaved identically so far. Journal records are only counted, and trace events are ignored: both are compared in files of their
- * own. The checksum walks the effects instead of encoding them, because it is computed for each step of a node.
+ * A running 32-bit checksum of the messages, answers and timers that a node requests. Equal checksums show that two
+ * replicas have behaved identically so far. Journal records are only counted, and trace events are ignored: both are
+ * compared in separate files. The checksum walks the effects instead of encoding them, because it is computed for each step
+ * of a node.
  */
 export class EffectsChecksum {
   #sum = 0x811c9dc5;

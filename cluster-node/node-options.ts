@@ -32,7 +32,7 @@ export type NodeOptions = Readonly<{
   settings: NodeSettings;
 }>;
 
-/** The options that decide how a node behaves, by name. It writes them to its log, so that others can compare them with a plan. */
+/** The options that determine a node's behavior, by name. The node logs them, so that they can be compared with a plan. */
 export type NodeSettings = Readonly<Record<string, string>>;
 
 export const nodeUsage: string = `Usage: node cluster-node/main.ts [options]

@@ -2,12 +2,12 @@ import { paxosRules, type Rules } from './protocol/rules.ts';
 import { uncoordinatedRules } from './protocol/uncoordinated-rules.ts';
 
 /**
- * Variants of the protocol. All nodes of a cluster have the same. protocol.md 4.13.
- * `votes`: who hears of the votes in fast rounds: the coordinator and the node that proposed, or everybody, so that a node need not
- * wait for the leader while others write.
- * `recovery`: who recovers a collision: the coordinator, from the votes that it has heard; the coordinator, after asking all acceptors;
- * or the acceptors, which then tell their votes to everybody.
- * `firstLeader`: whether the first node leads a new cluster at once, without an election.
+ * Protocol variants, which must be the same on all nodes of a cluster. protocol.md 4.13.
+ * - `votes`: the recipients of votes in fast rounds: the coordinator and the proposing node, or all nodes, so that a node
+ *   need not wait for the leader while others write.
+ * - `recovery`: the role that recovers a collision: the coordinator, from the votes it has received; the coordinator, after
+ *   asking all acceptors; or the acceptors, which then send their votes to all nodes.
+ * - `firstLeader`: whether the first node leads a new cluster immediately, without an election.
  */
 export type ProtocolOptions = Readonly<{
   votes: 'proposer' | 'everybody';

@@ -6,12 +6,13 @@ import { noRound } from './protocol/round.ts';
 import type { Rules } from './protocol/rules.ts';
 
 /**
- * The version of the rules of a node. A stored run or scenario is replayed by the rules that its nodes had.
- * 1: a collision is recovered once a phase-1 quorum has reported, and votes in reports do not count for decisions.
- * 2: as few reports as settle the question suffice, votes in reports count, and a new leader ends the fast rounds below its own. Slow and
- * stalled syncs make the election timeout less long. Acceptors grant no lease while they keep one of another node. Repeated reports in
- * several parts are cut at the same instances, and these parts are shorter. Acceptors repeat no report after a vote in a higher round. A read
- * index vouches only for decisions that the node knew when it asked. Nodes ask all others in turn for what they missed.
+ * The version of a node's rules. A stored run or scenario is replayed with the rules that its nodes had.
+ * - 1: A collision is recovered once a phase-1 quorum has reported, and votes in reports do not count for decisions.
+ * - 2: Recovery needs only enough reports to determine the pick, votes in reports count, and a new leader ends the fast
+ *   rounds below its own. Slow and stalled syncs lengthen the election timeout less. Acceptors grant no lease while another
+ *   node holds one. Repeated multi-part reports are split at the same instances, and the parts are shorter. Acceptors
+ *   repeat no report after a vote in a higher round. A read index vouches only for decisions that the node knew when it
+ *   asked. Nodes ask all other nodes, round-robin, for missed decisions.
  */
 export type RulesVersion = 1 | 2;
 

@@ -16,10 +16,10 @@ export const exitAfterAlarm = 3;
 export const exitAfterFailedSync = 4;
 
 /**
- * Performs the effects of a replica under one contract: everything after a `persist` leaves only when that record is on
- * disk. It handles all waiting events at once, so that many records share one sync. A message of the node to itself
- * waits for the same sync, and then passes through the inbox. A failed sync stops the node, because the page cache may
- * have dropped the data. protocol.md 2.2.
+ * Performs the effects of a replica under one contract: everything after a `persist` is sent only when that record is on
+ * disk. It handles all waiting events in one batch, so that many records share one sync. A message of the node to itself
+ * waits for the same sync, and then passes through the inbox. A failed sync stops the node, because the page cache may have
+ * dropped the data. protocol.md 2.2.
  */
 export class Runtime {
   readonly #replica: Stepping;

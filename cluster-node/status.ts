@@ -10,7 +10,7 @@ export type NodeStatus = Readonly<{
   protocol: string;
   /** The quorums that this node knows to be the current ones. */
   quorums: QuorumSystem;
-  /** How often they were changed: 0 for those that the node was started with. */
+  /** The number of quorum changes; 0: the node still has its initial quorums. */
   quorumsNumber: number;
   /** False while a change is not complete, so that a new leader needs the old quorums too. */
   areQuorumsSettled: boolean;

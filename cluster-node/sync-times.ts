@@ -6,9 +6,9 @@ const samplesPerReview = 64;
 const electionTimeoutMaxMs = 5_000;
 
 /**
- * The duration of the latest 512 syncs, and the election timeout that follows from it: at least 300 ms, and at least
- * twenty times the 99th percentile, because a leader that waits for its disk is not down. The slowest few never count: a node that
- * has been paused once would otherwise take a silent leader for alive for seconds.
+ * The duration of the latest 512 syncs, and the election timeout derived from it: at least 300 ms, and at least twenty
+ * times the 99th percentile, because a leader that waits for its disk is not down. The slowest few never count: otherwise a
+ * node that was paused once would consider a silent leader alive for seconds.
  */
 export class SyncTimes {
   readonly #rules: Pick<Rules, 'timeoutSync'>;

@@ -3,7 +3,7 @@ import { unicodeEscape, visibleText } from './visible-text.ts';
 /** Half surrogate pairs and characters that XML forbids. */
 const forbidden = /[^\t\n\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
-/** Text between the tags and in the attributes of XML, SVG and HTML. Characters that nobody sees are written as escapes. */
+/** Escapes text for element content and attributes in XML, SVG and HTML. Invisible characters are written as escapes. */
 export function escapedXml(text: string): string {
   return visibleText(text)
     .replaceAll(forbidden, unicodeEscape)

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 
 const isCompiled = import.meta.url.endsWith('.js');
 
-/** Where the program's own files lie: the checkout, or `dist`, whose bundles are named after the sources that they begin with. */
+/** The root of the program's files: the checkout, or `dist`, where each bundle is named after its entry source file. */
 export const programRoot: URL = new URL('..', import.meta.url);
 
 /** The directory of package.json, examples and documents. */

@@ -1,4 +1,4 @@
-/** Secrets by their names. */
+/** Secrets by name. */
 export type Secrets = Readonly<Record<string, string>>;
 
 /** Replaces each secret in `text` by its name in brackets. Lines of a secret count as secrets, because logs are cut into lines. */

@@ -99,7 +99,7 @@ export class JsonReader {
   }
 }
 
-/** Characters of a wrong value that a message shows. */
+/** The maximum number of characters of an invalid value shown in a message. */
 const shownMax = 60;
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -2,8 +2,8 @@
 export const paddedBytesMin = 16;
 
 /**
- * A text of `bytes` bytes that stands for a whole number from 0. It repeats the number and the size, so that every part of it tells where
- * it comes from: `17/1024 17/1024 17/10…`
+ * Pads a non-negative integer to a text of `bytes` bytes. The text repeats the number and the size, so that any fragment
+ * identifies its origin: `17/1024 17/1024 17/10…`
  */
 export function paddedNumber(number: number, bytes: number): string {
   const unit = `${number}/${bytes} `;
@@ -11,8 +11,8 @@ export function paddedNumber(number: number, bytes: number): string {
 }
 
 /**
- * The number of a padded text that is whole. Any other text becomes a short description of it, which equals no number: it is damaged. Other
- * values are returned as they are.
+ * Decodes an intact padded text to its number. Any other text is damaged and becomes a short description, which equals no
+ * number. Other values are returned unchanged.
  */
 export function numberOfPadded(value: unknown): unknown {
   if (typeof value !== 'string') return value;
@@ -24,7 +24,7 @@ export function numberOfPadded(value: unknown): unknown {
   return value.startsWith(damage) ? value : `${damage} ${damageIn(value)}`;
 }
 
-/** Shows the beginning, and where another text follows. */
+/** Describes the start of the text, and the position where a different text follows. */
 function damageIn(text: string): string {
   const unit = /^\S+ /.exec(text)?.[0] ?? text;
   let place = 0;

@@ -68,7 +68,7 @@ class SeededRng implements Rng {
     return drawn % size;
   }
 
-  /** The same for a `size` above 2^32, in two halves. */
+  /** Like `#below`, for a `size` above 2^32, which is drawn in two halves. */
   #belowWide(size: number): number {
     const highSize = Math.floor(size / 2 ** 32) + 1;
     for (;;) {

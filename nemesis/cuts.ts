@@ -1,10 +1,10 @@
 import type { Link } from './grudge.ts';
 
-/** Which links are cut, and in whose name: two faults may cut the same link, which passes when neither does any more. */
+/** Tracks the cut links by owner. Two faults may cut the same link; it is restored when both have ended. */
 export class Cuts {
   readonly #linksOf = new Map<object, readonly Link[]>();
 
-  /** `owner` cuts `links` until it ends that. */
+  /** Cuts `links` until `owner` ends the cut. */
   begin(owner: object, links: readonly Link[]): void {
     this.#linksOf.set(owner, links);
   }

@@ -25,7 +25,7 @@ export const faultVariants: Readonly<Record<FaultKind, readonly string[]>> = {
 /** All kinds of faults, in the order of the table. */
 export const faultKinds: readonly FaultKind[] = Object.keys(faultVariants).filter(isFaultKind);
 
-/** The kinds that a command line can name. Faults that a definition adds have names of their own, and `+` makes overlaps. */
+/** The kinds that a command line can name. Custom faults use their own names, and overlaps are written with `+`. */
 export const faultWords: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'own' && kind !== 'overlap');
 
 /** Narrows a word to a kind of fault. */

@@ -168,7 +168,7 @@ export function faultOnLeader(
   }
 }
 
-/** The fault of a plan for several ones, once `leader` is known; null: no part needs it. */
+/** The fault of a plan with overlapping parts, once `leader` is known; null: no part needs the leader. */
 export function overlapOnLeader(
   { parts }: Extract<FaultPlan, { on: 'overlap' }>,
   nodes: readonly string[],
@@ -204,7 +204,7 @@ export function kindsIn(plan: FaultPlan): readonly FaultKind[] {
   return plan.on === 'overlap' ? plan.parts.map(plannedKind) : [plannedKind(plan)];
 }
 
-/** Everything that `plan` injects, as `kind` or `kind:variant`: what an environment has to support. */
+/** Everything that `plan` injects, as `kind` or `kind:variant`. The environment has to support all of them. */
 export function plannedWords(plan: FaultPlan): readonly string[] {
   if (plan.on === 'quorums') return ['partition', 'kill', 'pause'];
   if (plan.on === 'overlap') return plan.parts.flatMap(plannedWords);

@@ -35,9 +35,9 @@ export type FaultSpec =
   | SingleSpec
   | Readonly<{ text: string; kind: 'overlap'; parts: readonly SingleSpec[]; variants: null; target: null }>;
 
-/** What entries may name besides the nodes. */
+/** The names that entries may use besides node names. */
 export type FaultNames = Readonly<{
-  /** Faults that the definition of the system adds (default: none). */
+  /** Custom faults from the system definition (default: none). */
   ownFaults?: readonly string[];
   /** Default: none. */
   zones?: readonly Zone[];

@@ -22,7 +22,7 @@ export function isLinkVariant(word: string): word is LinkVariant {
   return Object.hasOwn(draws, word);
 }
 
-/** Draws how bad the links are. */
+/** Draws the severity of a link fault. */
 export function drawLinkTrouble(variant: LinkVariant, rng: Rng): LinkTrouble {
   return draws[variant](rng);
 }

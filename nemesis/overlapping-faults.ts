@@ -2,15 +2,15 @@ import type { ActiveFault, Clock, Fault, FaultInjector, OverlapFault, ProbeResul
 import { probeAll, together } from './probe-all.ts';
 
 /**
- * Faults that overlap, treated as one: they begin one after the other, and end one after the other, those of links first, because a node
- * may need others to become ready.
+ * Treats overlapping faults as one. They begin one after the other and end one after the other. Link faults end first,
+ * because a node may need other nodes to become ready.
  */
 export class OverlappingFaults {
   readonly fault: OverlapFault;
   readonly #parts: Readonly<{ injector: FaultInjector; clock: Clock; gapMs: number }>;
   readonly #active: ActiveFault[] = [];
 
-  /** `gapMs`: the time between two beginnings, and between two ends. */
+  /** `gapMs`: the time between two injections, and between two heals. */
   constructor(fault: OverlapFault, parts: Readonly<{ injector: FaultInjector; clock: Clock; gapMs: number }>) {
     this.fault = fault;
     this.#parts = parts;

@@ -16,7 +16,7 @@ const findFastRoundTimeoutMs = 3_000;
 const successorTimeoutMs = 8_000;
 /** Shorter than any pause between two fast rounds. */
 const settledRoundMs = 150;
-/** Of overlapping faults, the next begins after this part of their time. */
+/** The duration of overlapping faults divided by this number is the gap between their starts. */
 const overlapGaps = 6;
 
 type WindowActive = Pick<ActiveFault, 'probe' | 'heal'> & Readonly<{ fault: WindowFault }>;

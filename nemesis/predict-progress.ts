@@ -21,7 +21,7 @@ export function predictProgress(
   return prediction === 'must' && faults.some(isVague) ? 'may' : prediction;
 }
 
-/** Whether a fault leaves links and nodes that work at times, or badly. */
+/** Whether a fault makes links or nodes work only intermittently or poorly. */
 function isVague(fault: Fault): boolean {
   return fault.kind === 'link' || fault.kind === 'restart' || fault.kind === 'starve' || fault.kind === 'disk';
 }
@@ -95,7 +95,7 @@ type CliqueWanted = Readonly<{
   mutual: (a: string, b: string) => boolean;
 }>;
 
-/** Whether `candidates` can complete `members` to a sufficient set of nodes that all hear each other. */
+/** Whether `candidates` can extend `members` to a sufficient set of fully connected nodes. */
 function hasClique(members: readonly string[], candidates: readonly string[], wanted: CliqueWanted): boolean {
   if (wanted.isEnough(members)) return true;
   const fitting = candidates.filter((candidate) => members.every((member) => wanted.mutual(member, candidate)));

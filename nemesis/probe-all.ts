@@ -1,13 +1,13 @@
 import type { ActiveFault, ProbeResult } from '#ports';
 
-/** One after the other, because simultaneous probes of the same links would disturb each other. */
+/** Probes the faults sequentially, because simultaneous probes of the same links would disturb each other. */
 export async function probeAll(faults: readonly ActiveFault[], signal: AbortSignal): Promise<readonly ProbeResult[]> {
   const seen: ProbeResult[] = [];
   for (const active of faults) seen.push(await active.probe(signal));
   return seen;
 }
 
-/** What the probes of several faults have seen, as one: in force if each of them is, and healed if none is left. */
+/** Combines the probe results of several faults: effective if all are effective, and healed if all are healed. */
 export function together(seen: readonly ProbeResult[]): ProbeResult {
   const clocks = seen.flatMap((one) => one.clocks ?? []);
   return {

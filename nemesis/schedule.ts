@@ -32,7 +32,7 @@ export type ScheduleRequest = Readonly<{
   quorums?: QuorumFamily | null;
   /** The same quorums as data, if they can be changed while the cluster runs. null or absent: they cannot. */
   changeable?: QuorumSystem | null;
-  /** Whether the nodes tell who leads (default: true). If not, the leader is never drawn as a target. */
+  /** Whether the nodes report the leader (default: true). If not, the leader is never drawn as a target. */
   hasLeader?: boolean;
   /** Whether the first partition cuts nodes off completely, which is the surest way to see stale reads (default: false). */
   isolatesFirst?: boolean;
@@ -85,7 +85,7 @@ function canJoin(one: FaultSpec, other: FaultSpec): boolean {
   return one !== other && one.kind !== 'overlap' && other.kind !== 'overlap' && canOverlap(one, other);
 }
 
-/** `specs`: what each choice was drawn for. */
+/** `specs`: the entry for which each choice was drawn. */
 function joined(specs: readonly FaultSpec[], choices: readonly FaultChoice[]): FaultChoice {
   const singles = choices.filter(
     (choice) => choice.kind !== 'quorum' && choice.kind !== 'quorums' && choice.kind !== 'overlap',
@@ -98,7 +98,10 @@ function joined(specs: readonly FaultSpec[], choices: readonly FaultChoice[]): F
   };
 }
 
-/** Bad links between dead nodes, or cut ones, do nothing. So beside other faults all links are bad, and a majority lives. */
+/**
+ * Bad links have no effect if they are cut or their nodes are dead. So in an overlap, all links are bad and a majority
+ * stays up.
+ */
 function leavingMessages(choice: SingleChoice): SingleChoice {
   if (choice.kind === 'link') return { ...choice, target: target('all') };
   return choice.kind === 'nodes' && !isMild(choice) ? { ...choice, target: target('minority') } : choice;
@@ -207,7 +210,7 @@ function choicesOf(
       return (spec.variants ?? linkVariants).flatMap((variant) => targets.map((target) => ({ kind, variant, target })));
     }
     case 'own':
-      // What such a fault can do to several nodes at once is not known.
+      // The effect of a custom fault on several nodes at the same time is unknown.
       return targetsOf(spec, ['one']).map((target) => ({ kind, name: spec.name, target }));
     case 'kill':
     case 'pause':

@@ -1,7 +1,7 @@
 import type { Explanation, Op, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
 
-/** The verdict of one checker, by its name in the summary; some checkers explain it. */
+/** The verdict of one checker, under its name in the summary. Some checkers add an explanation. */
 export type NamedVerdict = Readonly<{
   checker: string;
   verdict: Verdict & Readonly<{ explanations?: readonly Explanation[] }>;
@@ -10,65 +10,65 @@ export type NamedVerdict = Readonly<{
 /** A rule of a system that applied to a run, with its sentence. */
 export type AuditFinding = Readonly<{ row: string; verdict: VerdictKind; sentence: string }>;
 
-/** What the harness wrote down about a run. `digests`: of the state of the nodes at the end; null: not requested. */
+/** The harness's record of a run. `digests`: the state digests of the nodes at the end; null: not requested. */
 export type HarnessRecord = Readonly<{
   ops: readonly Op[];
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
-  /** What nodes told while they ran. */
+  /** Alarms that the nodes raised while running. */
   alarms: readonly Readonly<{ node: string; message: string }>[];
 }>;
 
-/** What the files of the nodes say about the harness. */
+/** The result of comparing the nodes' files with the harness's record. */
 export type SystemWitness = Readonly<{
-  /** Where they contradict what the harness wrote down, in sentences. The harness is then wrong, however broken the nodes are. */
+  /** Contradictions of the harness's record, as sentences. Each one is a harness bug, however broken the nodes are. */
   contradictions: readonly string[];
   /** Whether the log of the nodes has an order in which every answer in the history is right; null: unknown. */
   explainsHistory: boolean | null;
-  /** Where the harness started nodes in another way than planned, or lost their data. What they do then does not convict them. */
+  /** Cases where the harness did not start nodes as planned, or lost their data. The nodes are not blamed for the effects. */
   mistreatedNodes: readonly string[];
   /** Other differences, which the nodes may have caused. */
   doubts: readonly string[];
 }>;
 
-/** A table for people. `notes`: lines below it. */
+/** A table for display. `notes`: lines below it. */
 export type SystemTable = Readonly<{
   heading: string;
   rows: readonly (readonly (string | number)[])[];
   notes?: readonly string[];
 }>;
 
-/** The instance that broke a promise of the nodes. `sentence`: which promise; the table: its votes. */
+/** The instance in which the nodes violated a guarantee. `sentence` names the guarantee; the table lists the votes. */
 export type BrokenInstance = SystemTable & Readonly<{ instance: number; sentence: string }>;
 
-/** A picture for the page of a run, as a whole SVG document. Null: the record does not allow it, and the notes say why. */
+/** A drawing for the run's page, as a complete SVG document. Null: it cannot be drawn from the record; the notes say why. */
 export type SystemDrawing = Readonly<{ heading: string; svg: string | null; notes: readonly string[] }>;
 
-/** What a system adds to the judgement of a run, from the plan and the files of its nodes. Plain data except `quorums`. */
+/** System-specific results of a run, derived from the plan and the nodes' files. Plain data except `quorums`. */
 export type SystemAudit = Readonly<{
   /** The system and its setting in a few words, for example `fast-flexible, N=5 L=3 R=3 F=4`. */
   title: string;
   /** The sets of nodes that are enough to make progress, and the same in words. */
   quorums: QuorumFamily;
   quorumText: string;
-  /** Of its own promises, beside what clients saw. */
+  /** Verdicts on the system's internal guarantees, in addition to the checks of the client history. */
   verdicts: readonly NamedVerdict[];
-  /** Those of the record and those in the files of the nodes, in words for people. */
+  /** The alarms from the record and from the nodes' files, as readable text. */
   alarms: readonly Readonly<{ node: string; message: string }>[];
   findings: readonly AuditFinding[];
-  /** What the run has shown about the system, in sentences. */
+  /** Facts that the run demonstrated about the system, as sentences. */
   evidence: readonly string[];
   /** A table for the summary; null: none. */
   table: SystemTable | null;
-  /** Where its nodes broke a promise, for people; null: they did not, or it does not tell. */
+  /** The violated guarantee, for display; null: there is none, or the system does not report violations. */
   violation: BrokenInstance | null;
   /** Whether the system promises to serve clients again soon after all faults have been healed. */
   promisesRecovery: boolean;
-  /** Whether nodes tell a digest of their state, and how many reads they served on leases. */
+  /** Whether nodes report a digest of their state, and how many reads they served on leases. */
   hasDigests: boolean;
   countsLeaseReads: boolean;
-  /** Null: its nodes tell nothing that could contradict the harness. */
+  /** Null: the nodes report nothing that could contradict the harness. */
   witness: SystemWitness | null;
-  /** What nobody could judge, because the system does not tell it. */
+  /** Properties that could not be checked, because the system does not report the data. */
   notJudged: readonly string[];
   /** More facts for `results.json`. */
   facts: Readonly<Record<string, unknown>>;

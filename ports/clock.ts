@@ -2,7 +2,7 @@
 export interface Clock {
   /** Nanoseconds since the run began; never goes back. */
   nowNs(): number;
-  /** The wall clock: milliseconds since 1970. It jumps when somebody sets it. */
+  /** The wall clock: milliseconds since 1970. It jumps when the time is set. */
   wallMs(): number;
   /** Resolves after `delayMs`; rejects with the reason of `signal` when that aborts first. */
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;

@@ -7,9 +7,9 @@ import type { Steering } from './steering.ts';
 export type StatusReport = Readonly<{
   node: string;
   leads: boolean;
-  /** The term of office of the leader; of several that claim to lead, the highest one counts. Absent: the system has none. */
+  /** The leader's round. If several nodes claim to lead, the highest round wins. Absent: the system has no rounds. */
   round?: Readonly<{ number: number; kind: 'classic' | 'fast' }>;
-  /** The same for people, for example `fast round 3`. */
+  /** The round as readable text, for example `fast round 3`. */
   roundText?: string;
   alarms: readonly string[];
   /** How many instances the node has applied. */
@@ -21,7 +21,7 @@ export type StatusReport = Readonly<{
 /** A digest of the state after `applied` instances. Nodes with the same `applied` have the same digest. */
 export type StateDigest = Readonly<{ applied: number; digest: string }>;
 
-/** The end of a node's process without a fault that caused it. */
+/** A node process exit that was not caused by an injected fault. */
 export type UnexpectedExit = Readonly<{ node: string; atNs: number; status: string; logTail: string }>;
 
 /** Paths of a node's files after `collect`; null: there is no such file. */
@@ -32,7 +32,7 @@ export type CollectedNode = Readonly<{
   log: string | null;
 }>;
 
-/** A running cluster. Disposing it removes all its processes, proxies and containers; a second time does nothing. */
+/** A running cluster. Disposing it removes all its processes, proxies and containers; disposing it again does nothing. */
 export interface Cluster extends AsyncDisposable {
   readonly nodes: readonly string[];
   readonly clock: Clock;
@@ -45,7 +45,7 @@ export interface Cluster extends AsyncDisposable {
   status(node: string, timeoutMs: number): Promise<StatusReport | null>;
   /** The digest of the node's state; null when it does not answer, or when the system has none. */
   digest(node: string, timeoutMs: number): Promise<StateDigest | null>;
-  /** Where the node listens for clients and others; absent: the environment cannot tell. */
+  /** The host and ports on which the node listens; absent: the environment does not know them. */
   listening?(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }>>;
   /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;

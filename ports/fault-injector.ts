@@ -19,13 +19,14 @@ export type ClockSkew =
   | Readonly<{ kind: 'rate'; rate: number }>;
 
 /**
- * What happens to whole nodes, without their names.
+ * A node-level fault, without its target nodes.
  *
- * - `power`: they die, and their disks lose what was not synced.
- * - `restart`: they die and start again and again. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are
- *   ready; `swizzle`: they stop in one order and start in another.
- * - `starve`: they lack processor time, or may open no more files and connections.
- * - `disk`: the disk is full, slow or fails; or the data of a killed node has a changed bit, a missing end or a torn last write.
+ * - `power`: the nodes die, and their disks lose unsynced data.
+ * - `restart`: the nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`:
+ *   before they are ready; `swizzle`: they stop in one order and start in another.
+ * - `starve`: the nodes lack CPU time, or cannot open more files and connections.
+ * - `disk`: the disk is full, slow or fails; or the data of a killed node has a flipped bit, a missing end or a torn last
+ *   write.
  */
 export type NodeTrouble =
   | Readonly<{ kind: 'kill' }>
@@ -35,20 +36,20 @@ export type NodeTrouble =
   | Readonly<{ kind: 'starve'; variant: 'cpu' | 'files' }>
   | Readonly<{ kind: 'disk'; variant: 'full' | 'slow' | 'failing' | 'flipped' | 'short' | 'torn' }>;
 
-/** A fault of whole nodes. */
+/** A node-level fault with its target nodes. */
 export type NodeFault = NodeTrouble & Readonly<{ nodes: readonly string[] }>;
 
-/** What happens to the messages on a bad link. Fractions from 0 to 1; absent: 0. */
+/** The effect of a bad link on its messages. Fractions from 0 to 1; absent: 0. */
 export type LinkTrouble = Readonly<{
-  /** Each message takes this much longer, and a random part of `jitterMs` on top of it. */
+  /** Extra delay of each message. A random delay of up to `jitterMs` is added to it. */
   delayMs?: number;
   jitterMs?: number;
   lost?: number;
   repeated?: number;
-  /** This fraction arrives after messages that were sent later. */
+  /** The fraction of messages that arrive after ones that were sent later. */
   reordered?: number;
   bytesPerSecond?: number;
-  /** The link loses everything for this long, works for as long, and so on. */
+  /** The link alternates between dropping everything and working, for this long each. */
   flapMs?: number;
 }>;
 
@@ -61,16 +62,16 @@ export type BasicFault =
 export type Fault =
   | BasicFault
   | NodeFault
-  /** `links`: for each receiving node, the senders whose messages suffer. */
+  /** `links`: for each receiving node, the senders whose messages are affected. */
   | Readonly<{ kind: 'link'; variant: string; links: Grudge; trouble: LinkTrouble }>
-  /** A fault that the definition of the system adds. */
+  /** A custom fault from the system definition. */
   | Readonly<{ kind: 'own'; name: string; nodes: readonly string[] }>
   | Readonly<{ kind: 'clock'; variant: string; skews: Readonly<Record<string, ClockSkew>> }>
   | QuorumsFault;
 
 /**
- * The quorums of the running cluster change from those of the run to others, and back when the fault is healed. `text`: the others for
- * people. `during`: a short fault at the beginning of each change; null: none.
+ * Switches the running cluster to other quorums, and back to those of the run when the fault is healed. `text`: the new
+ * quorums as readable text. `during`: a short fault at the start of each change; null: none.
  */
 export type QuorumsFault = Readonly<{
   kind: 'quorums';

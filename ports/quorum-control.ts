@@ -4,7 +4,7 @@ import type { NodeAddress } from './system.ts';
 /** The quorums of a running cluster, as one node knows them. */
 export type KnownQuorums = Readonly<{
   system: QuorumSystem;
-  /** How often they were changed. */
+  /** The number of quorum changes so far. */
   number: number;
   /** False while the latest change is not complete. */
   isSettled: boolean;
@@ -15,7 +15,7 @@ export type KnownQuorums = Readonly<{
   decisions: number;
 }>;
 
-/** The outcome of a request for other quorums. `refused`: nothing was changed; `unknown`: they may still change. */
+/** The outcome of a request to change the quorums. `refused`: nothing was changed; `unknown`: they may still change. */
 export type QuorumChange =
   | Readonly<{ kind: 'changed'; number: number }>
   | Readonly<{ kind: 'refused' | 'unknown'; reason: string }>;
@@ -28,7 +28,7 @@ export interface QuorumNode {
   change(quorums: QuorumSystem, timeoutMs: number): Promise<QuorumChange>;
 }
 
-/** How the quorums of a system are changed while it runs. */
+/** Changes the quorums of a running system. */
 export interface QuorumControl {
   /** `address` is called for each request, because ports may change with a restart. */
   nodeAt(node: string, address: () => NodeAddress): QuorumNode;

@@ -24,7 +24,7 @@ export interface Steering {
   beginRound(node: string, kind: 'classic' | 'fast'): Promise<void>;
   /** Makes `node` recover an undecided instance of the fast round that it leads. Does nothing if it leads none. */
   recover(node: string, instance: number): Promise<void>;
-  /** Asks `node` for other quorums, and waits a while until the log has decided about them. */
+  /** Asks `node` to change the quorums, and waits a limited time for the change to be decided in the log. */
   changeQuorums(node: string, quorums: QuorumSystem): Promise<void>;
   /** Lets the timeouts of `node` begin rounds again. Its messages are still held. */
   leaveToTimeouts(node: string): Promise<void>;
@@ -32,7 +32,7 @@ export interface Steering {
   letGo(): Promise<void>;
 }
 
-/** The part of a message stream between two nodes: a message, or a frame that keeps the connection alive. */
+/** One item in the stream between two nodes: a message or a keep-alive frame. */
 export type PeerPart =
   | Readonly<{ kind: 'message'; message: HeldMessage['message'] }>
   | Readonly<{ kind: 'frame'; bytes: Buffer }>;
@@ -40,7 +40,7 @@ export type PeerPart =
 /** The messages that wait for their release. */
 export type HeldMessages = Pick<Steering, 'held' | 'release' | 'repeat' | 'passAll'> & Readonly<{ open(): void }>;
 
-/** What a system has to offer so that a schedule of messages can be played to it. */
+/** The functions that a system must provide to support playing a message schedule. */
 export interface SteeringSupport {
   /** Splits the bytes that one node sends to another. `push` returns null for bytes that no node would send. */
   newStream(): Readonly<{ push(chunk: Buffer): readonly PeerPart[] | null }>;

@@ -22,8 +22,8 @@ export type NodeStart = Readonly<{
 }>;
 
 /**
- * A node among the others of its cluster. Names resolve between nodes; the harness and its clients use `address`. `ports`: what a
- * container of a Compose file, or one that ran before, publishes and exposes. `port`: where clients reach a process of this machine.
+ * A node of a cluster. Names resolve between nodes; the harness and its clients use `address`. `ports`: the ports that a
+ * Compose container or an already running container publishes and exposes. `port`: the client port of a local process.
  */
 export type ClusterNode = Readonly<{
   name: string;
@@ -35,20 +35,20 @@ export type ClusterNode = Readonly<{
 }>;
 
 /**
- * A node as a process of this machine. It has to listen on `port`. `peers`: where it reaches each other node, as `host:port`. `data`: a
- * directory of its own, which stays when it is killed and started again.
+ * A node that runs as a local process. It has to listen on `port`. `peers`: the address of each other node, as `host:port`.
+ * `data`: the node's private directory, which survives a kill and restart.
  */
 export type LocalNode = ClusterNode & Readonly<{ port: number; peers: Readonly<Record<string, string>>; data: string }>;
 
-/** Where the controller reaches a node. */
+/** The address at which the controller reaches a node. */
 export type NodeAddress = Readonly<{
   node: string;
   client: Address;
-  /** All ports of the node that are known; absent: it has only those for clients and for administration. */
+  /** All known ports of the node; absent: it has only the client and admin ports. */
   ports?: readonly number[];
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
-  /** The port for administration on this machine; null: the node has not told it yet, or has none. */
+  /** The admin port on this machine; null: the node has not reported it yet, or has none. */
   adminPort: number | null;
 }>;
 
@@ -65,9 +65,9 @@ export interface System {
   command(start: NodeStart): Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
   /** Opens a client of a node. It connects on its first attempt. */
   connect(at: NodeAddress): Endpoint;
-  /** Whether the node serves clients now. Has a time limit of its own. */
+  /** Whether the node serves clients now. Applies its own timeout. */
   isReady(at: NodeAddress): Promise<boolean>;
-  /** Why `isReady` was false when it last was; null or absent: unknown. */
+  /** The reason why `isReady` last returned false; null or absent: unknown. */
   refusal?(node: string): string | null;
   /** Null without an answer within `timeoutMs`. */
   status(at: NodeAddress, timeoutMs: number): Promise<StatusReport | null>;
@@ -77,7 +77,7 @@ export interface System {
   readonly steering?: SteeringSupport;
   /** Absent: the quorums of the system cannot be changed while it runs. */
   readonly quorumControl?: QuorumControl;
-  /** Faults that the definition of the system adds, by name. */
+  /** Custom faults from the system definition, by name. */
   readonly ownFaults?: Readonly<Record<string, OwnFault>>;
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
@@ -92,7 +92,7 @@ export interface ProcessSetup {
   /** Time limit for a node to become ready after a start. */
   readonly readyTimeoutMs: number;
   environment(node: LocalNode): Readonly<Record<string, string>>;
-  /** Values by name that must not stay in logs. */
+  /** Values to redact from logs, by name. */
   readonly secrets: Readonly<Record<string, string>>;
   /** The shell script that runs the node. */
   script(node: LocalNode, occasion: 'first' | 'restart'): string;
@@ -100,39 +100,41 @@ export interface ProcessSetup {
   prepare(nodes: readonly ClusterNode[]): Promise<void>;
 }
 
-/** Why a node starts: for the first time (`join`: after the first node), or again, alone or after all nodes had died;
- * `replacement`: as a new member, which has to begin without data. */
+/**
+ * The reason for a node start: the first start (`join`: after the first node), or a restart, alone or after all nodes died.
+ * `replacement`: the node is a new member and must start without data.
+ */
 export type StartOccasion = 'first' | 'join' | 'restart' | 'after-all-died' | 'replacement';
 
-/** Where the image of a system comes from. `packages`: of Debian; `folder`: has a Dockerfile. */
+/** The source of a system's image. `packages`: Debian packages; `folder`: a directory with a Dockerfile. */
 export type ImageSource =
   | Readonly<{ packages: readonly string[] }>
   | Readonly<{ folder: string }>
   | Readonly<{ name: string }>;
 
 /**
- * Nodes that somebody else has defined or started. `compose`: the absolute path of a Compose file; `containers`: the label, as
- * `name=value`, of containers that run already. `services` selects among them.
+ * Nodes that are defined or started externally. `compose`: the absolute path of a Compose file; `containers`: the label, as
+ * `name=value`, of containers that are already running. `services` selects among them.
  */
 export type ForeignNodes = Readonly<{ services?: readonly string[] }> &
   (Readonly<{ compose: string }> | Readonly<{ containers: string }>);
 
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {
-  /** For foreign nodes only `readyTimeoutMs` and `prepare` count. */
+  /** For foreign nodes, only `readyTimeoutMs` and `prepare` are used. */
   readonly image: ImageSource | ForeignNodes;
   /** Whether the first node has to be ready before the others start. */
   readonly startsFirstAlone: boolean;
   /** Time limit for a node to become ready after a start. */
   readonly readyTimeoutMs: number;
   environment(node: ClusterNode): Readonly<Record<string, string>>;
-  /** Values by name that must not stay in logs (default: none). */
+  /** Values to redact from logs, by name (default: none). */
   readonly secrets?: Readonly<Record<string, string>>;
-  /** The directories with the data of a node. They lose what was not synced when the power fails. */
+  /** The data directories of a node. They lose unsynced data when the power fails. */
   readonly data: readonly string[];
   /** Files that the container gets before its first start: path → text. */
   files(node: ClusterNode): Readonly<Record<string, string>>;
-  /** The shell script that runs the node; null: what the image starts by itself. */
+  /** The shell script that runs the node; null: use the image's default command. */
   script(node: ClusterNode, occasion: StartOccasion): string | null;
   /**
    * A shell script that prints how far the data of a stopped node got, as a number. After all nodes have died, the node with the greatest

@@ -1,2 +1,2 @@
-/** So many nodes a simulated cluster has at most: its oracles list all quorums, of which there are too many beyond this. */
+/** The maximum size of a simulated cluster. Its oracles list all quorums, and larger clusters have too many. */
 export const simNodesMax = 15;

@@ -7,7 +7,7 @@ export type PeerFrame = Readonly<{ json: string; messages: number }>;
 /** The share of a frame that is used, because a character has up to three bytes. */
 const lengthMax = peerFrameBytesMax / 4;
 
-/** Divides messages among as few frames as the other node takes. A message that is too large for that has a frame of its own. */
+/** Splits messages into as few frames as the peer's size limit allows. An oversized message is sent in a separate frame. */
 export function* peerFrames(messages: readonly Message[]): Generator<PeerFrame> {
   let texts: string[] = [];
   let length = 0;

@@ -19,7 +19,7 @@ export type QuorumRequestsParts = Readonly<{
   deadlineMs?: number;
 }>;
 
-/** Requests for other quorums. Each becomes a command in the log, and waits until that has decided about it. */
+/** Requests to change the quorums. Each becomes a command in the log and waits until that command is decided. */
 export class QuorumRequests {
   readonly #parts: QuorumRequestsParts;
   readonly #waiting = new Map<Value, (outcome: CommandOutcome) => void>();

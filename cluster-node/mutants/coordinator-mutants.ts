@@ -3,7 +3,7 @@ import { noRound, roundNumber, roundOwner, withStep } from '../protocol/round.ts
 import { paxosRules, type Rules } from '../protocol/rules.ts';
 import { broken, firstAbsent, type Mutant, sizes } from './mutant.ts';
 
-/** The settings of quorums that the mutant of bug 60 can tell apart. */
+/** The number of quorum settings that the mutant of bug 60 can distinguish. */
 const settingsMax = 16;
 
 /**
@@ -161,7 +161,7 @@ export const coordinatorMutants: readonly Mutant[] = [
   },
 ];
 
-/** Never waits for more reports, if there is one. */
+/** Picks as soon as there is one report, without waiting for more. */
 export function pickAtOnce(...[reports, , from, rounds]: Parameters<Rules['decide']>): ReturnType<Rules['decide']> {
   return reports.size === 0 ? 'wait' : pickValue(reports, from, rounds);
 }

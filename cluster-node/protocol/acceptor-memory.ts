@@ -9,8 +9,8 @@ export type InstanceState = Readonly<{ promised: Round; vote: Vote | null }>;
 const unseen: InstanceState = { promised: noRound, vote: null };
 
 /**
- * The promises and votes of an acceptor, all of which its journal can restore. One promise covers all instances, and
- * each instance may have a higher one of its own. protocol.md 2.1 and 4.1.
+ * The promises and votes of an acceptor, all of which its journal can restore. One promise covers all instances, and each
+ * instance may have a separate, higher one. protocol.md 2.1 and 4.1.
  */
 export class AcceptorMemory {
   readonly #rules: Pick<AcceptorRules, 'promiseAfterVote'>;
@@ -79,7 +79,7 @@ export class AcceptorMemory {
     this.#instances.deleteThrough(instance);
   }
 
-  /** All instances with a promise of their own or a vote, in order. */
+  /** All instances with a per-instance promise or a vote, in order. */
   entries(): readonly (readonly [number, InstanceState])[] {
     return this.#instances.entries();
   }

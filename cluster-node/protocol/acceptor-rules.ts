@@ -15,7 +15,7 @@ export type OpenRound = Readonly<{ round: Round; from: number; reporters?: NodeS
 export type AcceptorReport = Readonly<{ votes: readonly VoteEntry[]; chosen: readonly ChosenEntry[] }>;
 
 /**
- * The rules of an acceptor: what it may promise and vote for, what it reports, and the order in which it writes and sends.
+ * The rules of an acceptor for promising, voting and reporting, and the order in which it writes and sends.
  * protocol.md 2.1, 2.2, 4.1, 4.3.
  */
 export type AcceptorRules = Readonly<{
@@ -27,17 +27,18 @@ export type AcceptorRules = Readonly<{
   promiseAfterVote(promised: Round, voted: Round): Round;
   /** The effects of a promise, in order: the record for the journal and the messages that report the promise. */
   promiseEffects(persist: Effect, tell: readonly Effect[]): readonly Effect[];
-  /** The same for a promise that is made for one instance. */
+  /** Like `promiseEffects`, for a promise in a single instance. */
   instancePromiseEffects(persist: Effect, tell: readonly Effect[]): readonly Effect[];
-  /** The same for a vote; `before` is the vote that it replaces. */
+  /** Like `promiseEffects`, for a vote; `before` is the vote that it replaces. */
   voteEffects(persist: Effect, tell: readonly Effect[], before: Vote | null): readonly Effect[];
   /**
-   * Does `node` hear of a vote in a fast round? `coordinator`: the owner of the round; `proposer`: the node that proposed the value.
+   * Is a vote in a fast round sent to `node`? `coordinator`: the owner of the round; `proposer`: the node that proposed the
+   * value.
    */
   hearsVote(node: number, coordinator: number, proposer: number): boolean;
   /**
-   * The nodes from whose votes an acceptor recovers a collision itself; null: it waits. `named`: by ANY; `heard`: those whose votes it
-   * has heard. protocol.md 4.4.
+   * The nodes from whose votes an acceptor recovers a collision itself; null: it waits. `named`: the nodes named by ANY;
+   * `heard`: the nodes whose votes it has received. protocol.md 4.4.
    */
   recoversFrom(named: NodeSet, heard: NodeSet, quorums: QuorumFamily): NodeSet | null;
   /** The vote as 1b reports it; `promised` is the highest promise of the acceptor before the 1a. */
@@ -45,13 +46,13 @@ export type AcceptorRules = Readonly<{
   /** The content of a 1b, given all votes of the acceptor and the values that it knows to be chosen. */
   report(votes: readonly VoteEntry[], chosen: readonly ChosenEntry[]): AcceptorReport;
   /**
-   * Does an acceptor answer a repeated 1a of `round`? `highest`: its highest promise. Since its first report it may have voted in higher
-   * rounds, and such votes say nothing to `round`.
+   * Does an acceptor answer a repeated 1a of `round`? `highest`: its highest promise. Since its first report it may have
+   * voted in higher rounds, and such votes are meaningless for `round`.
    */
   repeatsReport(round: Round, highest: Round): boolean;
-  /** The maximum number of votes in one message of a 1b. So many of the largest commands, and as many decisions, fit into a frame. */
+  /** The maximum number of votes in one 1b message. A frame can hold this many maximum-size commands, plus as many decisions. */
   votesPerPart: number;
-  /** Which votes come in which message of a 1b. */
+  /** Splits the votes of a 1b into messages. */
   cutVotes: CutVotes;
   /** The first instance that an acceptor considers for the next proposal, after a fast vote in `instance`. */
   nextFastPlace(instance: number): number;

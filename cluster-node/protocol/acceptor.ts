@@ -70,7 +70,7 @@ export class Acceptor {
     return this.#openNow()?.round ?? null;
   }
 
-  /** The complete state, for comparison: acceptors with equal descriptions behave alike from then on. */
+  /** The complete state, for comparison: acceptors with equal descriptions behave identically from then on. */
   describe(): AcceptorDescription {
     const open = this.#openNow();
     return {
@@ -83,7 +83,7 @@ export class Acceptor {
     };
   }
 
-  /** Round `round` has a leader. */
+  /** Records that `round` has a leader. */
   onLed(round: Round): void {
     if (round > this.#led) this.#led = round;
   }
@@ -243,7 +243,7 @@ export class Acceptor {
     this.#places.onApplied(value);
   }
 
-  /** The nodes that hear of a vote in the fast round `round`, its coordinator first. */
+  /** The recipients of a vote in the fast round `round`, its coordinator first. */
   #listeners(round: Round, proposer: number): readonly number[] {
     const coordinator = roundOwner(round);
     const listeners = [coordinator];

@@ -5,7 +5,7 @@ import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
 
 const entriesPerAnswer = 256;
-/** An answer ends with the value that exceeds this number of characters, so that it fits into a frame whatever the values are. */
+/** An answer ends with the value that exceeds this number of characters, so that it fits into a frame for any values. */
 const lengthPerAnswer = 5 * 1024 * 1024;
 
 /** Fetches decisions that this node missed, and answers the same request of other nodes. protocol.md 4.5. */
@@ -41,7 +41,7 @@ export class CatchUp {
     step.send(peer, { kind: 'learn', from });
   }
 
-  /** Asks the leader and the other nodes in turn, because any node may know the missing decision. */
+  /** Alternates between asking the leader and the other nodes, because any node may know the missing decision. */
   askAnyNode(leader: number | null, step: Step): void {
     const turn = Math.floor(step.nowMs / step.pace.heartbeatMs);
     const peer =
@@ -50,8 +50,8 @@ export class CatchUp {
   }
 
   /**
-   * Handles the number of decisions that the leader reports. Asks for decisions only if this node still lacks some that
-   * the heartbeat before reported.
+   * Handles the number of decisions that the leader reports. Asks for decisions only if this node still lacks some that the
+   * previous heartbeat reported.
    */
   onHeartbeat(leader: number, chosenThrough: number, step: Step): void {
     if (this.#learner.chosenThrough < this.#leaderChosenThrough) this.ask(leader, step);

@@ -8,7 +8,7 @@ const waitingMax = 10_000;
 /** The classic step of a coordinator's round: assigns each command to the next free instance. protocol.md 4.2. */
 export class ClassicStep {
   readonly #proposals: OpenProposals;
-  /** Commands that arrived while no step of the round took any. */
+  /** Commands that arrived while no step of the round accepted commands. */
   readonly #waiting = new Set<Value>();
   #round: Round = noRound;
   #next = 1;

@@ -22,9 +22,9 @@ type CommandRoles = Readonly<{
 }>;
 
 /**
- * The commands of this node's own clients. A command with a known outcome is answered at once. Any other is proposed
- * again and again until it is executed: to all acceptors while a fast round is open, else to the leader. protocol.md
- * 4.3, 4.6 and 4.7.
+ * The commands of this node's clients. A command with a known outcome is answered immediately. Any other is proposed
+ * repeatedly until it is executed: to all acceptors while a fast round is open, else to the leader. protocol.md 4.3, 4.6
+ * and 4.7.
  */
 export class ClientCommands {
   readonly #configuration: ReplicaConfiguration;
@@ -72,8 +72,8 @@ export class ClientCommands {
   }
 
   /**
-   * Proposes overdue commands again. One that was executed as another attempt of the same client, which may differ in what it
-   * acknowledges, is answered.
+   * Proposes overdue commands again. Answers a command instead if another attempt of it was executed; attempts may differ
+   * in `acknowledged`.
    */
   tick(step: Step): void {
     for (const value of this.#pending.takeDue(step)) {

@@ -21,7 +21,7 @@ export type RoundsBy = 'timeouts' | 'request';
 export type ReplicaConfiguration = Readonly<{
   self: number;
   names: readonly string[];
-  /** The quorums at first; they can be changed while the cluster runs. */
+  /** The initial quorums; they can be changed while the cluster runs. */
   quorums: QuorumFamily;
   /** Whether the quorums may be changed to ones that are not known to be safe; absent: no. */
   unsafeQuorums?: boolean;

@@ -24,7 +24,7 @@ export type CoordinatorRules = Readonly<{
   countsReport(reported: Round, begun: Round): boolean;
   /** The acceptor for which a report from `sender` counts, when `counted` have reported. */
   reporter(sender: number, counted: NodeSet, nodes: number): number;
-  /** Does a report count while `missing` of its parts are missing? */
+  /** Does a report count while `missing` of its parts have not arrived? */
   isComplete(missing: number): boolean;
   /**
    * The value that the 2a of `round` may carry, or `wait` while too few have reported. Nothing is chosen below `from`.
@@ -34,8 +34,8 @@ export type CoordinatorRules = Readonly<{
   /** Can every collision be recovered while only `answering` answer? Then a leader keeps its fast round. protocol.md 4.9. */
   settlesCollisions(answering: NodeSet, quorums: QuorumFamily): boolean;
   /**
-   * The nodes for whose votes a coordinator waits before it takes a collision for certain. `answering`: those that answer its
-   * heartbeats. protocol.md 4.4.
+   * The nodes whose votes a coordinator waits for before it treats a collision as certain. `answering`: the nodes that
+   * answer its heartbeats. protocol.md 4.4.
    */
   awaited(answering: NodeSet, nodes: number): NodeSet;
   /**
@@ -51,7 +51,7 @@ export type CoordinatorRules = Readonly<{
   /** The round in which a collision of the fast round `round` is recovered. */
   recoveryRound(round: Round): Round;
   /**
-   * Does a coordinator begin a higher round at once after a nack? `isEstablished`: it had led for a while, and no other
+   * Does a coordinator begin a higher round immediately after a nack? `isEstablished`: it had led for a while, and no other
    * nack preceded this one.
    */
   beginsAfterNack(isEstablished: boolean): boolean;
@@ -63,8 +63,8 @@ export type CoordinatorRules = Readonly<{
    */
   settledThrough(chosenThrough: number, highestChosen: number): number;
   /**
-   * The quorums of which phase 1 needs one each, given those of the latest settled setting up to the setting of the round.
-   * protocol.md 4.12.
+   * The quorum families that phase 1 needs a quorum from, given those from the latest settled setting up to the setting of
+   * the round. protocol.md 4.12.
    */
   phase1Families(settings: readonly QuorumFamily[]): readonly QuorumFamily[];
   /**
@@ -72,8 +72,8 @@ export type CoordinatorRules = Readonly<{
    */
   leadsUnasked(self: number, isNew: boolean): boolean;
   /**
-   * Does a candidate ask its own acceptor for a promise? `wouldLead`: that promise is the only one that it still needs. Otherwise a node
-   * that has missed some heartbeats could depose a working leader, and often nobody could take its place.
+   * Does a candidate ask its own acceptor for a promise? `wouldLead`: that promise is the only one that it still needs.
+   * Otherwise a node that has missed some heartbeats could depose a working leader, often with no node able to replace it.
    */
   asksItself(wouldLead: boolean): boolean;
   /** Do the promises of `reporters` suffice to lead? `followsNack`: a nack refused the previous round. */

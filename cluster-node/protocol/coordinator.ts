@@ -120,9 +120,7 @@ export class Coordinator {
     return this.#picking.counts;
   }
 
-  /**
-   * The complete state while rounds are by request, for comparison: coordinators with equal descriptions behave alike.
-   */
+  /** The complete state while rounds are by request, for comparison: coordinators with equal descriptions behave identically. */
   describe(): CoordinatorDescription {
     const mode = this.#mode;
     const round = this.#round;
@@ -320,7 +318,7 @@ export class Coordinator {
     if (!this.leads || latest === this.#rounds.settingOf(this.#round)) return false;
     const answering = this.#heartbeats.answering(step);
     const next = roundOf(this.#rules.nextNumber([this.#round], latest), this.#configuration.self, 0);
-    // without a classic quorum of the new ones nothing would be chosen any more, not even a way back
+    // without a classic quorum of the new setting nothing could be chosen, not even a change back
     if (!this.#rounds.familyOf(next).isClassic(answering)) return false;
     return this.#rounds.phase1Families(next).every((quorums) => quorums.isPhase1(answering));
   }
@@ -333,7 +331,7 @@ export class Coordinator {
     return true;
   }
 
-  /** The acceptor that is asked for a promise after all others: that of this node. Null for rounds by request, which a test controls. */
+  /** This node's acceptor, which is asked for a promise last. Null for rounds by request, which a test controls. */
   get #lastAsked(): number | null {
     return this.#initiative.isOwn ? this.#configuration.self : null;
   }

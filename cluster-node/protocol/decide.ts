@@ -18,12 +18,12 @@ export type Pick =
   | Readonly<{ kind: 'broken'; case: 'broken'; candidates: readonly Value[] }>;
 
 /**
- * Decides what the 2a of `round` may carry in one instance, given the `reports` of acceptors that will not vote below `round` any
- * more. `wait`: further reports may change the answer. Nothing is chosen below round `from`, and nothing will be, so that votes
- * there do not count. protocol.md 2.3.
+ * Decides which value the 2a of `round` may carry in one instance, given the `reports` of acceptors that will not vote
+ * below `round` any more. `wait`: further reports may change the answer. Nothing is or will be chosen below round `from`,
+ * so votes in those rounds do not count. protocol.md 2.3.
  *
- * The reports of a phase-1 quorum always suffice. So do fewer, once the silent acceptors cannot have chosen a value that no
- * report names: the recovery of a collision rests on this.
+ * The reports of a phase-1 quorum always suffice. Fewer reports suffice once the silent acceptors cannot have chosen a
+ * value that no report names. Collision recovery relies on this.
  */
 export function decide(reports: Reports, round: Round, from: Round, rounds: Rounds): Pick | 'wait' {
   const pick = pickValue(reports, from, rounds);
@@ -37,9 +37,9 @@ export function decide(reports: Reports, round: Round, from: Round, rounds: Roun
 }
 
 /**
- * The value that these reports leave, if no further one counts. Only the votes of the highest reported round k matter. A value
- * may have been chosen in k if its voters, together with all acceptors that did not report, contain a phase-2 quorum of k (O4).
- * So the actual number of reports counts, not the size of a phase-1 quorum. Fast Paxos section 2.2.2.
+ * Picks a value from these reports alone. Only the votes of the highest reported round k matter. A value may have been
+ * chosen in k if its voters, together with all acceptors that did not report, contain a phase-2 quorum of k (O4). So the
+ * actual number of reports counts, not the size of a phase-1 quorum. Fast Paxos section 2.2.2.
  */
 export function pickValue(reports: Reports, from: Round, rounds: Rounds): Pick {
   const highest = highestRound(reports, from);

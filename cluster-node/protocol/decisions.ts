@@ -13,7 +13,7 @@ import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
 import type { Value } from './value.ts';
 
-/** The roles that need to know what is chosen. */
+/** The roles that are informed of decisions. */
 type InformedRoles = Readonly<{
   acceptor: Acceptor;
   coordinator: Coordinator;
@@ -68,8 +68,8 @@ export class Decisions {
   }
 
   /**
-   * Handles a decision that this node found by counting the votes that acceptors reported to it. Its coordinator may be dead, so
-   * the other nodes are told. They do not take it for vouched: this node does not lead yet.
+   * Handles a decision that this node found by counting the votes that acceptors reported to it. Its coordinator may be
+   * dead, so the other nodes are informed. They do not treat it as vouched for, because this node does not lead yet.
    */
   onReportedVotes(decision: Decision, step: Step): void {
     this.onCounted(decision, step);

@@ -28,7 +28,7 @@ export type ReplicaEvent =
 
 /**
  * An action that a replica requests; the runtime performs them in order. Everything after a `persist` waits until that
- * record is on disk. Everything before the first `persist` of a batch may leave at once. A `note` is written with the
+ * record is on disk. Everything before the first `persist` of a batch may be sent immediately. A `note` is written with the
  * next sync, and nothing waits for it. A timer replaces the running one of the same name, and fires after a random time
  * within its range.
  */

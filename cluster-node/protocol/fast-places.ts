@@ -10,7 +10,7 @@ import type { Value } from './value.ts';
 export class FastPlaces {
   /** The undecided instance in which each value has had this acceptor's vote. */
   readonly #instanceOf = new Map<Value, number>();
-  /** The reverse; a later round may have overwritten the vote itself. */
+  /** The reverse mapping; a later round may have overwritten the vote itself. */
   readonly #valuesIn = new InstanceMap<Value[]>();
   #any: OpenRound | null = null;
   #next = 1;

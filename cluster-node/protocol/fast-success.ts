@@ -1,6 +1,6 @@
 /**
- * The success of recent fast rounds. With equal message delays a fast round pays when more than half of its instances
- * need no recovery. Fast Paxos section 4.3, protocol.md 3.2 and 4.11.
+ * The success rate of recent fast rounds. With equal message delays a fast round pays off when more than half of its
+ * instances need no recovery. Fast Paxos section 4.3, protocol.md 3.2 and 4.11.
  */
 export class FastSuccess {
   static readonly #window = 32;

@@ -1,7 +1,7 @@
 import type { NodeSet } from '#quorums';
 import type { Step } from './step.ts';
 
-/** The nodes from which something arrived recently: for a leader, the answers to its heartbeats. protocol.md 4.9. */
+/** Tracks the nodes that sent a message recently: for a leader, the answers to its heartbeats. protocol.md 4.9. */
 export class HeartbeatAnswers {
   readonly #self: number;
   /** Minus infinity for a node that never answered. */

@@ -6,9 +6,9 @@ const noItems: readonly undefined[] = Array.from({ length: pageSize }, () => und
 type Page<Item> = { readonly items: (Item | undefined)[]; used: number };
 
 /**
- * A map for instances from 1 on, most of which are close together and used in order. It stores pages of arrays and
- * keeps the latest page at hand. This is several times as fast as a `Map`, and a message that names a distant instance
- * costs one page only.
+ * A map for instances from 1 on, most of which are close together and used in order. It stores pages of arrays and caches
+ * the latest page. This is several times as fast as a `Map`, and a message that names a distant instance costs only one
+ * page.
  */
 export class InstanceMap<Item extends string | number | object> {
   readonly #pages = new Map<number, Page<Item>>();

@@ -4,8 +4,8 @@ import type { Round } from './round.ts';
 import type { Rounds } from './rounds.ts';
 
 /**
- * Whether `round` has collided for certain in an instance with these votes: no value can reach a quorum, even if all nodes in
- * `awaited` that were not heard yet vote for it. protocol.md 4.4.
+ * Whether `round` has certainly collided in an instance with these votes: no value can reach a quorum, even if it gets all
+ * outstanding votes of the nodes in `awaited`. protocol.md 4.4.
  */
 export function isCollision(tallies: readonly Tally[], round: Round, awaited: NodeSet, rounds: Rounds): boolean {
   const votes = tallies.filter((tally) => tally.round === round);

@@ -11,7 +11,7 @@ import type { Step } from './step.ts';
 export type ElectableRoles = Readonly<{ acceptor: Acceptor; coordinator: Coordinator }>;
 
 /**
- * The view of one node on who leads. It follows the leader whose heartbeats it receives, becomes a candidate when none
+ * One node's view of the leadership. It follows the leader whose heartbeats it receives, becomes a candidate when none
  * arrive, steps down for a higher round, and steps down when it leads without enough answers. protocol.md 4.2, 4.9 and
  * 4.11.
  */
@@ -22,9 +22,9 @@ export class Leadership {
   readonly #initiative: Initiative;
   readonly #rules: Rules;
   readonly #rounds: Rounds;
-  /** Of those whose quorums this node knows. */
+  /** The highest round seen whose quorums this node knows. */
   #highestRound: Round = noRound;
-  /** Of the others. */
+  /** The highest round seen whose quorums this node does not know. */
   #highestUnknown: Round = noRound;
   #followed: number | null = null;
   #heardAtMs = Number.NEGATIVE_INFINITY;
@@ -62,7 +62,7 @@ export class Leadership {
     return { highestRound: this.#highestRound, followed: this.#followed };
   }
 
-  /** This node has a journal from an earlier start. */
+  /** Records that this node has a journal from an earlier start. */
   onRestart(): void {
     this.#isRestarted = true;
   }
@@ -74,8 +74,8 @@ export class Leadership {
   }
 
   /**
-   * Records a round, so that the next one of this node is higher. Rounds with unknown quorums do not count: their leader may be gone, and
-   * nobody else may know these quorums.
+   * Records a round, so that this node's next round is higher. Rounds with unknown quorums do not count: their leader may
+   * be gone, and it may be the only node that knew these quorums.
    */
   see(round: Round): void {
     if (this.#rounds.knows(round)) {
@@ -102,9 +102,9 @@ export class Leadership {
   }
 
   /**
-   * Handles a refusal because of a higher round. A leader that has led for a while begins a still higher round at once
-   * instead of waiting for an election timeout; the other nodes follow it already. A coordinator never continues in the
-   * round of another owner.
+   * Handles a refusal because of a higher round. An established leader immediately begins a still higher round instead of
+   * waiting for an election timeout; the other nodes already follow it. A coordinator never continues in the round of
+   * another owner.
    */
   onNack(promised: Round, step: Step): void {
     this.see(promised);

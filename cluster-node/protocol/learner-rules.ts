@@ -5,11 +5,11 @@ import type { Rounds } from './rounds.ts';
 import type { CommandOutcome } from './state-machine.ts';
 import type { Value, Vote } from './value.ts';
 
-/** What an acceptor votes for. */
+/** The content of a vote: instance, round and value. */
 export type Ballot = Readonly<{ instance: number; round: Round; value: Value }>;
 
 /**
- * How a learner counts votes, what it believes of the reports of other nodes, and what it executes. protocol.md 2.1
+ * The rules of a learner for counting votes, trusting the reports of other nodes, and executing commands. protocol.md 2.1
  * *learn*, 4.5 and 4.6.
  */
 export type LearnerRules = Readonly<{
@@ -18,15 +18,15 @@ export type LearnerRules = Readonly<{
   /** The acceptor for which a vote from `sender` counts, when the votes of `counted` are counted already. */
   voter(sender: number, counted: NodeSet, nodes: number): number;
   /**
-   * The ballot for which a vote counts that an acceptor reports to a new leader; null: none. The acceptor has it on disk, so
-   * that it is worth as much as its 2b.
+   * The ballot to count for a vote that an acceptor reports to a new leader; null: none. The acceptor has the vote on disk,
+   * so the report is equivalent to its 2b.
    */
   reportedBallot(vote: Ballot): Ballot | null;
   /** Is a value chosen when `voters` voted for it in `round`? */
   isChosen(round: Round, voters: NodeSet, rounds: Rounds): boolean;
   /** The chosen value, when another node reports `told` and the acceptor of this node voted `vote`. */
   toldValue(told: Value, vote: Vote | null): Value;
-  /** Which of `others` other nodes is asked for missing decisions in this turn; the leader is asked in every second one. */
+  /** Selects which of the `others` other nodes to ask for missing decisions in this turn. Every second turn asks the leader. */
   nodeToAsk(turn: number, others: number): number;
   /** The instance to execute after `applied`. */
   nextToApply(applied: number, chosen: Pick<InstanceMap<Value>, 'entries'>): number;
@@ -39,9 +39,7 @@ export type LearnerRules = Readonly<{
    * The outcome that a home node tells its client when the command `value` is chosen, before it is executed; null: the client waits.
    */
   outcomeWhenChosen(value: Value): CommandOutcome | null;
-  /**
-   * The number by which an executed command of a client is found again. `acknowledged` may differ each time that the client sends it.
-   */
+  /** The key under which an executed command of a client is looked up. `acknowledged` may differ between attempts. */
   sessionKey(sequence: number, acknowledged: number): number;
   /** The outcome of the command `sequence` of a client, if it was executed before; null: it has to be executed. */
   outcomeBefore(session: Session, sequence: number): CommandOutcome | null;

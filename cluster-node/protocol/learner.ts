@@ -85,7 +85,7 @@ export class Learner {
     this.#forgottenThrough = instance;
   }
 
-  /** The complete state, for comparison: learners with equal descriptions behave alike from then on. */
+  /** The complete state, for comparison: learners with equal descriptions behave identically from then on. */
   describe(): LearnerDescription {
     return {
       chosen: this.#chosen.entries(),

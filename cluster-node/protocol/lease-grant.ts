@@ -20,7 +20,7 @@ export class LeaseGrant {
     this.#untilMs = untilMs;
   }
 
-  /** True while a lease of another node than `candidate` may be valid. */
+  /** True while a lease of a node other than `candidate` may be valid. */
   forbids(candidate: number, nowMs: number): boolean {
     return nowMs < this.#untilMs && candidate !== this.#holder;
   }

@@ -124,8 +124,8 @@ export class MessageHandler {
 }
 
 /**
- * The round in which the message wants a promise or a vote; null: it wants none. If nodes promised a round whose quorums they do not know,
- * and its leader was lost, none of them could begin a higher one. protocol.md 4.12.
+ * The round in which the message requests a promise or a vote; null: it requests neither. If nodes promised a round whose
+ * quorums they do not know, and its leader was lost, none of them could begin a higher one. protocol.md 4.12.
  */
 function roundToJoin(message: Message): Round | null {
   const { kind } = message;

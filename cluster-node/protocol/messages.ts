@@ -10,7 +10,7 @@ export type VoteEntry = readonly [instance: number, round: Round, value: Value];
 
 /**
  * A message between nodes. The sender is known from the connection. protocol.md 2.1 and section 4. `next` is the lowest
- * instance in which the sender has seen nothing; it lets an acceptor catch up that missed a command.
+ * instance in which the sender has seen nothing; it lets an acceptor that missed a command catch up.
  */
 export type Message =
   /** Promise `round` for every instance, and report the votes from instance `from` on. */
@@ -25,7 +25,7 @@ export type Message =
       votes: readonly VoteEntry[];
       chosen: readonly ChosenEntry[];
     }>
-  /** The same for one instance, to recover a collision. */
+  /** Like `phase1a` for a single instance, to recover a collision. */
   | Readonly<{ kind: 'phase1a-instance'; round: Round; instance: number }>
   | Readonly<{
       kind: 'phase1b-instance';

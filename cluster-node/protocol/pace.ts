@@ -20,8 +20,9 @@ export type Pace = Readonly<{
 export const electionTimeoutMinMs = 300;
 
 /**
- * `baseMs`: twenty times what a slow sync takes, but at least the shortest election timeout. `electionShare`: the part of it after which
- * an election begins. A heartbeat waits for one sync at most, while a fast round needs several before it can count as stuck.
+ * `baseMs`: twenty times the duration of a slow sync, but at least the shortest election timeout. `electionShare`: the
+ * fraction of it after which an election begins. A heartbeat waits for at most one sync, while a fast round needs several
+ * before it can count as stuck.
  */
 export function paceOf(baseMs: number, electionShare = 1): Pace {
   const electionTimeoutMs = Math.max(electionTimeoutMinMs, baseMs * electionShare);

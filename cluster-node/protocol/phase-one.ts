@@ -73,8 +73,8 @@ export class PhaseOne {
   }
 
   /**
-   * Sends a 1a to all acceptors that have not reported. The one of this node, `self`, is asked last, when the others have promised;
-   * null: with the others.
+   * Sends a 1a to all acceptors that have not reported. This node's acceptor, `self`, is asked last, once the others have
+   * promised; null: it is asked together with the others.
    */
   ask(self: number | null, rounds: Rounds, step: Step): void {
     this.#askedAtMs = step.nowMs;
@@ -83,7 +83,7 @@ export class PhaseOne {
     broadcastExcept(this.reporters | (waits ? 1 << self : 0), this.#nodes, this.#phase1a, step);
   }
 
-  /** Asks the acceptor of this node, once nothing but its promise is missing. */
+  /** Asks this node's acceptor once only its promise is missing. */
   askItself(self: number, rounds: Rounds, step: Step): void {
     if (this.#hasAskedItself || !this.#mayLead(this.reporters | (1 << self), rounds)) return;
     this.#hasAskedItself = true;

@@ -2,8 +2,8 @@ import type { AcceptorReport } from './acceptor-rules.ts';
 import type { Message, MessageOf, VoteEntry } from './messages.ts';
 
 /**
- * The answer to a phase 1a, in as many messages as `votesPerPart` entries each require; at least one. The coordinator puts parts of
- * several answers together, so `cutVotes` has to put an instance into the same part each time, whatever the acceptor has voted for since.
+ * The answer to a phase 1a, split into one or more messages of up to `votesPerPart` entries. The coordinator combines parts
+ * of several answers, so `cutVotes` has to put an instance into the same part each time, regardless of later votes.
  */
 export function phase1bParts(
   { round, from }: MessageOf<'phase1a'>,
@@ -26,7 +26,7 @@ export function phase1bParts(
   });
 }
 
-/** Cuts the votes of a report, which are in the order of their instances, all from `from` on, into parts of up to `size`. */
+/** Splits the votes of a report into parts of up to `size`. The votes are sorted by instance, and none is below `from`. */
 export type CutVotes = (votes: readonly VoteEntry[], from: number, size: number) => readonly (readonly VoteEntry[])[];
 
 /** Each part has the votes of the next `size` instances. */

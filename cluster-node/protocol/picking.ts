@@ -64,8 +64,8 @@ export class Picking {
   }
 
   /**
-   * One of the reported `candidates`, or a no-op. Where acceptors recover collisions, most votes are no reports for the coordinator,
-   * but their values are still better than a no-op.
+   * One of the reported `candidates`, or a no-op. If acceptors recover collisions, most votes do not count as reports for
+   * the coordinator, but their values are still better than a no-op.
    */
   #freeValue(instance: number, round: Round, candidates: readonly Value[], awaited: NodeSet | null): Value {
     const heard = this.#rounds.areRecoveredByAcceptors(round) ? this.#learner.talliesOf(instance) : [];
@@ -75,7 +75,7 @@ export class Picking {
   }
 }
 
-/** Reports as a trace tells them. */
+/** Converts reports to the trace format. */
 export function reportsByName(
   reports: Reports,
   names: readonly string[],

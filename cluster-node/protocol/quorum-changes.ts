@@ -19,8 +19,8 @@ import type { Step } from './step.ts';
 import { asValue, noOp, type Value } from './value.ts';
 
 /**
- * A request for other quorums, as a command in the log. `id` distinguishes it from later requests for the same quorums. `number`: the
- * setting that they become.
+ * A request to change the quorums, as a command in the log. `id` distinguishes it from later requests for the same quorums.
+ * `number`: the number of the new setting.
  */
 export type QuorumChange = Readonly<{ id: string; number: number; system: QuorumSystem }>;
 
@@ -36,7 +36,7 @@ export function changeCommand({ id, number, system }: QuorumChange): Value {
   return asValue(JSON.stringify({ change: id, number, quorums: systemJson(system) }));
 }
 
-/** The command with which the first leader of a setting says that phase 1 need not ask the quorums of older ones any more. */
+/** The command with which the first leader of a setting declares that phase 1 no longer needs the quorums of older settings. */
 export function settledCommand(setting: number): Value {
   return asValue(JSON.stringify({ settled: setting }));
 }
@@ -53,9 +53,9 @@ export function quorumCommandText(value: string): string | null {
 type Decided = Readonly<{ instance: number; outcome: CommandOutcome }>;
 
 /**
- * Follows the commands in the log that change the quorums of the running cluster. All nodes take them in the order of the log, so
- * they agree on which of them were accepted. A node takes a command when it knows everything up to it to be chosen, which may be
- * before it executes that: it may need the new quorums to elect a leader, and a leader to execute. protocol.md 4.12.
+ * Follows the commands in the log that change the quorums of the running cluster. All nodes process them in log order, so
+ * they agree on which were accepted. A node processes a command once it knows all values up to it to be chosen, which may
+ * be before it executes them: it may need the new quorums to elect a leader, and a leader to execute. protocol.md 4.12.
  */
 export class QuorumChanges {
   readonly #configuration: ReplicaConfiguration;
@@ -88,7 +88,7 @@ export class QuorumChanges {
     this.#takenThrough = through;
   }
 
-  /** Takes the commands up to the first instance whose value is unknown. */
+  /** Processes the commands up to the first instance whose value is unknown. */
   advance(step: Step): void {
     while (this.#takenThrough < this.#learner.chosenThrough) {
       this.#takenThrough += 1;
@@ -147,7 +147,7 @@ type ParsedCommand =
   | Readonly<{ kind: 'settled'; setting: number }>
   | Readonly<{ kind: 'change'; number: number; system: QuorumSystem }>;
 
-/** Null: no node wrote it. */
+/** Null: `value` is not a command that a node would write. */
 function parsed(value: string): ParsedCommand | null {
   try {
     const { settled, change, number, quorums } = JSON.parse(value) as Record<string, unknown>;

@@ -3,8 +3,8 @@ import { lastStep, type Round } from './round.ts';
 import type { Step } from './step.ts';
 
 /**
- * How this node knows a decision. It decides whether the instance may be executed while reads are by index or lease;
- * see `Vouching`.
+ * The source from which this node learned a decision. It determines whether the instance may be executed while reads are by
+ * index or lease; see `Vouching`.
  */
 export type DecisionSource =
   /** From the coordinator that counted the votes in its own round. */
@@ -31,8 +31,9 @@ export type ReadRules = Readonly<{
    */
   readsThrough(recovered: number, highestChosen: number): number;
   /**
-   * The instance up to which decisions may be executed after a leader has named `instance`. `known`: the node knew all decisions up to
-   * this one when it asked. One that was open then may be decided in a later round, whose leader does not know it.
+   * The instance up to which decisions may be executed after a leader has named `instance`. `known`: the node knew all
+   * decisions up to this instance when it asked. An instance that was undecided then may be decided in a later round,
+   * unknown to the leader that answered.
    */
   vouchesThrough(instance: number, known: number): number;
   /** May an instance be executed when its decision is known from `source`? */
@@ -42,8 +43,8 @@ export type ReadRules = Readonly<{
    */
   leaseTrustMs(leaseMs: number): number;
   /**
-   * May an acceptor grant a lease? `isTaken`: one that it has granted to another node, perhaps before a restart, is still valid. It
-   * would not be kept any more.
+   * May an acceptor grant a lease? `isTaken`: a lease that it granted to another node, perhaps before a restart, is still
+   * valid. A new grant would break that lease.
    */
   mayGrant(isTaken: boolean): boolean;
   /** The time from which the holder of a lease counts it, given when it asked for it and when the acceptor's answer arrived. */

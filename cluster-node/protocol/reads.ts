@@ -52,7 +52,7 @@ export class Reads {
     return reads === 'index' || reads === 'lease';
   }
 
-  /** What this node would tell a read that arrived now; null while it does not lead. */
+  /** The basis for a read that arrives now; null while this node does not lead. */
   get basis(): ReadBasis | null {
     const { coordinator, learner } = this.#roles;
     if (!coordinator.leads) return null;

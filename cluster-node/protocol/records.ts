@@ -20,7 +20,7 @@ export type JournalRecord =
   | Readonly<{ kind: 'chosen'; instance: number; value: string }>
   | Snapshot;
 
-/** Stands for all records of the instances up to `instance`, which no node will ask for. protocol.md 4.8. */
+/** Replaces all records of the instances up to `instance`, which no node will ask for. protocol.md 4.8. */
 export type Snapshot = Readonly<{
   kind: 'snapshot';
   instance: number;

@@ -67,7 +67,7 @@ export class Replica {
     return this.#roles.learner.forgottenThrough;
   }
 
-  /** What this node would tell a read that arrived now, outside of the log; null while it does not lead. */
+  /** The basis for a read outside the log that arrives now; null while this node does not lead. */
   get readBasis(): ReadBasis | null {
     return this.#roles.reads.basis;
   }
@@ -77,7 +77,7 @@ export class Replica {
   }
 
   /**
-   * The complete state, for comparison: replicas with equal descriptions behave alike from then on, provided that
+   * The complete state, for comparison: replicas with equal descriptions behave identically from then on, provided that
    * rounds are by request, reads go through the log and no time passes.
    */
   describe(): ReplicaDescription {

@@ -16,7 +16,7 @@ const owners = 32;
 const steps = 4;
 /** The quorums of a running cluster can change: the leading part of n is the number of their setting. */
 export const roundsPerSetting: number = 2 ** 32;
-/** A round is a safe integer, which leaves room for so many settings. */
+/** The maximum number of settings for which a round is still a safe integer. */
 export const settingsMax: number = 2 ** 14;
 const numbersEnd = settingsMax * roundsPerSetting;
 
@@ -42,7 +42,7 @@ export function roundStep(round: Round): number {
   return round % steps;
 }
 
-/** The number of the quorums that `round` has: 0 until they are changed. protocol.md 4.12. */
+/** The number of the quorum setting of `round`: 0 until the quorums are changed. protocol.md 4.12. */
 export function settingOf(round: Round): number {
   return Math.floor(round / (roundsPerSetting * owners * steps));
 }

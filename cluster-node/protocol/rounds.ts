@@ -13,16 +13,17 @@ import {
 } from './round.ts';
 
 /**
- * What a node knows about rounds: their quorums, and in which of them votes may differ.
+ * A node's knowledge of rounds: their quorums, and the rounds in which votes may differ.
  *
- * The quorums of a running cluster can change. Settings of quorums are numbered from 0, and the setting is the leading part of a
- * round's number. So every round of an older setting is below every round of a newer one, and a candidate that has not heard of a
- * change does no harm: nothing is required of a phase-1 quorum and the phase-2 quorums of higher rounds. protocol.md 4.12.
+ * The quorums of a running cluster can change. Quorum settings are numbered from 0, and the setting is the leading part of
+ * a round's number. So every round of an older setting is below every round of a newer one. A candidate that is unaware of
+ * a change does no harm, because a phase-1 quorum need not intersect the phase-2 quorums of higher rounds.
+ * protocol.md 4.12.
  */
 export class Rounds {
   readonly #rules: RoundRules;
   readonly #adapt: (family: QuorumFamily) => QuorumFamily;
-  /** By the number of the setting. */
+  /** Indexed by setting number. */
   readonly #families: QuorumFamily[] = [];
   #settled = 0;
 
@@ -61,7 +62,7 @@ export class Rounds {
     this.#settled = Math.max(this.#settled, setting);
   }
 
-  /** The number of the quorums of `round`. */
+  /** The number of the quorum setting of `round`. */
   settingOf(round: Round): number {
     return this.#rules.settingOf(round);
   }
@@ -74,12 +75,12 @@ export class Rounds {
   /** The quorums of `round`. @throws InvariantViolation unless this node knows them */
   familyOf(round: Round): QuorumFamily {
     const family = this.#families[this.#rules.settingOf(round)];
-    // votes are counted here: the details are made only for a failure
+    // this runs for every vote, so the details are built only on failure
     if (family === undefined) throw new InvariantViolation('the quorums of a round are known', { round });
     return family;
   }
 
-  /** The quorums of which phase 1 of `round` needs one each, the oldest first. */
+  /** The quorum families that phase 1 of `round` needs a quorum from, oldest first. */
   phase1Families(round: Round): readonly QuorumFamily[] {
     return this.#families.slice(
       Math.min(this.#settled, this.#rules.settingOf(round)),
@@ -134,15 +135,15 @@ export class Rounds {
       .some((family) => family.isClassic(members) || family.isFast(members));
   }
 
-  /** Only where acceptors share step 2 is there a step 3. */
+  /** Step 3 exists only if step 2 is shared by the acceptors. */
   #isUsed(round: Round): boolean {
     return roundStep(round) < 3 || this.areRecoveredByAcceptors(round);
   }
 }
 
-/** What the number of a round tells. */
+/** The rules for interpreting a round number. */
 export type RoundRules = Readonly<{
-  /** The number of the quorums that `round` has. protocol.md 4.12. */
+  /** The number of the quorum setting of `round`. protocol.md 4.12. */
   settingOf(round: Round): number;
   /** May acceptors vote for different values in `round`? Then only a fast quorum chooses a value in it. */
   isShared(round: Round): boolean;

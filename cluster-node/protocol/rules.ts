@@ -24,26 +24,26 @@ export type NodeRules = Readonly<{
   remembered(records: readonly JournalRecord[]): readonly JournalRecord[];
   /** Divides the records of one sync into frames. A crash leaves each frame whole or not at all. protocol.md 2.2. */
   journalFrames(records: readonly JournalRecord[]): readonly (readonly JournalRecord[])[];
-  /** Does a node take the last frame of its journal for written? `isIntact`: its checksum is right. protocol.md 2.2. */
+  /** Does a node treat the last frame of its journal as written? `isIntact`: its checksum is correct. protocol.md 2.2. */
   keepsLastFrame(isIntact: boolean): boolean;
-  /** Does a node sync its journal before it takes anything for written? */
+  /** Does a node sync its journal before it treats anything as written? */
   syncs(): boolean;
   /** The clock by which a node measures all durations, in milliseconds. */
   clockMs(monotonicMs: number, wallMs: number): number;
   /** The number of instances below the durable watermark that are kept in memory. protocol.md 4.8. */
   keptInstances: number;
   /**
-   * The instance up to which a node reports that it has all chosen values on disk. `onDisk`: up to which that is so; `known`: up to
-   * which it knows them.
+   * The instance up to which a node reports that it has all chosen values on disk. `onDisk`: the instance up to which it
+   * really has them; `known`: the instance up to which it knows them.
    */
   reportsRecorded(onDisk: number, known: number): number;
-  /** Which of the latest `samples` syncs the timeouts follow; 1: the slowest. */
+  /** The rank, among the latest `samples` syncs, of the sync that the timeouts are based on; 1: the slowest. */
   timeoutSync(samples: number): number;
-  /** The election timeout, as a part of the time from which all timeouts follow. See `paceOf`. */
+  /** The election timeout, as a fraction of the base time of all timeouts. See `paceOf`. */
   electionShare: number;
 }>;
 
-/** The highest number of the latest syncs that do not count, because the node was paused or its machine was busy. */
+/** The maximum number of recent syncs that are ignored as outliers, because the node was paused or its machine was busy. */
 const stallsMax = 3;
 
 const nodeRules: NodeRules = {

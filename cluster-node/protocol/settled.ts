@@ -25,7 +25,10 @@ export class Settled {
     this.#recorded = Array.from({ length: nodes }, () => 0);
   }
 
-  /** The field for the answer to a heartbeat; absent while there is nothing to drop. `known`: up to where this node knows all values. */
+  /**
+   * The field for the answer to a heartbeat; absent while there is nothing to drop. `known`: this node knows all values up
+   * to this instance.
+   */
   ofThisNode(known: number): Readonly<{ recorded?: number }> {
     const recorded = this.#rules.reportsRecorded(this.#recorded[this.#self] ?? 0, known);
     return recorded > this.#rules.keptInstances ? { recorded } : {};

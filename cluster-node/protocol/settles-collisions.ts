@@ -5,8 +5,8 @@ const reportersMax = 14;
 const known = new WeakMap<QuorumFamily, Map<NodeSet, boolean>>();
 
 /**
- * Whether the reports of `reporters` settle every collision of a fast round, whatever they say: they cannot be divided into two parts
- * of which each forms a fast quorum with the silent nodes. False for more than 14 reporters.
+ * Whether the reports of `reporters` settle every collision of a fast round, regardless of their content: the reporters
+ * cannot be split into two parts that each form a fast quorum with the silent nodes. False for more than 14 reporters.
  */
 export function settlesCollisions(reporters: NodeSet, quorums: QuorumFamily): boolean {
   const answers = known.get(quorums) ?? new Map<NodeSet, boolean>();

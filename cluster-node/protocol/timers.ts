@@ -47,7 +47,7 @@ export class Timers {
     }
   }
 
-  /** Drops what no node will ask for, so that memory does not grow with the journal. protocol.md 4.8. */
+  /** Drops instances that no node will ask for, so that memory does not grow with the journal. protocol.md 4.8. */
   #forget(): void {
     const { acceptor, learner, settled } = this.#roles;
     const { forgettable } = settled;

@@ -12,7 +12,7 @@ export class Vouching {
     if (instance > this.#through) this.#vouched.add(instance);
   }
 
-  /** Records a read index: a leader that was sure to lead has named `instance`, up to which this node knew all decisions before. */
+  /** Records a read index: a confirmed leader has named `instance`, and this node already knew all decisions up to it. */
   vouchThrough(instance: number): void {
     this.#through = Math.max(this.#through, instance);
     for (const vouched of this.#vouched) if (vouched <= this.#through) this.#vouched.delete(vouched);

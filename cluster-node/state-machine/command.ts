@@ -86,7 +86,7 @@ export function isSequence(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** `1e999` is valid JSON, and no number that could be written back. */
+/** `1e999` is valid JSON, but parses to a number that cannot be serialized again. */
 export function isScalar(value: unknown): value is Scalar {
   return value === null || typeof value === 'string' || Number.isFinite(value) || typeof value === 'boolean';
 }

@@ -13,7 +13,7 @@ export type DataRules = Readonly<{
   meets(held: Held, condition: '=' | '<=' | '>=', wanted: MicroOperation[2]): boolean;
   /** The changes that a transaction leaves behind. */
   kept(changes: Changes, isRejected: boolean): Changes;
-  /** What a register holds after a write of `value`. */
+  /** The value of a register after a write of `value`. */
   written(before: Scalar, value: Scalar): Scalar;
 }>;
 

@@ -45,12 +45,12 @@ export class TransactionStore {
     for (const [key, held] of entries) this.#held.set(key, held);
   }
 
-  /** Everything that is held, in an order that is the same on every replica. */
+  /** All keys with their values, in an order that is the same on every replica. */
   entries(): readonly (readonly [key: string, held: Held])[] {
     return [...this.#held].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** What a key holds after `micro`, and the result; or the reason for a rejection. */
+  /** Returns the key's value after `micro` together with the result, or the reason for a rejection. */
   #step([f, , value]: MicroOperation, held: Held): Readonly<{ held: Held; result: Held }> | string {
     switch (f) {
       case 'r':

@@ -20,8 +20,8 @@ export type Watcher = (node: number, effect: Effect) => void;
 type Node = { replica: Replica | null; readonly journal: JournalRecord[] };
 
 /**
- * Real replicas with a network, a clock and timers that a test controls. Disks are perfect: a record is durable at
- * once. Nodes are identified by their index.
+ * Real replicas with a network, a clock and timers that a test controls. Disks are perfect: a record is durable
+ * immediately. Nodes are identified by their index.
  */
 export class HandDrivenCluster {
   readonly names: readonly string[];

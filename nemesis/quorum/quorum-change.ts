@@ -12,7 +12,7 @@ import { Deck } from '../deck.ts';
 import { isolate } from '../grudge.ts';
 import { drawVictims, target } from '../target.ts';
 
-/** Other quorums for a running cluster. `during`: the kind of fault at the beginning of each change, and how many nodes it hits. */
+/** A quorum change for a running cluster. `during`: the kind of fault at the start of each change, and how many nodes it hits. */
 export type QuorumsChoice = Readonly<{
   kind: 'quorums';
   from: QuorumSystem;
@@ -58,7 +58,7 @@ export function otherQuorums(system: QuorumSystem): readonly CardinalitySystem[]
   return lasting.length > 0 ? lasting : settings;
 }
 
-/** Draws the nodes of the fault at the beginning. */
+/** Draws the target nodes of the fault at the start of the change. */
 export function drawQuorumsFault(
   { from, to, during }: QuorumsChoice,
   nodes: readonly string[],

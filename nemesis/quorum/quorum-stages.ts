@@ -76,7 +76,7 @@ function sharedByAll(quorums: NamedQuorums, order: readonly string[]): readonly 
   return order.filter((node) => both.includes(node) && reading.includes(node));
 }
 
-/** All nodes receive the leader. The proposals of two other home nodes each reach a fast quorum of their own. */
+/** All nodes receive the leader's messages. The proposals of two other home nodes reach two different fast quorums. */
 function collide(
   choice: QuorumChoice,
   quorums: NamedQuorums,

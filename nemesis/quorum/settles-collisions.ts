@@ -1,6 +1,6 @@
 import { fullNodeSet, type NodeSet, nodeSetSize, type QuorumFamily } from '#quorums';
 
-/** Nodes examine no larger sets, because that takes too long. They wait for a phase-1 quorum then. */
+/** Nodes do not examine larger sets, because that takes too long. They wait for a phase-1 quorum instead. */
 const examinedMax = 14;
 
 /**

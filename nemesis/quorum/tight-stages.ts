@@ -105,7 +105,8 @@ function untold(nodes: readonly string[], { voters, reporters }: TightSets): Gru
 }
 
 /**
- * The other nodes receive only the leader. Clients cannot reach a node whose proposals would still reach a fast quorum.
+ * The other nodes receive messages only from the leader. Clients cannot reach a node whose proposals would still reach a
+ * fast quorum.
  */
 function noFastDecisionStage(quorums: NamedQuorums, leader: string): FaultStage {
   const { nodes } = quorums;

@@ -22,16 +22,16 @@ export type MessageCosts = Readonly<{
 /**
  * The cost of a decision on each path. A leader change is not a decision; its cost is that of 1a and 1b, which open all
  * instances. Null: the path exists only with fast rounds. Classic: forward, 2a, 2b, announcement. Fast: propose, 2b to the
- * coordinator and to the proposer, announcement. Recovery of a certain collision: the fast round, followed by another 2a and 2b.
- * Nobody waits for the answers of others where the leader alone is a quorum, although they are sent.
- * `leader` is a node's index; it matters only where nodes differ. protocol.md 3.2, 4.3.
+ * coordinator and to the proposer, announcement. Recovery of a certain collision: the fast round, followed by another 2a
+ * and 2b. If the leader alone is a quorum, the answers of the others are sent but not awaited. `leader` is a node's index;
+ * it matters only where nodes differ. protocol.md 3.2, 4.3.
  * @throws QuorumSettingError for an invalid system
  */
 export function messageCosts(system: QuorumSystem, leader = 0): Readonly<Record<QuorumPath, MessageCosts | null>> {
   assertMeaningfulSystem(system);
   const nodes = nodeNames(system).length;
   const others = nodes - 1;
-  /** A question and its answers, unless the leader's own answer is enough. */
+  /** A request and its answers, unless the leader's own answer is enough. */
   const roundTrip = (phase: QuorumPhase): number => (quorumTest({ system, phase })(1 << leader) ? 0 : 2);
   const [vote, promise] = [roundTrip('classic'), roundTrip('phase1')];
   /** A single node is the leader and the home of every client. */

@@ -74,7 +74,7 @@ class Maker {
     );
   }
 
-  /** Case B with d = 0: the same with a fast quorum, whose members receive x late. */
+  /** Case B with d = 0: like case A with a fast quorum, whose members receive x late. */
   fastQuorumMissed(phase1: NodeSet, fast: NodeSet): Counterexample {
     const [F, Q] = [this.#members(fast), this.#members(phase1)];
     const [home, c1, c2] = [firstOf(F), firstOf(Q), lastOf(Q)];
@@ -222,7 +222,7 @@ function ask(
   ];
 }
 
-/** The same, and `node` receives the votes. */
+/** Like `ask`, and `node` receives the votes. */
 function askAndChoose(
   contender: Contender,
   round: CounterexampleRound,

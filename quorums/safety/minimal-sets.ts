@@ -3,7 +3,7 @@ import { fullNodeSet, type NodeSet } from '../node-set.ts';
 import { minimalQuorum } from './quorum-side.ts';
 
 /**
- * All minimal quorums of `nodes` nodes, which are no quorums without any one of their members. Null if more than `limit` quorums
+ * All minimal quorums of `nodes` nodes: the quorums from which no member can be removed. Null if more than `limit` quorums
  * would have to be examined. Every superset of a quorum must be a quorum.
  */
 export function minimalSets(nodes: number, isQuorum: QuorumTest, limit: number): readonly NodeSet[] | null {

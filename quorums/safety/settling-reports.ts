@@ -57,7 +57,7 @@ function settlingSizes(system: Extract<QuorumSystem, { kind: 'cardinality' }>, f
   return leaveOutsOf([{ system: { ...system, phase1 }, phase: 'phase1' }]).sides[0] ?? null;
 }
 
-/** Which of two quorums a node is missing from. */
+/** For each of two quorums, whether a node is missing from it. */
 type Missing = readonly (readonly [one: boolean, other: boolean])[];
 const inBoth: Missing = [[false, false]];
 const inEither: Missing = [

@@ -4,7 +4,7 @@ import zlib from 'node:zlib';
 const pieceBytes = 2 ** 20;
 const firstBytes = 2 ** 12;
 
-/** The fastest that Node has: Zstandard from Node 22.15 on. */
+/** The fastest compression in Node: Zstandard from Node 22.15 on. */
 const packing =
   'zstdCompressSync' in zlib
     ? {
@@ -18,12 +18,12 @@ const packing =
       };
 
 /**
- * Bytes that grow at the end, for as long as a run lasts: those of long ago are kept packed, at about a tenth of their size, since
- * only a restart looks at them again.
+ * An append-only buffer that grows for the whole run. Older bytes are compressed to about a tenth of their size, since only
+ * a restart reads them again.
  */
 export class DurableBytes {
   #packed: Buffer[] = [];
-  /** The end of it, as it is; the first `#looseBytes` of this buffer. */
+  /** The uncompressed tail, in the first `#looseBytes` of this buffer. */
   #loose = Buffer.allocUnsafe(firstBytes);
   #looseBytes = 0;
 
@@ -43,7 +43,7 @@ export class DurableBytes {
     }
   }
 
-  /** All of it, in a buffer of its own. */
+  /** Returns a copy of the whole content. */
   read(): Buffer {
     const pieces = this.#packed.map(packing.unpack);
     return Buffer.concat([...pieces, this.#loose.subarray(0, this.#looseBytes)]);
@@ -56,7 +56,7 @@ export class DurableBytes {
     else this.replaceBy(this.read().subarray(0, sizeBytes));
   }
 
-  /** Forgets everything, and holds `bytes` instead. */
+  /** Replaces the whole content with `bytes`. */
   replaceBy(bytes: Buffer): void {
     this.#packed = [];
     this.#looseBytes = 0;

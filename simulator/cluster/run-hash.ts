@@ -1,15 +1,16 @@
 import { mixed, textHash } from './chance.ts';
 import type { SimEvent } from './sim-event.ts';
 
-/** Which of the counted events one is. */
+/** The codes of the counted kinds of events. */
 const counted = { delivered: 1, timer: 2, durable: 3, failedSync: 4, client: 5 } as const;
 
 const bits = new Float64Array(1);
 const words = new Int32Array(bits.buffer);
 
 /**
- * Counts the events of a run (a delivered message, a timer, a finished sync, a step of a client) and hashes them in order: time, kind,
- * node and content. Two runs with the same hash did the same. Two lanes of 32 bits, so that runs do not agree by chance.
+ * Counts the events of a run (a delivered message, a timer, a finished sync, a step of a client) and hashes them in order:
+ * time, kind, node and content. Runs with the same hash are identical. Two 32-bit lanes make accidental collisions
+ * unlikely.
  */
 export class RunHash {
   #events = 0;
@@ -40,7 +41,7 @@ export class RunHash {
     }
   }
 
-  /** `content`: a hash of what is not in the other arguments. */
+  /** `content`: a hash of the rest of the event. */
   #add(atMs: number, kind: number, node: number, content: number): void {
     this.#events += 1;
     bits[0] = atMs;

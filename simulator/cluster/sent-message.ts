@@ -5,11 +5,11 @@ import { mixed, textHash } from './chance.ts';
 /** The kind of a message: a number from 0, for tables, and a hash of its name. */
 export type SentKind = Readonly<{ place: number; hash: number }>;
 
-/** A message on its way. What the receiver makes of its bytes can be shared by all who receive the same, since no message is ever changed. */
+/** A message in flight. All receivers can share the decoded message, since messages are immutable. */
 export type SentMessage = Readonly<{
   message: Message;
   kind: SentKind;
-  /** Of all that it says. */
+  /** A hash of the whole content. */
   hash: number;
 }>;
 
@@ -17,24 +17,24 @@ type Phase2b = Extract<Message, { kind: 'phase2b' }>;
 
 /** A power of two. */
 const votesMax = 256;
-/** Of short messages, one in so many becomes bytes; a list is short up to so many entries. */
+/** One in `bytesEvery` short messages is encoded to bytes. The next constant is the maximum length of a short list. */
 const bytesEvery = 64;
 const entriesSpared = 16;
 
 /**
- * The way through the codec of real nodes. Reading back the bytes of a message makes of it what `parseMessage` makes of the
- * message itself, as a test shows; so short messages are spared the bytes, but for one in 64, and long lists are not.
+ * Passes messages through the codec of real nodes. A test shows that decoding a message's bytes gives the same result as
+ * `parseMessage` on the message itself. So only one in 64 short messages is encoded to bytes; long lists always are.
  */
 export class WireCodec {
   readonly #reader = new FrameReader(peerFrameBytesMax);
   readonly #kinds = new Map<string, SentKind>();
-  /** The vote last sent in some instance, and what came of it: most messages are votes, which all acceptors send alike. */
+  /** Caches the last vote sent per instance, with its result. Most messages are votes, and all acceptors send the same ones. */
   readonly #votes: ({ readonly vote: Phase2b; readonly sent: SentMessage } | undefined)[] = Array.from({
     length: votesMax,
   });
   #short = 0;
 
-  /** `message` as it leaves its node, and as it arrives; null: nobody could read it, as only a broken node's. */
+  /** Returns `message` as sent and as received. Null: it cannot be parsed, which happens only with a broken node. */
   send(message: Message): SentMessage | null {
     if (message.kind !== 'phase2b') return this.#pass(message);
     const place = message.instance % votesMax;
@@ -49,7 +49,7 @@ export class WireCodec {
     const received = parseMessage(this.#isSparedBytes(message) ? message : this.#throughBytes(message));
     const isReadable: boolean = received !== null;
     invariant(isReadable, 'what a node sends, a node can read', { message });
-    // assertions are off where broken nodes are tried
+    // assertions are off when mutants are tested
     if (received === null) return null;
     const kind = this.#kindOf(received.kind);
     return { message: received, kind, hash: hashOf(received, kind) };
@@ -84,7 +84,7 @@ function isSameVote(a: Phase2b, b: Phase2b): boolean {
   return a.instance === b.instance && a.round === b.round && a.value === b.value;
 }
 
-/** Of the fields of what is sent for each command, and of the text of the rest. */
+/** Hashes the fields of the messages that are sent for every command, and the text of all other messages. */
 function hashOf(message: Message, { hash }: SentKind): number {
   const { kind } = message;
   if (kind === 'phase2a' || kind === 'phase2b')

@@ -3,8 +3,8 @@ import { DurableBytes } from './durable-bytes.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /**
- * The range of the duration of a sync, in milliseconds. Durations are uniformly distributed. `garbled`: this fraction of the appends of
- * which a crash keeps a part has full length and a wrong byte instead. Default: 0.
+ * The range of the duration of a sync, in milliseconds. Durations are uniformly distributed. `garbled`: the fraction of
+ * torn appends that instead have their full length and one wrong byte. Default: 0.
  */
 export type DiskBehavior = Readonly<{ syncMinMs: number; syncMaxMs: number; garbled?: number }>;
 
@@ -19,13 +19,13 @@ type Append = Readonly<{ bytes: Buffer; stream: number; onDurable: () => void; d
 /** Number of recent appends whose ends are remembered. */
 const endsMax = 4;
 
-/** Which decision about an append a random number is for. */
+/** Keys for the random decisions about an append. */
 const purpose = { duration: 1, crash: 2, tornAt: 3, interruption: 4, garbled: 5 } as const;
 
 /**
- * A disk that distinguishes written from durable data. A crash loses unsynced data, keeps a prefix of it (a torn
- * record), damages it, or keeps all of it without the node knowing. The fate of an append depends on the seed, the life of the node
- * and the number of earlier appends in that life.
+ * A disk that distinguishes written from durable data. A crash loses unsynced data, keeps a prefix of it (a torn record),
+ * damages it, or keeps all of it without the node knowing. The outcome of an append depends on the seed, the node's
+ * incarnation and the number of earlier appends in that incarnation.
  */
 export class SimDisk {
   readonly #time: VirtualTime;
@@ -64,7 +64,7 @@ export class SimDisk {
     this.#slowness = factor;
   }
 
-  /** The next sync to end reports an error, and what it was for is not on disk. */
+  /** Makes the next sync that ends fail. Its data does not reach the disk. */
   failNextSync(): void {
     this.#failsNext = true;
   }
@@ -81,7 +81,7 @@ export class SimDisk {
     this.#interruption = null;
   }
 
-  /** Ends the append that is under way; `keeps`: which part of it is left, from 0 to 1. Absent: that is left to chance. */
+  /** Aborts the append in progress. `keeps`: the fraction of it that stays on disk, from 0 to 1; absent: random. */
   crash(keeps?: number): CrashedAppend {
     const append = this.#writing;
     this.#life += 1;
@@ -103,8 +103,9 @@ export class SimDisk {
   }
 
   /**
-   * Changes one byte of what is durable, `place` of the way through it; not of the last two appends, which may be the last whole one
-   * and a torn one, since a reader could not tell it from a torn one either. False when there is nothing else.
+   * Changes one durable byte, at the relative position `place`. The last two appends are excluded: they may be the last
+   * complete one and a torn one, and a reader could not distinguish damage there from a torn tail. Returns false if there
+   * is no other data.
    */
   corrupt(place: number): boolean {
     const sizeBytes = this.#ends.at(-3) ?? 0;
@@ -158,7 +159,7 @@ export class SimDisk {
   }
 }
 
-/** A copy in which the first digit from `start` on is another one, so that a reader without a checksum finds nothing wrong. */
+/** Returns a copy with the first digit from `start` on changed, so that only a checksum reveals the damage. */
 function garbledFrom(bytes: Buffer, start: number): Buffer {
   const copy = Buffer.from(bytes);
   const isDigit = (byte: number): boolean => byte >= 0x30 && byte <= 0x39;
@@ -168,7 +169,7 @@ function garbledFrom(bytes: Buffer, start: number): Buffer {
   return copy;
 }
 
-/** In a third of all cases nothing is left, in a third a part, and in a third everything. */
+/** Keeps nothing, a part or everything, each with probability 1/3. */
 function partByChance(stream: number): number {
   const luck = fractionFor(stream, purpose.crash);
   if (luck < 1 / 3) return 0;

@@ -9,16 +9,16 @@ import type { MessageLoss } from './sim-network.ts';
 export type SimEvent =
   /** A process begins. `tornBytes`: the size of an unfinished append that was cut off its journal. */
   | Readonly<{ kind: 'started'; node: number; tornBytes: number }>
-  /** A replica has taken in one input. */
+  /** A replica has handled one input. */
   | Readonly<{ kind: 'stepped'; node: number; input: ReplicaEvent; effects: readonly Effect[] }>
-  /** A timer fires in a process that is awake. */
+  /** A timer fires in a process that is not paused. */
   | Readonly<{ kind: 'timer'; node: number; timer: string }>
-  /** A sync has succeeded. `checksum`: of the journal frame. */
+  /** A sync has succeeded. `checksum`: the checksum of the journal frame. */
   | Readonly<{ kind: 'durable'; node: number; records: readonly JournalRecord[]; checksum: number }>
   | Readonly<{ kind: 'failed-sync'; node: number; checksum: number }>
   /** A message leaves its node. */
   | Readonly<{ kind: 'sent'; from: number; to: number; message: Message }>
-  /** A message reaches its node. `isTakenIn`: false when no process is ready there; `hash`: of the whole message. */
+  /** A message reaches its node. `isTakenIn`: false when no process is ready there; `hash`: the hash of the whole message. */
   | Readonly<{
       kind: 'delivered';
       from: number;
@@ -30,7 +30,7 @@ export type SimEvent =
     }>
   /** A message does not reach its node. */
   | Readonly<{ kind: 'missed'; from: number; to: number; message: Message; sentAtMs: number; why: MessageLoss }>
-  /** A client asks a node for a command. */
+  /** A client submits a command to a node. */
   | Readonly<{ kind: 'asked'; node: number; value: Value }>
   | Readonly<{ kind: 'answered'; node: number; value: Value; outcome: CommandOutcome }>
   /** A state machine has executed a command. */
@@ -46,7 +46,7 @@ export type SimEvent =
   | Readonly<{ kind: 'crashed'; node: number; append: CrashedAppend }>
   /** A fault begins or ends at some nodes. */
   | Readonly<{ kind: 'fault'; nodes: readonly number[]; words: string }>
-  /** An oracle or a checker objects. */
+  /** An oracle or a checker reports a violation. */
   | Readonly<{ kind: 'violation'; judge: string; message: string }>;
 
 /** The events inside a process. They follow from the others, so the hash of a run leaves them out. */
@@ -62,7 +62,7 @@ export interface SimMoment {
 
 /** Observes all events of a simulated cluster. Observing changes nothing. */
 export interface SimObserver {
-  /** True spares it the internal events, which are the most frequent ones. */
+  /** If true, the observer does not receive internal events, which are the most frequent ones. */
   readonly ignoresInternals?: boolean;
   observe(event: SimEvent, moment: SimMoment): void;
 }

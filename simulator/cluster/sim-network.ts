@@ -13,7 +13,7 @@ export type NetworkTiming = Readonly<{
   duplicated: number;
   /** Additional delay of every message, also of stragglers. Default: 0. */
   linkDelayMs?: number;
-  /** The same for each link, from the node of the row to the node of the column; replaces `linkDelayMs`. */
+  /** Additional delay per link, indexed by sender (row) and receiver (column); replaces `linkDelayMs`. */
   linkDelaysMs?: readonly (readonly number[])[];
 }>;
 
@@ -37,25 +37,25 @@ export type NetworkPeer = Readonly<{
   missed(passage: Passage, why: MessageLoss): void;
 }>;
 
-/** One message on its way over one link. */
+/** One message in flight on one link. */
 export type Passage = Readonly<{ from: number; to: number; sent: SentMessage; sentAtMs: number }>;
 
 type Link = {
-  /** Names all random decisions about its messages. */
+  /** The seed for all random decisions about this link's messages. */
   readonly stream: number;
-  /** By the place of the kind. */
+  /** Indexed by the `place` of the message kind. */
   readonly sentOfKind: number[];
   isCut: boolean;
   passed: number;
 };
 
-/** Which decision about a message a random number is for. */
+/** Keys for the random decisions about a message. */
 const purpose = { lost: 1, duplicated: 2, delay: 3, straggling: 4, delayOfCopy: 5, stragglingOfCopy: 6 } as const;
 
 /**
- * Carries messages between nodes, each on its own: so they overtake each other. A link may be cut in one direction; what
- * is under way on it when it is cut is lost. What happens to a message depends on the seed, its link, its kind and how many of
- * that kind went before it on that link, and on nothing else.
+ * Carries messages between nodes independently, so they can be reordered. A link may be cut in one direction, which loses
+ * the messages in flight on it. The fate of a message depends only on the seed, its link, its kind and the number of
+ * earlier messages of that kind on that link.
  */
 export class SimNetwork {
   readonly #time: VirtualTime;
@@ -117,7 +117,7 @@ export class SimNetwork {
     return this.#link(from, to).isCut;
   }
 
-  /** Whatever `from` sends from now on takes so much longer, or, with 0, no longer than usual. */
+  /** Adds `extraMs` to the delay of every message that `from` sends from now on; 0 restores the normal delay. */
   slowDown(from: number, extraMs: number): void {
     this.#extraMs[from] = extraMs;
   }

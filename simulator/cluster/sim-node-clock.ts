@@ -1,13 +1,13 @@
 import type { VirtualTime } from './virtual-time.ts';
 
 /**
- * The clocks of one simulated node: a monotonic one that runs at a rate of its own and never goes back, and a wall clock
- * that is some offset away from it. Both outlive the process.
+ * The clocks of one simulated node: a monotonic clock with an adjustable rate, and a wall clock at an offset from it. Both
+ * survive a restart of the process.
  */
 export class SimNodeClock {
   readonly #time: VirtualTime;
   #rate = 1;
-  /** The reading at the last change of the rate, and when that was. */
+  /** The time and the reading at the last change of the rate. */
   #changedAtMs = 0;
   #readingMs: number;
   #wallOffsetMs = 0;
@@ -30,14 +30,14 @@ export class SimNodeClock {
     return this.monotonicMs + this.#wallOffsetMs;
   }
 
-  /** From now on `rate` seconds pass here in one of true time; the reading does not jump. */
+  /** Makes the clock advance `rate` seconds per second of true time from now on. The reading does not jump. */
   runAt(rate: number): void {
     this.#readingMs = this.monotonicMs;
     this.#changedAtMs = this.#time.nowMs;
     this.#rate = rate;
   }
 
-  /** The wall clock is so far ahead of the monotonic one; negative: behind. */
+  /** Sets the wall clock `offsetMs` ahead of the monotonic one; negative: behind. */
   setWallOffset(offsetMs: number): void {
     this.#wallOffsetMs = offsetMs;
   }

@@ -25,7 +25,7 @@ import type { VirtualTime } from './virtual-time.ts';
 
 type TimerName = Extract<ReplicaEvent, { kind: 'timer' }>['timer'];
 
-/** One start of a node's process: what a crash ends. */
+/** One incarnation of a node's process, which lasts until a crash. */
 type Process = {
   readonly runtime: Runtime;
   readonly replica: Replica;
@@ -35,8 +35,8 @@ type Process = {
 };
 
 /**
- * A node in virtual time: the real replica, runtime and journal codec on a simulated disk and network. A crash drops
- * the process, with its timers and whatever it had not sent, and keeps the disk.
+ * A node in virtual time: the real replica, runtime and journal codec on a simulated disk and network. A crash drops the
+ * process with its timers and unsent messages, and keeps the disk.
  */
 export class SimNode {
   readonly index: number;
@@ -46,7 +46,7 @@ export class SimNode {
   readonly #rules: Rules;
   readonly #time: VirtualTime;
   readonly #disk: SimDisk;
-  /** Names the random decisions about its timers. */
+  /** The seed for the random decisions about its timers. */
   readonly #timers: number;
   readonly #send: (to: number, message: Message) => void;
   readonly #observe: (event: SimEvent) => void;
@@ -61,13 +61,13 @@ export class SimNode {
     configuration: ReplicaConfiguration;
     rules: Rules;
     time: VirtualTime;
-    /** What its monotonic clock shows at the start. */
+    /** The initial reading of its monotonic clock. */
     uptimeMs: number;
     disk: SimDisk;
     seed: number;
     send: (to: number, message: Message) => void;
     observe: (event: SimEvent) => void;
-    /** Null: nobody observes internal events, so none are made. */
+    /** Null: no observer needs internal events, so none are created. */
     observeInternal: ((event: InternalEvent) => void) | null;
   }) {
     const { self, names } = parts.configuration;
@@ -101,7 +101,7 @@ export class SimNode {
     return this.#incarnation;
   }
 
-  /** What it would tell a read that arrived now, outside of the log; null: it does not lead. */
+  /** The basis for a read outside the log that arrives now; null: the node does not lead. */
   get readBasis(): ReadBasis | null {
     return this.#process?.replica.readBasis ?? null;
   }
@@ -163,7 +163,7 @@ export class SimNode {
     });
   }
 
-  /** `keeps`: which part of the append that is under way is left on the disk, from 0 to 1; absent: left to chance. */
+  /** `keeps`: the fraction of the append in progress that stays on disk, from 0 to 1; absent: random. */
   crash(keeps?: number): void {
     if (this.#process === null) return;
     this.#process.isOver = true;
@@ -183,7 +183,7 @@ export class SimNode {
     for (const task of tasks) task();
   }
 
-  /** Hands an event to the process; lost while there is none, or none that has begun. */
+  /** Passes an event to the process. The event is lost if there is no process, or it has not started yet. */
   deliver(event: ReplicaEvent): void {
     const process = this.#process;
     if (process?.isReady !== true) return;
@@ -205,7 +205,7 @@ export class SimNode {
     const observe = this.#observe;
     const observeInternal = this.#observeInternal;
     const node = this.index;
-    // what goes into the bytes of an append is remembered beside them, so that it is parsed only after a restart
+    // the records of an append are kept beside its bytes, so that the bytes are parsed only after a restart
     let written: readonly JournalRecord[] = [];
     return new Runtime({
       self: node,
@@ -246,7 +246,7 @@ export class SimNode {
     const time = this.#time;
     const timers = new Map<TimerName, number>();
     const life = mixed(this.#timers, this.#incarnation);
-    // a runtime asks for the same task again and again
+    // a runtime schedules the same task repeatedly
     let lastTask: (() => void) | null = null;
     let lastWhenAwake = (): void => {};
     return {
@@ -274,10 +274,10 @@ export class SimNode {
     };
   }
 
-  /** `records`: what `bytes` say. */
+  /** `records`: the decoded content of `bytes`. */
   #append(bytes: Buffer, records: readonly JournalRecord[], done: (error: Error | null) => void): void {
     const node = this.index;
-    // a crash of a simulated node takes away what is only in the page cache
+    // a crash of a simulated node loses data that is only in the page cache
     if (!this.#rules.syncs()) return this.#time.soon(() => done(null));
     this.#disk.append(
       bytes,
@@ -298,7 +298,7 @@ export class SimNode {
     this.crash();
   }
 
-  /** A paused process takes in messages, timers and finished syncs when it wakes. */
+  /** A paused process handles messages, timers and finished syncs when it resumes. */
   #whenAwake(process: Process, task: () => void): void {
     if (process.isOver) return;
     if (this.#asleep === null) task();

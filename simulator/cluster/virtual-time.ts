@@ -1,17 +1,17 @@
 /**
- * Virtual time: a queue of events, and a clock that jumps from one to the next; equal times happen in the order in which they were
- * asked for. Every simulated event passes through here, so it is written for speed: the queue is a binary heap in three arrays side
- * by side, in which comparing entries touches numbers and no objects.
+ * Virtual time: an event queue, and a clock that jumps from one event to the next. Events with equal times run in the order
+ * of scheduling. Every simulated event passes through here, so it is written for speed: the queue is a binary heap in three
+ * parallel arrays, so that comparisons touch only numbers and no objects.
  */
 export class VirtualTime {
-  /**
-   * The due time of each entry, and its number in the order of scheduling. Only as many entries count as there are
-   * tasks.
-   */
+  /** The due time of each entry, and its number in the order of scheduling. Entries beyond the number of tasks are unused. */
   #times = new Float64Array(256);
   #orders = new Float64Array(256);
   readonly #tasks: (() => void)[] = [];
-  /** What is to happen before time goes on, in order: as many as count. It is not shortened, since it would have to grow again at once. */
+  /**
+   * The tasks to run before time advances, in order; only the first `#soonCount` are valid. The array is never shortened,
+   * since it would have to grow again immediately.
+   */
   readonly #soon: (() => void)[] = [];
   #soonCount = 0;
   #nowMs = 0;
@@ -21,7 +21,7 @@ export class VirtualTime {
     return this.#nowMs;
   }
 
-  /** When the next event is due, or null. */
+  /** The time of the next event, or null. */
   get nextAtMs(): number | null {
     if (this.#soonCount > 0) return this.#nowMs;
     return this.#tasks.length > 0 ? (this.#times[0] ?? null) : null;
@@ -35,7 +35,7 @@ export class VirtualTime {
     const times = this.#times;
     const orders = this.#orders;
     tasks.push(run);
-    // nobody was asked for later, so that it overtakes whoever is due later, and nobody else
+    // this entry is the newest, so it moves only past entries that are due strictly later
     while (at > 0) {
       const parent = (at - 1) >> 1;
       const parentMs = times[parent] ?? 0;
@@ -51,13 +51,13 @@ export class VirtualTime {
     this.#order += 1;
   }
 
-  /** Runs `run` at this very moment, once what happens now has happened. */
+  /** Runs `run` at the current time, after the current event has finished. */
   soon(run: () => void): void {
     this.#soon[this.#soonCount] = run;
     this.#soonCount += 1;
   }
 
-  /** Runs the next event, and what it wants to happen soon; false when there is none. */
+  /** Runs the next event and the tasks that it passes to `soon`. Returns false if there is no event. */
   step(): boolean {
     if (this.#soonCount > 0) {
       this.#runSoon();
@@ -78,7 +78,7 @@ export class VirtualTime {
     this.#soonCount = 0;
   }
 
-  /** The last entry takes the place of the first, and sinks below all that are due before it. */
+  /** Moves the last entry to the root, and sifts it down. */
   #removeFirst(): void {
     const times = this.#times;
     const orders = this.#orders;

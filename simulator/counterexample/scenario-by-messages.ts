@@ -12,7 +12,7 @@ const contestedKey = 'contested';
 const clients: Readonly<Record<Contender, number>> = { y: 1, x: 2 };
 
 /**
- * Messages of one kind between nodes. `coordinator`: of their round (null: any). `contender`: the value of their
+ * Messages of one kind between nodes. `coordinator`: the owner of their round (null: any). `contender`: the value of their
  * command (null: any).
  */
 export type ReleasedMessages = Readonly<{

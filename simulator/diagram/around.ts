@@ -36,8 +36,9 @@ export function eventsAround(
 export type DiagramScope = Readonly<{ around: Around; rows: number; isWhole: boolean }>;
 
 /**
- * The events so far that the diagram of the whole run may show, so that the rest of a long run can be forgotten: the neighbours of a
- * time, or the last rows. For an instance all that clients ask for is kept, since the value of the instance is not known yet.
+ * The events so far that the diagram of the whole run may show, so that the rest of a long run can be dropped: the events
+ * around a time, or the last rows. For an instance, all client requests are kept, since the value of the instance is not
+ * known yet.
  */
 export function relevantEvents(
   events: readonly RecordedEvent[],
@@ -50,7 +51,7 @@ export function relevantEvents(
   }
   const shown = eventsAround(events, around, isWhole);
   if (around?.kind === 'time') return shown;
-  // what one row joins has come to different nodes
+  // one row may merge an event from each node
   return shown.filter((event) => hasRow(event, names)).slice(-rows * names.length);
 }
 
@@ -58,7 +59,7 @@ function isQuiet(event: RecordedEvent): boolean {
   return isMessage(event) && isQuietMessage(event.message);
 }
 
-/** Whether nodes send such a message all the time. It is hidden unless requested. */
+/** Whether this kind of message is sent constantly. Such messages are hidden unless requested. */
 export function isQuietMessage({ kind }: Message): boolean {
   return quiet.has(kind);
 }
@@ -69,7 +70,7 @@ function isAt(event: RecordedEvent, node: number): boolean {
   return event.kind === 'violation' || event.node === node;
 }
 
-/** About the instance, about a value that somebody voted for in it, or about rounds, crashes and faults, which are about all. */
+/** Matches events about the instance or a value voted for in it, and rounds, crashes and faults, which concern all instances. */
 function isAboutInstance(instance: number, isItsValue: (value: string) => boolean): (event: RecordedEvent) => boolean {
   return (event) => {
     if (isMessage(event)) return isMessageAbout(event.message, instance, isItsValue);
@@ -85,7 +86,7 @@ function isAboutInstance(instance: number, isItsValue: (value: string) => boolea
   };
 }
 
-/** The votes in an instance. */
+/** The values voted for in an instance. */
 function valuesOf(events: readonly RecordedEvent[], instance: number): ReadonlySet<string> {
   return new Set(events.flatMap((event) => valuesIn(event, instance)).filter((value) => value !== ''));
 }

@@ -8,14 +8,14 @@ export const clientsColumn = -1;
 /** The meaning of a mark. */
 export type DiagramMark = 'does' | 'disk' | 'chosen' | 'crash' | 'start' | 'fault' | 'violation';
 
-/** One row of a diagram: an arrow, or marks at some columns; and words. */
+/** One row of a diagram: an arrow or marks at some columns, and a label. */
 export type DiagramRow = Readonly<{ atMs: number; event: number; words: string }> &
   (
     | Readonly<{ kind: 'arrow'; from: number; to: readonly number[]; isLost: boolean }>
     | Readonly<{ kind: 'marks'; at: readonly number[]; mark: DiagramMark }>
   );
 
-/** A message that took longer than this has the time of its sending in its words. */
+/** The label of a message that took longer than this includes its send time. */
 const longMs = 5;
 
 /** The rows for events. A broadcast that arrives at several nodes together is one arrow with several ends. */

@@ -11,7 +11,7 @@ const symbols: Readonly<Record<DiagramMark, string>> = {
   violation: '!',
 };
 
-/** What the symbols mean. */
+/** The meaning of the symbols. */
 export const legend = '■ on disk   ★ chosen   ✗ crash   ▲ start   ! fault   ──▶ arrives   ──╳ does not';
 
 /** A diagram as lines of text: time flows down, clients and nodes have a column each. */
@@ -59,7 +59,7 @@ function drawn(row: DiagramRow, columns: number, down: ReadonlySet<number>): str
   return cells.join('');
 }
 
-/** Up to the line of the receiver. */
+/** Draws the arrow up to the line of the receiver. */
 function stroke(cells: string[], start: number, end: number): void {
   const step = end > start ? 1 : -1;
   for (let at = start + step; at !== end; at += step) cells[at] = cells[at] === '│' || cells[at] === '┼' ? '┼' : '─';

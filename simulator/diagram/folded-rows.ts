@@ -3,9 +3,9 @@ import { messageWords, recordsWords } from './message-words.ts';
 import { isMessage, lossOf, type RecordedEvent } from './recorded-event.ts';
 
 /**
- * The rows for events, with one row for all copies of a message, and one for all nodes that write the same to their disks. An event joins
- * an earlier row only if nothing happened at its node in between, so the order of events at each node is right. A node that crashed or
- * started takes in a copy as a new message.
+ * The rows for events, with one row for all copies of a message, and one for all nodes that write the same records to disk.
+ * An event joins an earlier row only if nothing happened at its node in between, which preserves the order of events at
+ * each node. After a node has crashed or started, a copy counts as a new message.
  */
 export function foldedRows(events: readonly RecordedEvent[], names: readonly string[]): readonly DiagramRow[] {
   const folding = new Folding(names);
@@ -65,7 +65,7 @@ class Folding {
     }
   }
 
-  /** The same for events that may share a row; null: this one has its own. */
+  /** A key that is equal for events that may share a row; null: this event needs a separate row. */
   #keyOf(event: RecordedEvent, row: DiagramRow): string | null {
     if (event.kind === 'durable') return `disk ${recordsWords(event.records, this.#names)}`;
     if (row.kind === 'marks') return null;
@@ -73,7 +73,7 @@ class Folding {
     return `${event.kind} ${row.from} ${what}`;
   }
 
-  /** Something happens at the nodes in the next row. */
+  /** Records that the next row involves these nodes. */
   #touch(nodes: readonly number[]): void {
     for (const node of nodes) this.#last.set(node, this.#rows.length);
   }

@@ -5,7 +5,7 @@ import { foldedRows } from './folded-rows.ts';
 import { type ChoosesValue, instanceEvents } from './instance-events.ts';
 import type { RecordedEvent } from './recorded-event.ts';
 
-/** A whole SVG document. `hiddenRows`: how many rows did not fit into it. */
+/** A complete SVG document. `hiddenRows`: the number of rows that did not fit. */
 export type InstanceDiagram = Readonly<{ svg: string; hiddenRows: number }>;
 
 /** The messages and votes of an instance up to its violation; null: the events do not contain it. */
@@ -25,7 +25,7 @@ export function instanceDiagram(
   return { svg: diagramSvg(shown, names, title, { isInPage: true }), hiddenRows: Math.max(0, rows.length - rowsMax) };
 }
 
-/** At most `rowsMax` rows, and one for each gap: those of clients, and the last of the others. */
+/** At most `rowsMax` rows, plus one for each gap. Keeps the client rows and the last of the other rows. */
 export function shortenedRows(rows: readonly DiagramRow[], rowsMax: number): readonly DiagramRow[] {
   if (rows.length <= rowsMax) return rows;
   const lastFirst = [...rows.entries()].reverse();
@@ -44,7 +44,7 @@ export function shortenedRows(rows: readonly DiagramRow[], rowsMax: number): rea
   });
 }
 
-/** The violation too, which is the last row. */
+/** Whether a row involves clients. The violation, which is the last row, counts too. */
 function isOfClients(row: DiagramRow): boolean {
   return row.kind === 'arrow' ? row.from === clientsColumn || row.to.includes(clientsColumn) : row.mark === 'violation';
 }

@@ -3,7 +3,7 @@ import type { BrokenInstance } from '#ports';
 import { eventsAround } from './around.ts';
 import { isMessage, type RecordedEvent } from './recorded-event.ts';
 
-/** Whether the votes of these nodes choose the value that a node takes for chosen. */
+/** Whether the votes of these nodes really choose the value that a node considers chosen. */
 export type ChoosesValue = (decision: Extract<TraceOf, { kind: 'decided' }>) => boolean;
 
 type TraceOf = Extract<RecordedEvent, { kind: 'trace' }>['trace'];
@@ -33,7 +33,7 @@ export function instanceEvents(
   return [...shown, { atMs, eventNumber, kind: 'violation', judge: '', message: sentence }];
 }
 
-/** Null: nothing is left of it. */
+/** Reduces an event to its part about `instance`. Null: nothing remains. */
 function reducedTo(instance: number, event: RecordedEvent): RecordedEvent | null {
   if (event.kind === 'durable') {
     const records = event.records.filter((record) => isAbout(instance, record));
@@ -54,11 +54,11 @@ function reducedMessage(instance: number, message: Message): Message | null {
   if (message.kind !== 'phase1b') return message;
   const votes = message.votes.filter(([about]) => about === instance);
   const chosen = message.chosen.filter(([about]) => about === instance);
-  // of a report in parts, one has the vote
+  // only one part of a multi-part report has the vote
   return message.parts > 1 && votes.length + chosen.length === 0 ? null : { ...message, votes, chosen };
 }
 
-/** Not about rounds, crashes and faults, which concern all instances. */
+/** Whether an event is specific to the instance, unlike rounds, crashes and faults, which concern all instances. */
 function isOnlyAbout(event: RecordedEvent): boolean {
   if (event.kind === 'asked') return true;
   if (event.kind === 'durable') return event.records.some((record) => record.kind !== 'promise');
@@ -69,7 +69,10 @@ function isOnlyAbout(event: RecordedEvent): boolean {
   return message.kind === 'propose' || message.kind === 'forward' || 'instance' in message;
 }
 
-/** The place of the event that broke a rule: an objection to this instance, the first wrong vote or decision, or else the last of them. */
+/**
+ * The index of the event that broke a rule: a violation reported for this instance, the first wrong vote or decision, or
+ * else the last of them.
+ */
 function violationIn(events: readonly RecordedEvent[], instance: number, choosesValue: ChoosesValue): number {
   const named = new RegExp(String.raw`\binstance ${instance}\b`, 'i');
   const votes = new Map<number, Readonly<{ round: number; value: string }>>();
@@ -98,7 +101,7 @@ function violationIn(events: readonly RecordedEvent[], instance: number, chooses
   return last;
 }
 
-/** What somebody noticed in this instance or in another one; null: the event is no objection. */
+/** The message of a violation, halt or alarm, in any instance. Null for other events. */
 function objectionIn(event: RecordedEvent): string | null {
   if (event.kind === 'violation') return event.message;
   if (event.kind === 'halted') return event.reason;

@@ -4,7 +4,7 @@ import { valueWords } from './value-words.ts';
 
 const listedMax = 3;
 
-/** A message in words. protocol.md 2.1. */
+/** A message as text. protocol.md 2.1. */
 export function messageWords(message: Message, names: readonly string[]): string {
   const inRound = (round: number): string => roundWords(round, names);
   switch (message.kind) {
@@ -64,7 +64,7 @@ export function messageWords(message: Message, names: readonly string[]): string
   }
 }
 
-/** A traced decision in words; null: other events show it. */
+/** A traced decision as text; null: other events show it. */
 export function traceWords(trace: TraceEvent, names: readonly string[]): string | null {
   switch (trace.kind) {
     case 'round':
@@ -90,7 +90,7 @@ export function traceWords(trace: TraceEvent, names: readonly string[]): string 
   }
 }
 
-/** `n1, n3 x=1 (c1.1) in round 1 of n1; n2 none`: who reports the same is named together. */
+/** `n1, n3 x=1 (c1.1) in round 1 of n1; n2 none`: nodes with equal reports are grouped. */
 function reportsWords(reports: Extract<TraceEvent, { kind: 'pick' }>['reports'], names: readonly string[]): string {
   const reporters = new Map<string, string[]>();
   for (const { from, round, value } of reports) {
@@ -107,7 +107,7 @@ const roundEvents = {
   'opened-fast': 'opens',
 } as const;
 
-/** What a sync has made durable; null: nothing that others rely on. */
+/** Describes the records that a sync made durable; null: other nodes rely on none of them. */
 export function recordsWords(records: readonly JournalRecord[], names: readonly string[]): string | null {
   const words = records.flatMap((record): string[] => {
     switch (record.kind) {

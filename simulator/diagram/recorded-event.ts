@@ -1,12 +1,15 @@
 import type { SimEvent } from '../cluster/sim-event.ts';
 import type { MessageLoss } from '../cluster/sim-network.ts';
 
-/** An event of a run that a diagram can show, with its moment. `eventNumber`: the number of events that the run had counted by then. */
+/**
+ * An event of a run that a diagram can show, with its time. `eventNumber`: the number of events that the run had counted by
+ * then.
+ */
 export type RecordedEvent = Readonly<{ atMs: number; eventNumber: number }> & Extract<SimEvent, { kind: RecordedKind }>;
 
 type RecordedKind = Exclude<SimEvent['kind'], 'stepped' | 'timer' | 'failed-sync' | 'sent' | 'executed' | 'alarm'>;
 
-/** Complete, because the compiler asks for every kind. */
+/** The type makes the compiler check that every kind is listed. */
 const recorded: Readonly<Record<RecordedKind, true>> = {
   started: true,
   delivered: true,
@@ -34,7 +37,7 @@ export function isMessage(event: RecordedEvent): event is RecordedMessage {
   return event.kind === 'delivered' || event.kind === 'missed';
 }
 
-/** Why nobody took a message in; null: its node did. */
+/** The reason why a message was not received; null: it was received. */
 export function lossOf(event: RecordedMessage): MessageLoss | 'down' | null {
   if (event.kind === 'missed') return event.why;
   return event.isTakenIn ? null : 'down';

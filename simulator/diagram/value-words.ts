@@ -1,20 +1,20 @@
 import { asValue, type CommandOutcome, decodeCommand, type MicroOperation, quorumCommandText } from '#cluster-node';
 import { numberOfPadded } from '#foundation';
 
-/** A command as few words: `x=1 (c1.2)` is the second command of client c1, which writes 1 to x. */
+/** A command as short text: `x=1 (c1.2)` is the second command of client c1, which writes 1 to x. */
 export function valueWords(value: string): string {
   if (value === '') return 'no-op';
   const command = decodeCommand(asValue(value));
   if (command === null) return quorumCommandText(value) ?? value;
-  // the clients of a run have its name in front: `20261222T101500-7/3`
+  // client names are prefixed with the name of the run: `20261222T101500-7/3`
   const client = command.client.replace(/^.*\//, 'client ');
   return `${what(command.operation)} (${client}.${command.sequence})`;
 }
 
-/** A sentence in which commands stand as few words between quotes instead of JSON. Quoted parts do not tell kinds of violations apart. */
+/** Replaces the JSON commands in a sentence by short quoted texts. Quoted parts do not distinguish kinds of violations. */
 export function sentenceWords(sentence: string): string {
   let words = '';
-  // alarms of nodes quote commands once more
+  // node alarms add another level of quoting to commands
   let rest = sentence.replaceAll(/"\[\\"(?:\\.|[^"\\])*"/g, (quoted) => String(JSON.parse(quoted)));
   for (let start = rest.indexOf('["'); start !== -1; start = rest.indexOf('["')) {
     const length = listLength(rest.slice(start));
@@ -24,7 +24,7 @@ export function sentenceWords(sentence: string): string {
   return words + rest;
 }
 
-/** The length of the JSON list with which `text` begins; that of the text if the list has no end. */
+/** The length of the JSON list at the start of `text`, or of the whole text if the list is not closed. */
 function listLength(text: string): number {
   let depth = 0;
   for (const { 0: part, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[[\]]/g)) {
@@ -48,7 +48,7 @@ function what(operation: NonNullable<ReturnType<typeof decodeCommand>>['operatio
   }
 }
 
-/** A value of a given size as its number, which is what the history has. */
+/** Formats a value. A padded value is shown as its number, as in the history. */
 function held(value: unknown): string {
   return JSON.stringify(typeof value === 'string' && /^\d+\/\d+ /.test(value) ? numberOfPadded(value) : value);
 }
@@ -72,7 +72,7 @@ function microWords([f, key, value]: MicroOperation): string {
   }
 }
 
-/** What a client is told. */
+/** The answer to a client, as text. */
 export function outcomeWords(outcome: CommandOutcome): string {
   return outcome.kind === 'ok' ? `ok ${held(outcome.value)}` : outcome.kind;
 }

@@ -11,7 +11,7 @@ export type PathStep = Readonly<{ node: number; event: LocalEvent }>;
 /** The result of an exploration. `complete`: every reachable state in the scope was explored, without a violation. */
 export type Exploration = Readonly<{
   end: 'complete' | 'violation' | 'states' | 'stopped';
-  /** With the shortest path to it. The path is empty if only the search with merged states found the violation. */
+  /** The violation with the shortest path to it. The path is empty if only the search with merged states found it. */
   violation: (RuleViolation & Readonly<{ path: readonly PathStep[] }>) | null;
   /** Number of orders of the rounds that were tried. 0: the round numbers were not fixed in advance. */
   orders: number;
@@ -40,9 +40,8 @@ export type ExploreLimits = Readonly<{
 
 /**
  * Explores, breadth first, everything that can happen to a cluster of real replicas within `scope`. A sent message may
- * arrive at any later time, any number of times, or never. So a lost message needs no event of its own, and the state
- * of a cluster is the state of each node plus the messages that it has sent. Oracles check the cluster after each
- * event.
+ * arrive at any later time, any number of times, or never. So a lost message needs no separate event, and the state of a
+ * cluster is the state of each node plus the messages that it has sent. Oracles check the cluster after each event.
  *
  * In a narrow scope, the possible orders of the rounds are explored one after the other. If that finds a violation, a
  * second search without merged states finds the path to it.
@@ -53,7 +52,8 @@ export function explore(scope: ExploreScope, limits: ExploreLimits): Exploration
 }
 
 /**
- * The same as a generator. It yields before each call of `limits.shouldStop`, so that the caller can handle other work.
+ * Like `explore`, as a generator. It yields before each call of `limits.shouldStop`, so that the caller can handle other
+ * work.
  */
 export function* explorationSteps(scope: ExploreScope, limits: ExploreLimits): Generator<undefined, Exploration> {
   if (!isNarrow(scope)) return yield* new Search(scope, limits).run();

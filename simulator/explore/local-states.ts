@@ -35,7 +35,7 @@ export type LocalState = Readonly<{
   crashes: number;
   /** Whether it has received its client command. */
   hasIssuedCommand: boolean;
-  /** Whether it has an open fast round of its own. */
+  /** Whether it leads an open fast round. */
   leadsFast: boolean;
   /** Id of the filter for messages that can still affect this node. null: all can. */
   messageFilter: number | null;

@@ -24,7 +24,7 @@ export function nodeSymmetries(scope: ExploreScope): readonly NodePermutation[] 
     .filter((permutation) => keepsQuorums(scope.system, permutation) && keepsReporters(scope, permutation));
 }
 
-/** Where acceptors recover collisions, ANY names some nodes. Time stands still, so a leader always counts all nodes as answering. */
+/** If acceptors recover collisions, ANY names some nodes. Time stands still, so a leader always counts all nodes as answering. */
 function keepsReporters({ system, rules, rounds }: ExploreScope, permutation: NodePermutation): boolean {
   if (recoveredBy(rules) === 'coordinator') return true;
   return rounds.every(({ node: owner, kind }) => {

@@ -34,8 +34,8 @@ export function messageFilterOf(
 }
 
 /**
- * What `message` can still tell a node with this filter: itself, or nothing. Once a phase 1 is over, a late report of a vote has the
- * same effect as the vote.
+ * The messages that `message` is equivalent to for a node with this filter: usually itself, or none. Once a phase 1 is
+ * over, a late report of a vote has the same effect as the vote.
  */
 export function effectiveMessages(message: Message, messageFilter: MessageFilter): readonly Message[] {
   if (!isObsolete(message, messageFilter)) return [message];

@@ -101,7 +101,7 @@ export class Outboxes {
   }
 }
 
-/** Equal for equal messages, whatever the order of their fields. */
+/** A key that is equal for equal messages, regardless of the order of their fields. */
 function contentOf(message: Message): string {
   return JSON.stringify(message, (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)

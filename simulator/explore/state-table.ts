@@ -56,7 +56,7 @@ export class StateTable {
     return this.#slots[this.#find(cluster, hashOf(cluster))] !== 0;
   }
 
-  /** Where the slot of `cluster` begins, or the free one that it would get. */
+  /** The offset of the slot of `cluster`, or of the free slot that it would get. */
   #find(cluster: Int32Array, hash: number): number {
     const slots = this.#slots;
     const mask = slots.length - 2;

@@ -21,7 +21,7 @@ export function fingerprintOf(judge: SimJudge, message: string, names: readonly 
   return `${judge}: ${judge === 'picking' ? withoutSender(words) : words}`;
 }
 
-/** Stored fingerprints of picking do not begin with the node that sends something wrong. */
+/** Stored fingerprints of picking violations do not begin with the name of the sender. */
 function withoutSender(words: string): string {
   return words
     .replace(/^node sends (.+?) in round #, instance #, though/, '$1 is sent in round #, instance #, though')
@@ -29,7 +29,7 @@ function withoutSender(words: string): string {
     .replace(/^node sends (?:a )?/, '');
 }
 
-/** Commands are lists as JSON, and those of transactions hold lists. */
+/** Commands are JSON lists, and transactions contain nested lists. */
 function withoutCommands(text: string): string {
   let rest = '';
   let depth = 0;

@@ -35,7 +35,7 @@ function objectionToTransactions(transactions: OperationTable): ClientObjection 
     return { judge: 'transactions', message: `transactions show ${anomalyTypes.join(', ')}. ${example}` };
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
-    // what was asked for was in order, so that it is an answer that is not
+    // the requests were valid, so the invalid part must be an answer
     return { judge: 'transactions', message: `an answer is none to what was asked for: ${error.message}` };
   }
 }

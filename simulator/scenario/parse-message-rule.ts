@@ -2,7 +2,7 @@ import type { Message } from '#cluster-node';
 import type { JsonReader } from '#foundation';
 import { longestMs, type MessagePattern, type MessageRule } from './sim-scenario.ts';
 
-/** Every kind of message, so that a rule for one that there is not is refused. */
+/** All kinds of messages, so that a rule for an unknown kind is refused. */
 const messageKinds: Readonly<Record<Message['kind'], true>> = {
   phase1a: true,
   phase1b: true,

@@ -2,7 +2,10 @@ import { type MicroOperation, parseTransaction } from '#cluster-node';
 import type { JsonReader } from '#foundation';
 import { longestMs, type SimOperation } from './sim-scenario.ts';
 
-/** @throws ScenarioError also where a list would get one value twice, which tells no judge who appended it */
+/**
+ * @throws ScenarioError also if a value is appended to a list twice, since a checker could not tell which operation
+ * appended it
+ */
 export function parseOperations(reader: JsonReader, nodes: readonly string[]): readonly SimOperation[] {
   const appended = new Set<string>();
   return reader.list((item) => {

@@ -40,8 +40,9 @@ const uptimeMsMax = 1e12;
 const mutantNames: readonly string[] = [...mutants.keys()];
 
 /**
- * The scenario that a parsed JSON file holds.
- * @throws ScenarioError one line: where it is wrong, and what belongs there; also for what the simulator cannot do
+ * Reads a scenario from the parsed JSON of a file.
+ * @throws ScenarioError with one line that names the place and the expected value; also for features that the simulator
+ * lacks
  */
 export function parseScenario(value: unknown): SimScenario {
   const field = new JsonReader(value, 'the scenario', ScenarioError).fields(keys);

@@ -1,10 +1,7 @@
 import { systemJson } from '#quorums';
 import type { SimScenario } from './sim-scenario.ts';
 
-/**
- * A scenario as the text of a file, which `parseScenario` reads back: JSON for people, one field to a line, and in lists one thing that happens
- * to a line.
- */
+/** Formats a scenario as readable JSON that `parseScenario` reads back: one field per line, and one list item per line. */
 export function scenarioText(scenario: SimScenario): string {
   const fields = Object.entries({ ...scenario, system: systemJson(scenario.system) }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${fieldText(value)}`,

@@ -1,4 +1,4 @@
-/** What can object to a run: an oracle, a checker of client histories, a node that stopped, or a stall. */
+/** The possible sources of a violation: an oracle, a checker of client histories, a node that stopped, or a stall. */
 export type SimJudge =
   | 'agreement'
   | 'picking'
@@ -15,7 +15,7 @@ export type SimJudge =
   | 'stall'
   | 'progress-without-quorum';
 
-/** The judges that convict the protocol. A node may stop, and a cluster may stall, for other reasons. */
+/** The checks whose violations prove a protocol bug. A node may stop, and a cluster may stall, for other reasons. */
 export const convictingJudges: ReadonlySet<SimJudge> = new Set<SimJudge>([
   'agreement',
   'picking',
@@ -47,7 +47,7 @@ export type SimOutcome = Readonly<{
   events: number;
   /** Virtual time at the end. */
   endedAtMs: number;
-  /** Of all events in their order. Runs with equal hashes are equal. */
+  /** The hash of all events in order. Runs with equal hashes are equal. */
   hash: string;
   /** The node that `@leader` named, by the index of the fault. */
   leaders: readonly Readonly<{ fault: number; leader: string }>[];

@@ -2,31 +2,31 @@ import type { ProtocolOptions, ReadMode, RulesVersion } from '#cluster-node';
 import type { QuorumSystem } from '#quorums';
 
 /**
- * Everything that a simulated run depends on, as plain data: the same scenario gives the same run, event by event. Operations, faults and
- * rules for messages are listed, so that a failing run can be reduced by leaving some out. The rest (delays of messages and syncs, losses)
- * is drawn from `seed` for each message by itself, so that leaving out one thing does not change the others. All times are milliseconds
- * of virtual time from the start.
+ * Everything that a simulated run depends on, as plain data: the same scenario gives the same run, event by event.
+ * Operations, faults and message rules are listed, so that a failing run can be reduced by removing some. The rest (delays
+ * of messages and syncs, losses) is drawn from `seed` independently for each message, so that removing one item does not
+ * change the others. All times are milliseconds of virtual time from the start.
  */
 export type SimScenario = Readonly<{
-  /** That of the nodes' rules as well: a scenario of version 1 is played by the rules of that time. */
+  /** Also the version of the nodes' rules: a scenario of version 1 runs with the rules of version 1. */
   version: RulesVersion;
-  /** The subject of the scenario in one sentence, for people. */
+  /** A one-sentence description of the scenario. */
   because: string;
   seed: number;
   system: QuorumSystem;
   reads: ReadMode;
   onBrokenPick: 'stop' | 'choose';
-  /** `request`: rounds begin by faults of kind `begin-round` alone, and nodes send nothing again by themselves. */
+  /** `request`: only faults of kind `begin-round` begin rounds, and nodes do not resend messages. */
   roundsBy: 'timeouts' | 'request';
-  /** The number of votes in one part of a phase-1 report; absent: that of real nodes. */
+  /** The number of votes in one part of a phase-1 report; absent: as in real nodes. */
   votesPerPart?: number;
-  /** The number of instances below the durable watermark that nodes keep in memory; absent: that of real nodes. */
+  /** The number of instances below the durable watermark that nodes keep in memory; absent: as in real nodes. */
   keptInstances?: number;
-  /** What the monotonic clocks of the nodes show at the start, in milliseconds; absent: 0. */
+  /** The initial reading of the nodes' monotonic clocks, in milliseconds; absent: 0. */
   uptimeMs?: number;
   /** Variants of the protocol; absent: the default of each. */
   protocol?: Partial<ProtocolOptions>;
-  /** `clients`: oracles do not object, and the run goes on until clients see something wrong. Absent: everybody judges. */
+  /** `clients`: oracles report nothing, and the run continues until clients see an anomaly. Absent: all checks apply. */
   judgedBy?: 'clients';
   /** The name of a broken protocol; null: the correct one. */
   mutant: string | null;
@@ -36,9 +36,9 @@ export type SimScenario = Readonly<{
   clockRates: Readonly<Record<string, number>>;
   operations: readonly SimOperation[];
   faults: readonly SimFault[];
-  /** The first rule that matches a message decides about it; without a match the network does. */
+  /** The first matching rule decides the fate of a message; without a match the network does. */
   messages: readonly MessageRule[];
-  /** When everything is healed. */
+  /** The time at which all faults are healed. */
   healAtMs: number;
   /** The time after healing in which the cluster has to answer everything and agree. A cluster that needs longer has stalled. */
   settleMs: number;
@@ -50,21 +50,21 @@ export type SimScenario = Readonly<{
 export type SimNetworkSetting = Readonly<{
   delayMinMs: number;
   delayMaxMs: number;
-  /** This fraction takes ten times as long. */
+  /** This fraction of the messages takes ten times as long. */
   straggling: number;
   lost: number;
   duplicated: number;
 }>;
 
 /**
- * How long a sync takes, drawn evenly from the range. `garbled`: the fraction of the appends torn by a crash that have full length and a
- * wrong byte instead; absent: 0.
+ * The duration of a sync, drawn uniformly from the range. `garbled`: the fraction of the appends torn by a crash that have
+ * full length and a wrong byte instead; absent: 0.
  */
 export type SimDiskSetting = Readonly<{ syncMinMs: number; syncMaxMs: number; garbled?: number }>;
 
 /**
- * One operation of a client. A client that still waits for an answer, or got none, continues as another process of the history; its
- * commands stay those of one client.
+ * One operation of a client. A client that still waits for an answer, or got none, continues as another process of the
+ * history, but keeps its client identity in commands.
  */
 export type SimOperation = Readonly<{
   atMs: number;
@@ -72,7 +72,7 @@ export type SimOperation = Readonly<{
   node: string;
   f: 'read' | 'write' | 'cas' | 'txn';
   key: string;
-  /** The value to write; `[from, to]` of a cas; the micro-operations of a txn; null of a read. */
+  /** The value to write; `[from, to]` for a cas; the micro-operations for a txn; null for a read. */
   value: unknown;
   /** Sends the same command to this node when there is no answer after this time. */
   retry?: Readonly<{ afterMs: number; node: string }>;
@@ -90,17 +90,17 @@ export const longestMs = 1e9;
 
 export type SimFault = Readonly<{ atMs: number }> &
   /**
-   * `during`: in the middle of the next append to the journal instead of at once. `keeps`: the fraction of the current append that is left
-   * on the disk; absent: drawn from the seed.
+   * `during`: crash in the middle of the next journal append instead of immediately. `keeps`: the fraction of the current
+   * append that is left on the disk; absent: drawn from the seed.
    */
   (
     | Readonly<{ kind: 'crash'; nodes: readonly string[]; forMs: number; keeps?: number; during?: 'append' }>
     | Readonly<{ kind: 'pause'; node: string; forMs: number }>
-    /** Links in one direction each. */
+    /** Cuts directed links. */
     | Readonly<{ kind: 'cut'; links: readonly Readonly<{ from: string; to: string }>[]; forMs: number }>
-    /** All links to it, from it, or both. */
+    /** Cuts all links to the node, from it, or both. */
     | Readonly<{ kind: 'isolate'; node: string; direction: 'both' | 'in' | 'out'; forMs: number }>
-    /** Every message of the node takes this much longer. */
+    /** Adds `extraMs` to the delay of every message from this node. */
     | Readonly<{ kind: 'slow-links'; node: string; extraMs: number; forMs: number }>
     /** The end of the fault, or healing, corrects the clock. */
     | Readonly<{ kind: 'clock'; nodes: readonly string[]; rate?: number; wallOffsetMs?: number; forMs: number }>
@@ -111,11 +111,11 @@ export type SimFault = Readonly<{ atMs: number }> &
     | Readonly<{ kind: 'corrupt'; node: string }>
     /** The node is asked to change the quorums of the running cluster to those of a quorum file. */
     | Readonly<{ kind: 'quorums'; node: string; quorums: Readonly<Record<string, unknown>> }>
-    /** Only where rounds are by request. */
+    /** Only with rounds by request. */
     | Readonly<{ kind: 'begin-round'; node: string; roundKind: 'classic' | 'fast' }>
-    /** Only where rounds are by request: the node recovers this instance of its fast round, as after a timeout. */
+    /** Only with rounds by request: the node recovers this instance of its fast round, as after a timeout. */
     | Readonly<{ kind: 'recover'; node: string; instance: number }>
-    /** Only where rounds are by request: from now on this node begins rounds by timeouts. */
+    /** Only with rounds by request: from now on this node begins rounds by timeouts. */
     | Readonly<{ kind: 'let-go'; node: string }>
   );
 
@@ -130,10 +130,10 @@ export type MessagePattern = Readonly<{
   instance?: number;
   /** The value that a command in the message writes. */
   writes?: unknown;
-  /** Sent in this time. */
+  /** The range of send times. */
   fromMs?: number;
   untilMs?: number;
-  /** Only this one, from 1, of the messages that match all other fields. Messages of earlier rules count too. */
+  /** Matches only the n-th message (from 1) that matches all other fields. Messages handled by earlier rules count too. */
   nth?: number;
 }>;
 
@@ -142,7 +142,7 @@ export type MessageRule = Readonly<{
   action:
     | Readonly<{ kind: 'pass' }>
     | Readonly<{ kind: 'drop' }>
-    /** Arrives at that time, or as usual if that is past. */
+    /** Arrives at `untilMs`, or as usual if that time has passed. */
     | Readonly<{ kind: 'hold'; untilMs: number }>
     | Readonly<{ kind: 'delay'; byMs: number }>
     /** Arrives as usual, and once more after this time. */

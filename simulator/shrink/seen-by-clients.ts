@@ -4,8 +4,8 @@ import type { SimJudge, SimScenario } from '../scenario/index.ts';
 const judgesOfClients: readonly (SimJudge | undefined)[] = ['linearizability', 'transactions'];
 
 /**
- * The scenario, judged by its clients alone, if they see that something is wrong: with its own seed, or with one of the next. null: no client
- * sees anything.
+ * The scenario checked only by client histories, if they show a violation with its own seed or one of the next seeds. null:
+ * they show none.
  */
 export function seenByClients(scenario: SimScenario, isOver: () => boolean): SimScenario | null {
   for (let seed = scenario.seed; !isOver(); seed += 1) {

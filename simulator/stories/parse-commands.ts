@@ -4,7 +4,7 @@ import { type Blanks, blanks, type Query, type StoryCommand, stepMs, storyComman
 import { StoryError } from './story-error.ts';
 import type { StoryPlan } from './story-plan.ts';
 
-/** The time of a command, and what its output shows in addition. */
+/** The time of a command, and its additional output. */
 export type Moment = Readonly<{ atMs: number; query: Query | null }>;
 
 /** Parses the commands of a story. @throws StoryError for an unknown command or a missing one */

@@ -18,7 +18,7 @@ export class AgreementOracle {
   readonly #instances = new InstanceWindow<Instance>();
   readonly #chosenValues = new Set<string>();
 
-  /** `names`: of the nodes, in the order of their numbers. */
+  /** `names`: the node names, by index. */
   constructor(quorums: ListedSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
@@ -28,7 +28,7 @@ export class AgreementOracle {
     return this.#instances.get(instance)?.chosen ?? undefined;
   }
 
-  /** True when `value`, or the same command of an earlier or later attempt of its client, is chosen in whatever instance. */
+  /** True when `value`, or another attempt of the same client command, is chosen in any instance. */
   isChosen(value: string): boolean {
     if (this.#chosenValues.has(value)) return true;
     const command = decodeCommand(value as Value);
@@ -38,17 +38,17 @@ export class AgreementOracle {
     return false;
   }
 
-  /** `value` will not be requested again. */
+  /** Forgets `value`, which will not be requested again. */
   forgetValue(value: string): void {
     this.#chosenValues.delete(value);
   }
 
-  /** All nodes have executed everything up to `instance`: nothing is said about these instances any more. */
+  /** Stops checking the instances up to `instance`, which all nodes have executed. */
   forgetThrough(instance: number): void {
     this.#instances.forgetThrough(instance);
   }
 
-  /** A record of `node` has become durable. @throws OracleViolation */
+  /** Handles a record of `node` that has become durable. @throws OracleViolation */
   onDurable(node: number, record: JournalRecord): void {
     if (record.kind !== 'vote' || !isRound(record.round) || this.#instances.isForgotten(record.instance)) return;
     const { instance, round, value } = record;
@@ -67,7 +67,7 @@ export class AgreementOracle {
     this.#chosenValues.add(value);
   }
 
-  /** `node` takes `value` for chosen. @throws OracleViolation */
+  /** Checks that `node` is right to consider `value` chosen. @throws OracleViolation */
   onLearned(node: number, instance: number, value: string): void {
     if (this.#instances.isForgotten(instance)) return;
     const chosen = this.chosenIn(instance);

@@ -10,17 +10,18 @@ import { OracleViolation } from './violation.ts';
 type Executed = { applied: number; state: number; readonly outcomes: number[] };
 
 /**
- * Nodes that have executed equally many instances are in equal states: the same values in the same order, without a gap, and
- * with the same outcomes. One hash per instance is kept for good, because a restarted node executes everything again.
+ * Checks that nodes that have executed the same number of instances have the same state: the same values in the same order,
+ * without gaps, and with the same outcomes. One hash per instance is kept permanently, because a restarted node executes
+ * everything again.
  */
 export class DivergenceOracle {
   readonly #nodes: readonly Executed[];
   readonly #names: readonly string[];
-  /** After each instance, as the first node to execute it has it; index 0: nothing is executed. */
+  /** The state hash after each instance, from the first node that executed it; index 0: nothing is executed. */
   #states = new Int32Array(1024);
   #highest = 0;
 
-  /** `names`: of the nodes, in the order of their numbers. */
+  /** `names`: the node names, by index. */
   constructor(names: readonly string[]) {
     this.#names = names;
     this.#nodes = names.map(() => ({ applied: 0, state: 0, outcomes: [] }));
@@ -37,7 +38,7 @@ export class DivergenceOracle {
     return this.#node(node).applied;
   }
 
-  /** A process begins, with nothing executed. */
+  /** Resets the progress of `node`, whose new process has executed nothing. */
   onRestart(node: number): void {
     const executed = this.#node(node);
     executed.applied = 0;
@@ -45,7 +46,7 @@ export class DivergenceOracle {
     executed.outcomes.length = 0;
   }
 
-  /** The next command that `onApplied` will name has this outcome. */
+  /** Records the outcome of the command in the next `onApplied` call. */
   onExecuted(node: number, outcome: CommandOutcome): void {
     this.#node(node).outcomes.push(hashOf(outcome));
   }

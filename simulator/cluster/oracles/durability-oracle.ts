@@ -6,11 +6,11 @@ import { OracleViolation } from './violation.ts';
 const stepsOfOwner = 4;
 
 /**
- * Nothing leaves a node before what it relies on is on its disk: a 1b its promise, a 2b its vote, a 1a, a 2a and an ANY
- * that their round was begun. What a node tells itself is no exception. protocol.md 2.2.
+ * Checks that a message is sent only after the records it depends on are on disk: the promise for a 1b, the vote for a 2b,
+ * and the start of the round for a 1a, a 2a or an ANY. This includes messages of a node to itself. protocol.md 2.2.
  *
- * @param names of the nodes, in the order of their numbers
- * @throws OracleViolation when `message` of `node`, which is leaving, relies on something that is not in `memory`
+ * @param names the node names, by index
+ * @throws OracleViolation when `node` sends a `message` that depends on a record missing from `memory`
  */
 export function judgeDurability(node: string, message: Message, memory: DurableMemory, names: readonly string[]): void {
   const missing = missingFor(message, memory, names);

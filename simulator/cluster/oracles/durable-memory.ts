@@ -23,7 +23,7 @@ export class DurableMemory {
     return this.#promised;
   }
 
-  /** In how many instances it has voted. */
+  /** The number of instances in which the node has voted. */
   get votedInstances(): number {
     return this.#votedInstances;
   }
@@ -42,12 +42,12 @@ export class DurableMemory {
     return this.#began.has(round);
   }
 
-  /** True for instances about which nothing is known any more. */
+  /** True for instances that have been forgotten. */
   isForgotten(instance: number): boolean {
     return this.#votes.isForgotten(instance);
   }
 
-  /** The highest round that it takes part in, in this instance. */
+  /** The highest round that the node takes part in for this instance. */
   promisedIn(instance: number): number {
     const raised = this.#raised.get(instance) ?? 0;
     let highest = raised > this.#promised ? raised : this.#promised;

@@ -9,12 +9,12 @@ export class InstanceWindow<Item extends string | number | object> {
     return this.#items.get(instance);
   }
 
-  /** Does nothing where all is forgotten. */
+  /** Does nothing for a forgotten instance. */
   set(instance: number, item: Item): void {
     if (!this.isForgotten(instance)) this.#items.set(instance, item);
   }
 
-  /** True for instances about which nothing is known any more. */
+  /** True for instances that have been forgotten. */
   isForgotten(instance: number): boolean {
     return instance <= this.#forgottenThrough;
   }

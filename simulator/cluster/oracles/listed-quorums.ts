@@ -4,7 +4,7 @@ import type { QuorumSystem, ZoneRule } from '#quorums';
 /** Node indices, each once. */
 export type ListedQuorum = readonly number[];
 
-/** Every quorum that holds no smaller one (perhaps some more): of phase 1, and of phase 2 by the kind of its round. */
+/** All minimal quorums, and possibly some others: for phase 1, and for phase 2 by kind of round. */
 export type ListedQuorums = Readonly<{
   phase1: readonly ListedQuorum[];
   classic: readonly ListedQuorum[];
@@ -12,8 +12,8 @@ export type ListedQuorums = Readonly<{
 }>;
 
 /**
- * The quorums of `system`, put together one by one from the plain data. That is slower than asking a
- * `QuorumFamily` and shares no code with it, so that the oracles see where a family goes wrong. protocol.md 3.3.
+ * Enumerates the quorums of `system` from its plain data. This is slower than asking a `QuorumFamily`, but shares no code
+ * with it, so the oracles can detect bugs in a family. protocol.md 3.3.
  */
 export function listedQuorums(system: QuorumSystem): ListedQuorums {
   switch (system.kind) {
@@ -83,7 +83,7 @@ function columnsOf(rows: number, columns: number): readonly ListedQuorum[] {
   );
 }
 
-/** Per zone the indices of its nodes, which count on from zone to zone. */
+/** The node indices of each zone. Nodes are numbered consecutively across zones. */
 function zoneMembers(sizes: readonly number[]): readonly ListedQuorum[] {
   let next = 0;
   return sizes.map((size) => Array.from({ length: size }, () => next++));

@@ -6,9 +6,9 @@ import { OracleViolation } from './violation.ts';
 
 type Setting = Readonly<{ listed: ListedQuorums; masks: QuorumMasks; text: string }>;
 
-/** One setting of quorums has this many numbers for rounds. */
+/** The size of the range of round numbers in one quorum setting. */
 const roundsPerSetting = 2 ** 39;
-/** The rounds of one owner with the same number are neighbours. */
+/** The rounds with the same owner and n are consecutive. */
 const steps = 4;
 
 /**
@@ -17,19 +17,19 @@ const steps = 4;
  */
 export class ListedSettings {
   readonly #settings: Setting[];
-  /** By the number of a setting: the instance that says that phase 1 need not ask the quorums of older ones any more. */
+  /** By setting number: the instance of the command that declares the quorums of older settings obsolete for phase 1. */
   readonly #settledIn = new Map<number, number>();
 
   /** The step in which coordinators recover collisions. Acceptors share the steps before it, apart from step 0. */
   readonly recoveryStep: 2 | 3;
 
-  /** `recoveredBy`: who recovers collisions first. */
+  /** `recoveredBy`: the role that recovers collisions first. */
   constructor(first: ListedQuorums, recoveredBy: RecoveredBy = 'coordinator') {
     this.recoveryStep = recoveredBy === 'coordinator' ? 2 : 3;
     this.#settings = [{ listed: first, masks: new QuorumMasks(first), text: '' }];
   }
 
-  /** The number of the quorums of `round`. */
+  /** The number of the quorum setting of `round`. */
   numberOf(round: number): number {
     return Math.floor(round / roundsPerSetting);
   }
@@ -65,7 +65,7 @@ export class ListedSettings {
     }
   }
 
-  /** `value` is chosen in `instance`, and there is a chosen value in each instance below. */
+  /** Records that `value` is chosen in `instance`. All lower instances already have a chosen value. */
   onChosen(instance: number, value: string): void {
     if (!value.startsWith('{"settled"')) return;
     const settled = /^\{"settled":(\d+)\}$/.exec(value)?.[1];

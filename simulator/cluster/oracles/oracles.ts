@@ -18,14 +18,14 @@ import { SharedVoteOracle } from './shared-vote-oracle.ts';
 import { OracleViolation } from './violation.ts';
 
 /**
- * The number of instances that are still judged after all nodes have executed them, since something may yet go wrong there. Older ones
- * are forgotten, so that a long run needs no more memory than a short one.
+ * The number of instances that are still checked after all nodes have executed them, since violations can still occur
+ * there. Older ones are forgotten, so that a long run needs no more memory than a short one.
  */
 const judgedAfterwards = 1_024;
 
 /**
- * Judges every event of a simulated cluster. A broken rule is an `OracleViolation`, thrown at the event at which it shows. The oracles
- * have their own idea of what nodes may do, and share no code with them or with `#quorums`.
+ * Checks every event of a simulated cluster, and throws an `OracleViolation` at the event that breaks a rule. The oracles
+ * implement the rules independently, and share no code with the nodes or with `#quorums`.
  */
 export class Oracles {
   readonly agreement: AgreementOracle;
@@ -43,11 +43,11 @@ export class Oracles {
   readonly #onViolation: ((violation: OracleViolation) => void) | null;
   /** A value is chosen in each instance up to this one. */
   #chosenThrough = 0;
-  /** The last message that was judged, and its sender: a broadcast is one message, and needs to be judged for one recipient only. */
+  /** The last checked message and its sender. A broadcast is one message, so it is checked for only one recipient. */
   #sent: Message | null = null;
   #sender = -1;
 
-  /** `nodes`: their clocks and processes. `onViolation` takes violations; null: they are thrown. */
+  /** `nodes`: access to the nodes' clocks and processes. `onViolation` receives violations; null: they are thrown. */
   constructor(
     system: QuorumSystem,
     { reads, recoveredBy = 'coordinator' }: Readonly<{ reads: ReadMode; recoveredBy?: RecoveredBy }>,
@@ -69,7 +69,7 @@ export class Oracles {
     this.#readOracle = reads === 'index' || reads === 'lease' ? new ReadOracle(witness) : null;
   }
 
-  /** @throws OracleViolation unless somebody takes it */
+  /** @throws OracleViolation unless `onViolation` handles it */
   observe(event: SimEvent): void {
     if (event.kind === 'durable') {
       for (const record of event.records) this.#judgeRecord(event.node, record);
@@ -121,7 +121,7 @@ export class Oracles {
     );
   }
 
-  /** A leader may say that all nodes have something on disk only if that is so. protocol.md 4.8. */
+  /** A leader may report an instance as on disk at all nodes only if it really is. protocol.md 4.8. */
   #judgeSettled(node: number, settled: number): void {
     const lacking = this.#memories.findIndex(({ recordedThrough }) => recordedThrough < settled);
     if (lacking === -1) return;
@@ -148,7 +148,7 @@ export class Oracles {
     }
   }
 
-  /** Tells the quorums of each chosen value, in the order of instances. */
+  /** Passes each chosen value to the quorum settings, in the order of instances. */
   #followChosen(): void {
     for (;;) {
       const value = this.agreement.chosenIn(this.#chosenThrough + 1);
@@ -218,7 +218,7 @@ export class Oracles {
   }
 }
 
-/** The number of the quorums of which the command `value` says that they are settled; null: it is another command. */
+/** The number of the setting that the command `value` declares settled; null: it is another command. */
 function settledIn(value: string): number | null {
   if (!value.startsWith('{')) return null;
   const number = /^\{"settled":(\d+)\}$/.exec(value)?.[1];

@@ -5,7 +5,7 @@ import type { ListedSettings } from './listed-settings.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
-/** The fields of messages that the oracle reads; it has its own idea of them, not the node's code. */
+/** The message fields that the oracle reads, declared independently of the node's code. */
 export type ObservedMessage = Readonly<{ kind: string } & Record<string, unknown>>;
 
 type GlobalReport = {
@@ -17,8 +17,8 @@ type GlobalReport = {
 type LocalReport = { readonly acceptor: number; report: UniversalReport };
 
 /**
- * Watches each coordinator's messages in and out, and holds every 2a and every ANY that it sends against the universal
- * picking rule, by enumeration over the reports that this very coordinator has received. Also: one content per
+ * Watches each coordinator's incoming and outgoing messages, and checks every 2a and ANY against the universal picking
+ * rule, by enumeration over the reports that this coordinator has received. It also checks that there is one content per
  * round and instance, nothing in a lower step after ANY, and nothing in an instance that phase 1 did not cover.
  */
 export class PickingOracle {
@@ -27,7 +27,7 @@ export class PickingOracle {
   readonly #rounds = new Set<number>();
   /** Phase-1 reports by round, then by acceptor. */
   readonly #global = new Map<number, Map<number, GlobalReport>>();
-  /** Reports of a recovery round (its own 1b, or votes in the shared round below), by round and instance, one of an acceptor. */
+  /** Reports for a recovery round (its 1b, or votes in the shared round below), by round and instance, one per acceptor. */
   readonly #local = new Map<number, InstanceWindow<LocalReport[]>>();
   /** Sent messages, by round and instance. */
   readonly #contents = new Map<number, InstanceWindow<string>>();
@@ -35,7 +35,7 @@ export class PickingOracle {
   readonly #highestSent = new Map<number, number>();
   #picks = 0;
   #forgottenThrough = 0;
-  /** The last judgement that found nothing possible because nobody had voted: it holds for as long as the same have said so. */
+  /** Caches the last check that found no possible value because no reporter had voted. It is valid for the same reporters. */
   #free: Readonly<{ round: number; reporters: number; rounds: number; oldest: number }> = {
     round: 0,
     reporters: 0,
@@ -43,7 +43,7 @@ export class PickingOracle {
     oldest: 0,
   };
 
-  /** `names`: of the nodes, in the order of their numbers. */
+  /** `names`: the node names, by index. */
   constructor(quorums: ListedSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
@@ -54,13 +54,13 @@ export class PickingOracle {
     return this.#picks;
   }
 
-  /** A node forgets in a restart what it has received before. */
+  /** Forgets the messages that `node` received before its restart. */
   onRestart(node: number): void {
     for (const round of this.#global.keys()) if (roundOwner(checked(round)) === node) this.#global.delete(round);
     for (const round of this.#local.keys()) if (roundOwner(checked(round)) === node) this.#local.delete(round);
   }
 
-  /** All nodes have executed everything up to `instance`: a coordinator that sends there again is not judged. */
+  /** Stops checking the instances up to `instance`, which all nodes have executed. */
   forgetThrough(instance: number): void {
     this.#forgottenThrough = Math.max(this.#forgottenThrough, instance);
     for (const byInstance of this.#contents.values()) byInstance.forgetThrough(instance);
@@ -70,7 +70,7 @@ export class PickingOracle {
         for (const known of votes.keys()) if (known <= instance) votes.delete(known);
   }
 
-  /** `node` takes in `message`. */
+  /** Records that `node` received `message`. */
   onReceived(node: number, from: number, message: ObservedMessage): void {
     const { kind } = message;
     if (kind !== 'phase2b' && kind !== 'phase1b' && kind !== 'phase1b-instance') return;
@@ -86,7 +86,7 @@ export class PickingOracle {
     }
   }
 
-  /** `node` sends `message`. @throws OracleViolation */
+  /** Checks a message that a node sends. @throws OracleViolation */
   onSent(message: ObservedMessage): void {
     const { kind } = message;
     if (kind !== 'phase2a' && kind !== 'any' && kind !== 'phase1a') return;
@@ -156,14 +156,14 @@ export class PickingOracle {
     const reported = [...reports.values()]
       .flatMap((report) => [...report.votes.keys()])
       .filter((instance) => instance >= from);
-    // `from` stands for all instances that nobody reported a vote in: their reports are the same
+    // `from` represents all instances without a reported vote, since their reports are identical
     for (const instance of new Set([from, ...reported]))
       this.#judge(base, instance, null, this.#globalReports(base, instance));
   }
 
   #judge(round: number, instance: number, value: string | null, reports: ReadonlyMap<number, UniversalReport>): void {
     this.#picks += 1;
-    // a recovery also rests on what phase 1 of its round found in this instance
+    // a recovery also depends on the phase-1 reports of its round for this instance
     const reporters = this.#isRecovery(round) ? 0 : unvotedReporters(reports);
     const free = this.#free;
     const rounds = this.#rounds.size;
@@ -191,8 +191,8 @@ export class PickingOracle {
   }
 
   /**
-   * A recovery rests on two readings: phase 1 of its step 0 for all that is below that, and its own reports for the shared steps, from
-   * which on they count. Step 0 itself sent nothing in this instance.
+   * A recovery depends on two sets of reports: phase 1 of its step 0 for all lower rounds, and its own reports from the
+   * shared steps on. Step 0 itself sent nothing in this instance.
    */
   #possibleBeforeRecovery(
     round: number,
@@ -212,8 +212,8 @@ export class PickingOracle {
   }
 
   /**
-   * The rounds below `round`, one in place of all those that reports cannot tell apart: what may have been chosen in a round depends on
-   * its quorums, and on which reports are of votes below it, in it and above it.
+   * The rounds below `round`, with one representative for each group that the reports cannot distinguish. The values that
+   * may have been chosen in a round depend on its quorums, and on which reported votes are below, in and above it.
    */
   #roundsToAsk(round: number, instance: number, reports: ReadonlyMap<number, UniversalReport>): readonly RoundBelow[] {
     const oldest = this.#quorums.oldestFor(this.#quorums.numberOf(round), instance);
@@ -260,7 +260,7 @@ export class PickingOracle {
     for (const [instance, voted, value] of votes) report.votes.set(instance, { round: voted, value });
   }
 
-  /** A vote in the last shared step counts as a report for the recovery, also if the coordinator hears of it in a late 1b. */
+  /** A vote in the last shared step counts as a report for the recovery, even if the coordinator receives it in a late 1b. */
   #addReportedVotes(node: number, from: number, message: ObservedMessage): void {
     for (const [instance, round, value] of message['votes'] as readonly (readonly [number, number, string])[]) {
       if (isRound(round) && roundOwner(round) === node && roundStep(round) === this.#quorums.recoveryStep - 1)
@@ -289,7 +289,7 @@ export class PickingOracle {
     return roundWords(round, this.#names);
   }
 
-  /** Only its owner sends anything in a round. */
+  /** The owner of a round is the only node that sends in it. */
   #fail(round: number, sent: string): never {
     throw new OracleViolation('picking', `${this.#names[roundOwner(checked(round))] ?? '?'} sends ${sent}`);
   }

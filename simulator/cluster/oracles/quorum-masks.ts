@@ -6,8 +6,8 @@ type Kind = keyof ListedQuorums;
 const answeredNodesMax = 12;
 
 /**
- * Which sets of nodes hold one of the listed quorums, as bits; bit i is node i. Each question is answered by going through the
- * list once, and remembered.
+ * Tests whether a set of nodes contains one of the listed quorums. Sets are bit masks; bit i is node i. Each answer takes
+ * one pass over the list and is cached.
  */
 export class QuorumMasks {
   readonly #everyone: number;

@@ -3,10 +3,10 @@ import type { DurableMemory } from './durable-memory.ts';
 import type { ListedSettings } from './listed-settings.ts';
 import { OracleViolation } from './violation.ts';
 
-/** An acceptor's word: by its own clock, it promises no round of another node than `holder` until `untilMs`. */
+/** A lease granted by an acceptor: until `untilMs` on its own clock, it promises rounds only to `holder`. */
 type Word = Readonly<{ holder: number; untilMs: number }>;
 
-/** What the oracle has to know of the cluster. Nodes are indices. */
+/** The cluster state that the oracle needs. Nodes are indices. */
 export type ReadWitness = Readonly<{
   names: readonly string[];
   memories: readonly DurableMemory[];
@@ -14,20 +14,20 @@ export type ReadWitness = Readonly<{
   /** The monotonic clock of a node. */
   clockMs(node: number): number;
   isRunning(node: number): boolean;
-  /** What a node would tell a read that arrived now: up to which instance to execute, in which round; null: it does not lead. */
+  /** The round and the instance to execute up to, for a read that arrives at a node now; null: the node does not lead. */
   readBasis(node: number): Readonly<{ round: number; instance: number }> | null;
 }>;
 
 /** The duration of a lease by the clock of the acceptor. protocol.md 4.7 (c). */
 const leaseMs = 1_000;
 const stepsOfOwner = 4;
-/** More reads than this are never pending. */
+/** An upper bound on the number of pending reads. */
 const arrivalsMax = 100_000;
 
 /**
- * Judges reads that are not in the log. Whenever a leader trusts a lease or a confirmation, its acceptors have to keep their word, and no
- * higher round may have had a phase-1 quorum when the read arrived. And whatever a node executes, and so shows to clients, has to be known
- * to every leader that acceptors could still confirm. protocol.md 4.7.
+ * Checks reads that are not in the log. When a leader relies on a lease or a confirmation, its acceptors must honour it,
+ * and no higher round may have had a phase-1 quorum when the read arrived. Every instance that a node executes, and so
+ * shows to clients, must be known to every leader that acceptors could still confirm. protocol.md 4.7.
  */
 export class ReadOracle {
   readonly #witness: ReadWitness;
@@ -49,7 +49,7 @@ export class ReadOracle {
     this.#confirmed = witness.names.map(() => witness.names.map(() => ({ round: 0, step: 0 })));
   }
 
-  /** `node` has taken in `input`, with these effects. @throws OracleViolation */
+  /** Checks a step in which `node` handled `input` and requested these effects. @throws OracleViolation */
   onStepped(node: number, input: ReplicaEvent, effects: readonly Effect[]): void {
     const isRequest = input.kind === 'message' && input.message.kind === 'read-request';
     this.#step += 1;
@@ -72,7 +72,7 @@ export class ReadOracle {
     }
   }
 
-  /** `node` has executed `instance`. @throws OracleViolation */
+  /** Checks that `node` was allowed to execute `instance`. @throws OracleViolation */
   onExecuted(node: number, instance: number): void {
     const { names, memories, quorums, readBasis } = this.#witness;
     for (const leader of names.keys()) {
@@ -96,7 +96,7 @@ export class ReadOracle {
     );
   }
 
-  /** A request that is repeated may be answered more than once, so that the time of the first one is kept. */
+  /** A repeated request may be answered more than once, so the time of its first arrival is kept. */
   #onArrived(key: string): void {
     if (this.#arrivedIn.has(key)) return;
     this.#arrivedIn.set(key, this.#step);
@@ -150,7 +150,7 @@ export class ReadOracle {
     }
   }
 
-  /** A node that is down promises nothing, and has to keep the word of its former life when it returns. */
+  /** A node that is down promises nothing, and after a restart it must honour the lease of its previous incarnation. */
   #isKept(acceptor: number, leader: number, word: Word | null): boolean {
     const { clockMs, isRunning } = this.#witness;
     return word !== null && word.holder === leader && (clockMs(acceptor) < word.untilMs || !isRunning(acceptor));
@@ -173,7 +173,7 @@ export class ReadOracle {
   }
 }
 
-/** True for a round of another number or owner than `round` that is above it. */
+/** True if `promised` is above `round` and has a different number or owner. */
 function isAbove(promised: number, round: number): boolean {
   return promised - (promised % stepsOfOwner) > round;
 }

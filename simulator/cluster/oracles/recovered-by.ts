@@ -1,9 +1,9 @@
 import { type Rules, roundOf } from '#cluster-node';
 
-/** Who recovers collisions of fast rounds first. protocol.md 4.4. */
+/** The role that first recovers collisions of fast rounds. protocol.md 4.4. */
 export type RecoveredBy = 'coordinator' | 'acceptors';
 
-/** Tells the variant of the protocol by its rules, because a mutant may bring a variant with it. */
+/** Infers the protocol variant from the rules, because a mutant may imply a variant. */
 export function recoveredBy(rules: Rules): RecoveredBy {
   return rules.isShared(roundOf(1, 0, 2)) ? 'acceptors' : 'coordinator';
 }

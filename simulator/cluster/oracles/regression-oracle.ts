@@ -4,12 +4,12 @@ import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
 /**
- * What a node has promised and voted never goes back, restarts included: no promise below one before it, no vote below a
- * promise, no second vote in one round of an instance, and whoever starts again knows all of it. protocol.md 2.1.
+ * Checks that a node's promises and votes never regress, even across restarts: no promise below an earlier one, no vote
+ * below a promise, no second vote in one round of an instance, and a restarted node remembers all of them. protocol.md 2.1.
  *
- * @param memory what was on disk before `record`
- * @param names of the nodes, in the order of their numbers
- * @throws OracleViolation when `record` of `node`, which is durable, goes behind it
+ * @param memory the disk content before `record`
+ * @param names the node names, by index
+ * @throws OracleViolation when the durable `record` of `node` is a regression from `memory`
  */
 export function judgeRegression(
   node: string,

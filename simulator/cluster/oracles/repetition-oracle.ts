@@ -3,23 +3,23 @@ import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
 /**
- * A command of a client is executed once, in however many instances its attempts are chosen. Attempts may differ in what they
- * acknowledge. protocol.md 4.6.
+ * Checks that a client command is executed once, even if its attempts are chosen in several instances. Attempts may differ
+ * in `acknowledged`. protocol.md 4.6.
  */
 export class RepetitionOracle {
   readonly #names: readonly string[];
   /** The first instance of each command, in the order of instances. */
   readonly #firstIn = new Map<string, number>();
-  /** The first instance of the command in each instance that repeats one. */
+  /** For each instance that repeats a command, the first instance of that command. */
   readonly #repeated = new Map<number, number>();
   #highest = 0;
 
-  /** `names`: of the nodes, in the order of their numbers. */
+  /** `names`: the node names, by index. */
   constructor(names: readonly string[]) {
     this.#names = names;
   }
 
-  /** `node` has executed `value`, or skipped it as a duplicate. @throws OracleViolation */
+  /** Checks that `node` was right to execute `value`, or to skip it as a duplicate. @throws OracleViolation */
   onApplied(node: number, instance: number, value: string, isSkipped: boolean): void {
     if (instance > this.#highest) this.#add(instance, value);
     const first = this.#repeated.get(instance);
@@ -30,7 +30,7 @@ export class RepetitionOracle {
     );
   }
 
-  /** All nodes have executed everything up to `instance`. */
+  /** Forgets the instances up to `instance`, which all nodes have executed. */
   forgetThrough(instance: number): void {
     for (const [command, first] of this.#firstIn) {
       if (first > instance) break;

@@ -10,8 +10,8 @@ type Vote = Readonly<{ round: number; value: string }>;
 type Arriving = { readonly round: number; readonly missing: Set<number>; readonly votes: Map<number, Vote> };
 
 /**
- * Compares each phase-1 report, as its coordinator receives it, with the disk of its sender. So a wrong report convicts the acceptor that
- * made it, and not the coordinator that believes it. protocol.md 4.2.
+ * Compares each phase-1 report, as its coordinator receives it, with the disk of its sender. So a wrong report is blamed on
+ * the acceptor that made it, and not on the coordinator that trusts it. protocol.md 4.2.
  */
 export class ReportOracle {
   readonly #names: readonly string[];
@@ -19,13 +19,13 @@ export class ReportOracle {
   /** Reports in several parts, by coordinator and sender. */
   readonly #arriving = new Map<number, Arriving>();
 
-  /** `names` and `memories`: of the nodes, in the order of their numbers. */
+  /** `names` and `memories` are indexed by node. */
   constructor(names: readonly string[], memories: readonly DurableMemory[]) {
     this.#names = names;
     this.#memories = memories;
   }
 
-  /** `node` takes in `message`. @throws OracleViolation */
+  /** Checks a message that `node` receives. @throws OracleViolation */
   onReceived(node: number, from: number, message: Message): void {
     const { kind } = message;
     if (kind === 'phase1b') this.#onReport(node, from, message);
@@ -36,7 +36,7 @@ export class ReportOracle {
     const votes = this.#completedBy(node, from, message);
     const memory = this.#memories[from];
     if (votes === null || memory === undefined) return;
-    // nobody needs votes below what all nodes have on disk, and their acceptors may have forgotten them
+    // votes in instances that all nodes have on disk are not needed, and their acceptors may have forgotten them
     const settled = Math.min(...this.#memories.map(({ recordedThrough }) => recordedThrough));
     for (let instance = Math.max(message.from, settled + 1); instance <= memory.highestVoted; instance += 1)
       this.#judge(from, message.round, instance, votes.get(instance));

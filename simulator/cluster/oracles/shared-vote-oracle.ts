@@ -8,40 +8,41 @@ import { OracleViolation } from './violation.ts';
 
 type Reports = Map<number, UniversalReport>;
 
-/** What one acceptor has heard of votes in step 1, and in which instances it has voted in step 2, both by the round of step 2. */
+/** The step-1 votes that one acceptor has received, and the instances of its step-2 votes, both keyed by the step-2 round. */
 type Acceptor = Readonly<{
   heard: Map<number, InstanceWindow<Reports>>;
   voted: Map<number, InstanceWindow<number>>;
 }>;
 
 /**
- * Judges the votes with which acceptors recover collisions in step 2. They need no 2a, so each is held against the universal picking
- * rule, over the votes in step 1 of which this very acceptor has heard. What is below step 1 was judged when ANY was sent.
+ * Checks the votes with which acceptors recover collisions in step 2. They need no 2a, so each is checked against the
+ * universal picking rule, over the step-1 votes that this acceptor has received. Rounds below step 1 were checked when ANY
+ * was sent.
  */
 export class SharedVoteOracle {
   readonly #quorums: ListedSettings;
   readonly #names: readonly string[];
   readonly #acceptors: readonly Acceptor[];
 
-  /** `names`: of the nodes, in the order of their numbers. */
+  /** `names`: the node names, by index. */
   constructor(quorums: ListedSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
     this.#acceptors = names.map(() => ({ heard: new Map(), voted: new Map() }));
   }
 
-  /** A node forgets in a restart what it has heard, but not its votes. */
+  /** On a restart, a node forgets the votes it has received, but not its own. */
   onRestart(node: number): void {
     this.#acceptors[node]?.heard.clear();
   }
 
-  /** All nodes have executed everything up to `instance`. */
+  /** Forgets the instances up to `instance`, which all nodes have executed. */
   forgetThrough(instance: number): void {
     for (const { heard, voted } of this.#acceptors)
       for (const byInstance of [...heard.values(), ...voted.values()]) byInstance.forgetThrough(instance);
   }
 
-  /** `node` takes in `message`. */
+  /** Records that `node` received `message`. */
   onReceived(node: number, from: number, message: ObservedMessage): void {
     if (this.#quorums.recoveryStep === 2) return;
     const { kind } = message;
@@ -50,7 +51,7 @@ export class SharedVoteOracle {
     else if (kind === 'phase1b') for (const vote of message['votes'] as readonly Vote[]) this.#hear(node, from, vote);
   }
 
-  /** `node` sends `message`. @throws OracleViolation */
+  /** Checks a message that `node` sends. @throws OracleViolation */
   onSent(node: number, message: ObservedMessage): void {
     if (this.#quorums.recoveryStep === 2 || message.kind !== 'phase2b') return;
     const round = Number(message['round']);

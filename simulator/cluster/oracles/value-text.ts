@@ -1,6 +1,6 @@
 import { noOp } from '#cluster-node';
 
-/** A value as the sentence of an objection shows it: the no-op is no text at all. */
+/** Formats a value for a violation message. The no-op needs a name, because it is the empty string. */
 export function valueText(value: string): string {
   return value === noOp ? 'a no-op' : value;
 }

@@ -13,8 +13,8 @@ import {
 } from './schedule.ts';
 
 /**
- * n3 decides alone. It changes the quorums from 3/3/1 to 3/2/2, of which the others hear, and then chooses x in instance 2, of which nobody
- * hears.
+ * n3 decides alone. It changes the quorums from 3/3/1 to 3/2/2, which the others learn, and then chooses x in instance 2,
+ * which they do not learn.
  */
 const xAfterChange: readonly Step[] = [
   ...leads('n3', 10, ['n1', 'n2']),

@@ -33,7 +33,7 @@ export const diskSchedules: readonly Directed[] = [
       enableTimeouts(30, 'n1'),
       passes({ kind: 'heartbeat', from: 'n1', untilMs: 200 }),
       passes({ kind: 'heartbeat-ack', to: 'n1' }),
-      // the next write takes the decision to the disk of n1
+      // the next write flushes the decision to the disk of n1
       writes(60, 'n1', 'z'),
       crashes(200, ['n3', 'n4'], 10),
       ...finishes('n3', 900, ['n1', 'n4']),

@@ -5,7 +5,7 @@ export function leads(owner: string, atMs: number, promising: readonly string[],
   return [phase1(owner, promising, number), begins(atMs, owner)];
 }
 
-/** The same, but the coordinator also completes the values that it finds: `others` promise and vote. */
+/** Like `leads`, but the coordinator also completes the values that it finds: `others` promise and vote. */
 export function finishes(owner: string, atMs: number, others: readonly string[]): readonly Step[] {
   return [...leads(owner, atMs, others), phase2(owner, others)];
 }

@@ -15,7 +15,7 @@ export function shrunk(scenario: SimScenario, stop?: AbortSignal): Promise<Shrun
   });
 }
 
-/** The first drawn scenario with `operations` operations that convicts a mutant. */
+/** The first drawn scenario with `operations` operations that catches a mutant. */
 export function convicting({ name, system, reads = 'log' }: Mutant, operations: number): SimScenario {
   for (let seed = 1; seed <= 500; seed += 1) {
     const scenario = drawScenario(seed, { operations, system, reads, mutant: name, onBrokenPick: 'choose' });
