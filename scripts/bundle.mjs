@@ -24,7 +24,13 @@ const library = [
  * and a command loads those that it needs. The library is apart, since whatever exports everything needs everything.
  */
 export const entryGroups = [
-  ['harness/cli/main.ts', 'checker/check-worker.ts', 'simulator/hunt/hunt-seed.ts', 'simulator/mutants/mutant-task.ts'],
+  [
+    'harness/cli/main.ts',
+    'checker/check-worker.ts',
+    'simulator/hunt/hunt-seed.ts',
+    'simulator/mutants/mutant-task.ts',
+    'harness/environments/watchdog/main.ts',
+  ],
   library,
   // Copied into containers, and therefore one file each.
   ['cluster-node/main.ts'],

@@ -1,6 +1,7 @@
 import { OperatingError, UsageError } from '#foundation';
 import type { Cluster, Environment, System } from '#ports';
 import { ownWorkloads, type PaxosPlan } from '#systems';
+import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -76,6 +77,7 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
   const workload = workloadOf(plan, await ownWorkloads(plan));
 
   observe({ kind: 'phase', phase: 'start' });
+  await using _watchdog = plan.environment === 'sim' ? null : startWatchdog(run.files.directory);
   await using cluster = await startCluster(run, execution, stopOrAbandon);
   await using stage = new RunStage({ run, plan, workload, cluster, quorums: system.quorums, observe });
   const watch = new ClusterWatch(cluster, observe);

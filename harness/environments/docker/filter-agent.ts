@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import type Docker from 'dockerode';
@@ -114,4 +115,8 @@ export function filterAgentOptions(packetFilter: PacketFilter): Docker.Container
     OpenStdin: true,
     StdinOnce: false,
   };
+}
+
+export function isFilterAgent({ Command }: Docker.ContainerInfo): boolean {
+  return Command.includes(`${posix.dirname(holderAgent)}/`);
 }

@@ -1,4 +1,5 @@
 export { DockerEnvironment, type DockerEnvironmentOptions } from './docker-environment.ts';
+export { endDockerFaults } from './end-faults.ts';
 export { type Engine, findEngine, isEngine } from './engine.ts';
 export type { NoEngine } from './engine-address.ts';
 export { baseImages, ensureNodeImage, nodeImageState } from './node-image.ts';

@@ -26,10 +26,10 @@ export async function releaseVisited(docker: Docker, label: string): Promise<voi
   );
 }
 
-/** The argument of a visitor is its variant of iptables. */
-async function clearFilter(visitor: Docker.Container): Promise<void> {
-  const { Config } = await visitor.inspect();
-  const command = await visitor.exec({
+/** Removes all rules in the network of a filter agent. The argument of the agent is its variant of iptables. */
+export async function clearFilter(agent: Docker.Container): Promise<void> {
+  const { Config } = await agent.inspect();
+  const command = await agent.exec({
     Cmd: [`iptables-${Config.Cmd[0]}`, '--wait', '--flush'],
     AttachStdout: true,
     AttachStderr: true,

@@ -9,4 +9,10 @@ export {
   type ProcessIdentity,
   readProcessStat,
 } from './process-identity.ts';
-export { type LeftOver, liveRunDirectories, type Removal, removeLeftOvers } from './remove-left-overs.ts';
+export {
+  type LeftOver,
+  liveRunDirectories,
+  type Removal,
+  removeLeftOvers,
+  resumeProcesses,
+} from './remove-left-overs.ts';

@@ -55,6 +55,13 @@ export function liveRunDirectories(storeDirectory: string): readonly string[] {
   });
 }
 
+/** Continues the paused processes of a run whose controller has died. */
+export function resumeProcesses(runDirectory: string): void {
+  const record = readRecord(join(runDirectory, ownedFileName));
+  if (record === null) return;
+  for (const { process: identity } of livingProcesses(record, record.claim.mark)) signalProcess(identity, 'SIGCONT');
+}
+
 type OwnedRecord = Readonly<{ claim: Claim; processes: readonly OwnedProcess[] }>;
 
 async function removeOf(
@@ -70,7 +77,7 @@ async function removeOf(
       const living = livingProcesses(record, mark).filter(({ process: { pid } }) => !foreign.has(pid));
       for (const { name, process: identity } of living) {
         const { pid } = identity;
-        if (killProcess(identity)) killed.set(pid, killed.get(pid) ?? { runDirectory, runId, name, pid });
+        if (signalProcess(identity, 'SIGKILL')) killed.set(pid, killed.get(pid) ?? { runDirectory, runId, name, pid });
         else foreign.add(pid);
       }
       return living.length === 0;
@@ -126,10 +133,10 @@ function markedProcesses(mark: string): readonly ProcessIdentity[] {
 }
 
 /** SIGKILL also ends a stopped process. False when the process belongs to another user. */
-function killProcess(identity: ProcessIdentity): boolean {
+function signalProcess(identity: ProcessIdentity, signal: 'SIGKILL' | 'SIGCONT'): boolean {
   if (!isAlive(identity)) return true;
   try {
-    process.kill(identity.pid, 'SIGKILL');
+    process.kill(identity.pid, signal);
     return true;
   } catch (error) {
     return !(error instanceof Error && 'code' in error && error.code === 'EPERM');

@@ -1,0 +1,11 @@
+import { endDockerFaults } from '../docker/index.ts';
+import { resumeProcesses } from '../left-overs/index.ts';
+
+// Started by `startWatchdog` after the controller has died. Its output goes nowhere; `clean` reports what is left.
+
+const timeLimitMs = 60_000;
+const [runDirectory = ''] = process.argv.slice(2);
+
+setTimeout(() => process.exit(1), timeLimitMs).unref();
+resumeProcesses(runDirectory);
+await endDockerFaults(runDirectory);
