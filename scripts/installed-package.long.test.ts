@@ -79,7 +79,7 @@ async function expectMainJob(
   expect(checked).toContain('INVALID as register');
   const cluster = ['--environment', 'process', '--nodes', '3', '--nemesis', 'none', '--time-limit', '4', '--seed', '7'];
   const results = await run(file, [...args, 'ballotproof', 'run', 'register', ...cluster, '--json'], project);
-  expect(results).toContain('planted in a copy of this history, was convicted');
+  expect(results).toContain('planted in a copy of this history was detected');
   writeFileSync(
     join(project, 'use.mjs'),
     `import { checkFile } from 'ballotproof/checker';

@@ -38,11 +38,9 @@ export function checkAcceptorRules(run: ClaimedRun): Verdict {
     recordCount += journal.records.length;
     judgeJournal(journal, findings, (round) => roundText(run, round));
   }
-  if (recordCount === 0) findings.gap('No journal holds a record, so there is nothing to judge.');
+  if (recordCount === 0) findings.gap('The journals contain no records, so there is nothing to check.');
   for (const gap of journalGaps(run)) findings.gap(gap);
-  return findings.verdict([
-    `${recordCount} records in ${run.journals.length} journals keep to the rules of an acceptor.`,
-  ]);
+  return findings.verdict([`${recordCount} records in ${run.journals.length} journals follow the acceptor rules.`]);
 }
 
 /** A round in a sentence. */
@@ -114,12 +112,12 @@ function faultOfStart(
 ): Readonly<{ sentence: string }> | null {
   if (promised < memory.promised) {
     return {
-      sentence: `started again with ${promised === 0 ? 'no promise' : `a promise of ${nameOf(promised)}`}, although it had promised ${nameOf(memory.promised)}`,
+      sentence: `restarted with ${promised === 0 ? 'no promise' : `a promise of ${nameOf(promised)}`}, although it had promised ${nameOf(memory.promised)}`,
     };
   }
   if (votes >= memory.votes.size) return null;
   return {
-    sentence: `started again with the votes of ${votes} instances although it had voted in ${memory.votes.size}`,
+    sentence: `restarted with votes for ${votes} instances although it had voted in ${memory.votes.size}`,
   };
 }
 

@@ -14,7 +14,7 @@ test('one value per instance is agreement, whatever its rounds, and whatever min
   expect(checkAgreement(story.run())).toEqual({
     kind: 'valid',
     evidence: [
-      'In 3 instances the journals of n1, n2, n3, n4 and n5 choose no second value; in 2 of them they choose one.',
+      'In 3 instances the journals of n1, n2, n3, n4 and n5 show at most one chosen value; 2 of them have a chosen value.',
     ],
   });
 });
@@ -66,7 +66,7 @@ test('a missing journal is unknown, and names the instances that hang on it', ()
   expect(checkAgreement(story.run(['n5']))).toEqual({
     kind: 'unknown',
     reasons: [
-      'The journal of n5 is missing, so that not all of its votes are known.',
+      'The journal of n5 is missing, so some of its votes are unknown.',
       'The unread votes could choose a second value in instances 2 (1 of 2).',
     ],
   });

@@ -44,11 +44,11 @@ export function checkAgreement(run: ClaimedRun): Verdict {
       if (new Set(possible.map(({ value }) => value)).size > 1) open.push(instance);
     }
   }
-  if (votes.instanceCount === 0) findings.gap('No journal holds a vote, so there is nothing to judge.');
+  if (votes.instanceCount === 0) findings.gap('The journals contain no votes, so there is nothing to check.');
   for (const gap of journalGaps(run)) findings.gap(gap);
   if (votes.unread !== 0) findings.gap(describeOpen(open, votes));
   return findings.verdict([
-    `In ${votes.instanceCount} instances the journals of ${listed(run.nodes, run.nodes.length)} choose no second value; in ${chosenCount} of them they choose one.`,
+    `In ${votes.instanceCount} instances the journals of ${listed(run.nodes, run.nodes.length)} show at most one chosen value; ${chosenCount} of them have a chosen value.`,
   ]);
 }
 
@@ -68,7 +68,7 @@ function describeOpen(open: readonly number[], votes: VoteIndex): string {
     return `${listed(votes.nodes.namesOf(votes.unread))} are a quorum by themselves: their votes could choose a second value in every instance.`;
   }
   if (open.length === 0) {
-    return `In no instance with a known vote could the unread votes choose a second value; instances without one are not known.`;
+    return `The unread votes cannot choose a second value in any instance with a known vote; other instances are unknown.`;
   }
   return `The unread votes could choose a second value in instances ${listed(open)} (${open.length} of ${votes.instanceCount}).`;
 }

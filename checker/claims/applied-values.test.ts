@@ -6,7 +6,7 @@ test('the same, chosen value at each instance is valid, also when a node execute
   const story = new RunStory().vote('n1 n2 n3').apply('n1').apply('n2').apply('n1');
   expect(checkAppliedValues(story.run())).toEqual({
     kind: 'valid',
-    evidence: ['All nodes executed the same, chosen value in each of 1 instances.'],
+    evidence: ['All nodes executed the same chosen value in each of 1 instances.'],
   });
 });
 
@@ -30,7 +30,9 @@ test('a value that nobody chose is convicted, and unknown where a journal is mis
   });
   expect(checkAppliedValues(story.run(['n5']))).toMatchObject({
     kind: 'unknown',
-    reasons: expect.arrayContaining(['Whether the executed value was chosen hangs on unread journals in instances 1.']),
+    reasons: expect.arrayContaining([
+      'Whether the executed value was chosen depends on unread journals in instances 1.',
+    ]),
   });
 });
 

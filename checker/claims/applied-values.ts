@@ -50,11 +50,11 @@ export function checkAppliedValues(run: ClaimedRun): Verdict {
       }
     }
   }
-  if (applied.size === 0) findings.gap('No trace holds an execution, so there is nothing to judge.');
+  if (applied.size === 0) findings.gap('The traces contain no executions, so there is nothing to check.');
   for (const gap of traceGaps(run)) findings.gap(gap);
   if (open.length > 0) {
     for (const gap of journalGaps(run)) findings.gap(gap);
-    findings.gap(`Whether the executed value was chosen hangs on unread journals in instances ${listed(open)}.`);
+    findings.gap(`Whether the executed value was chosen depends on unread journals in instances ${listed(open)}.`);
   }
-  return findings.verdict([`All nodes executed the same, chosen value in each of ${applied.size} instances.`]);
+  return findings.verdict([`All nodes executed the same chosen value in each of ${applied.size} instances.`]);
 }

@@ -12,9 +12,7 @@ test('decisions on votes that are in the journals are valid', () => {
     .record('n5', { kind: 'chosen', instance: 1, value: 'a' });
   expect(checkCountedVotes(story.run())).toEqual({
     kind: 'valid',
-    evidence: [
-      '3 decisions rest on votes that their voters wrote down, and all nodes know the same value in each of 2 instances.',
-    ],
+    evidence: ['3 decisions are based on persisted votes, and all nodes know the same value in each of 2 instances.'],
   });
 });
 
@@ -37,12 +35,12 @@ test.each([
   [
     'too few votes for a fast round',
     new RunStory().vote('n1 n2 n3 n4', { round: 11 }).decide('n5', 'n1 n2 n3', { round: 11 }),
-    'n5 decided a for instance 1 in fast round 11, and counted n1, n2 and n3, which is no quorum.',
+    'n5 decided a for instance 1 in fast round 11, and counted n1, n2 and n3, which is not a quorum.',
   ],
   [
     'one voter counted twice',
     new RunStory().vote('n1 n2 n3').decide('n1', 'n1 n2 n2'),
-    'n1 decided a for instance 1 in classic round 10, and counted n1 and n2, which is no quorum.',
+    'n1 decided a for instance 1 in classic round 10, and counted n1 and n2, which is not a quorum.',
   ],
   [
     'a voter from elsewhere',
@@ -88,9 +86,9 @@ test('counted votes of a missing journal are unknown, with node and instances', 
   expect(checkCountedVotes(story.run(['n3']))).toEqual({
     kind: 'unknown',
     reasons: [
-      'The quorum behind the value hangs on unread journals in instances 1.',
+      'The quorum behind the value depends on unread journals in instances 1.',
       'Votes of n3 were counted that its unread journal cannot confirm, in instances 1.',
-      'The journal of n3 is missing, so that not all of its votes are known.',
+      'The journal of n3 is missing, so some of its votes are unknown.',
     ],
   });
 });

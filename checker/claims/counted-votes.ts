@@ -46,7 +46,7 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
   }
   judgeBacking(known, { votes, findings });
 
-  if (decidedCount === 0) findings.gap('No trace holds a decision, so there is nothing to judge.');
+  if (decidedCount === 0) findings.gap('The traces contain no decisions, so there is nothing to check.');
   for (const gap of traceGaps(run)) findings.gap(gap);
   for (const [node, instances] of unread) {
     findings.gap(
@@ -55,7 +55,7 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
   }
   for (const gap of journalGaps(run)) findings.gap(gap);
   return findings.verdict([
-    `${decidedCount} decisions rest on votes that their voters wrote down, and all nodes know the same value in each of ${known.size} instances.`,
+    `${decidedCount} decisions are based on persisted votes, and all nodes know the same value in each of ${known.size} instances.`,
   ]);
 }
 
@@ -89,7 +89,11 @@ function judgeCount(
   const counted = votes.nodes.setOf(voters);
   if (!votes.isQuorum({ round, roundKind }, counted)) {
     const names = counted === 0 ? 'nobody' : listed(votes.nodes.namesOf(counted), 31);
-    findings.violation({ sentence: `${decision}, and counted ${names}, which is no quorum.`, instance, node: learner });
+    findings.violation({
+      sentence: `${decision}, and counted ${names}, which is not a quorum.`,
+      instance,
+      node: learner,
+    });
   }
   const unconfirmed = counted & ~(votes.ballot(instance, round, value)?.voters ?? 0);
   if (unconfirmed === 0) return;
@@ -139,5 +143,5 @@ function judgeBacking(
     });
   }
   if (open.length > 0)
-    findings.gap(`The quorum behind the value hangs on unread journals in instances ${listed(open)}.`);
+    findings.gap(`The quorum behind the value depends on unread journals in instances ${listed(open)}.`);
 }

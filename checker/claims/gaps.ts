@@ -3,14 +3,14 @@ import type { ClaimedRun, FileState } from './claim-events.ts';
 /** One sentence per node whose journal is not complete. */
 export function journalGaps({ nodes, journals }: ClaimedRun): readonly string[] {
   return gaps(nodes, journals).map(
-    ({ node, state }) => `The journal of ${node} is ${state}, so that not all of its votes are known.`,
+    ({ node, state }) => `The journal of ${node} is ${state}, so some of its votes are unknown.`,
   );
 }
 
 /** One sentence per node whose trace is not complete. */
 export function traceGaps({ nodes, traces }: ClaimedRun): readonly string[] {
   return gaps(nodes, traces).map(
-    ({ node, state }) => `The trace of ${node} is ${state}, so that not all that it did is known.`,
+    ({ node, state }) => `The trace of ${node} is ${state}, so some of its actions are unknown.`,
   );
 }
 

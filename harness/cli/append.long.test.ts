@@ -22,7 +22,7 @@ test('transactions on real nodes are strict-serializable under kills, and their 
   expect(results.evidence.join('\n')).toMatch(
     /transactions: \d+ transactions show no anomaly that strict-serializable/,
   );
-  expect(results.evidence).toContain('A lost append, planted in a copy of this history, was convicted.');
+  expect(results.evidence).toContain('A lost append planted in a copy of this history was detected.');
   const again = await startBallotproof('check', results.directory, '--json').ended;
   expect([again.status, (JSON.parse(again.stdout) as { verdict: string }).verdict]).toEqual([0, 'valid']);
   const bare = await startBallotproof('check', join(results.directory, 'history.jsonl')).ended;

@@ -47,7 +47,7 @@ describe.skipIf(isDockerAbsent)('a run in docker', () => {
     expect(await owned()).toEqual([]);
 
     const replay = await startBallotproof('replay', join(store, 'latest')).ended;
-    expect([replay.status, replay.stdout]).toEqual([0, expect.stringContaining('every node did the same once more')]);
+    expect([replay.status, replay.stdout]).toEqual([0, expect.stringContaining('every node behaved identically')]);
   });
 
   test('that is interrupted is healed, judged and cleaned up', async () => {
@@ -56,7 +56,7 @@ describe.skipIf(isDockerAbsent)('a run in docker', () => {
     expect(await owned()).toHaveLength(7);
     child.kill('SIGINT');
     const { status, stdout } = await ended;
-    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: judged on what there is')]);
+    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
     expect(await owned()).toEqual([]);
   });
 

@@ -86,7 +86,7 @@ describe('a run', () => {
     const calm = await run('--nodes', '3', '--nemesis', 'none', '--time-limit', '3');
     expect([calm.status, calm.stdout]).toEqual([
       0,
-      expect.stringContaining('VALID: every promise was kept, without faults.'),
+      expect.stringContaining('VALID: all guarantees held, with no faults injected.'),
     ]);
   });
 
@@ -97,7 +97,7 @@ describe('a run', () => {
     expect(nodes.filter(isAlive)).toHaveLength(3);
     child.kill('SIGINT');
     const { status, stdout } = await ended;
-    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: judged on what there is')]);
+    expect([status, stdout]).toEqual([2, expect.stringContaining('interrupted: partial run checked')]);
     expect(stdout).toContain('final reads (every key through every node) succeeded');
     expect(nodes.filter(isAlive)).toEqual([]);
   });
@@ -133,7 +133,7 @@ describe('wrong usage is one line on stderr and 254', () => {
     [['run', '--sed', '7'], "unknown option '--sed' (Did you mean one of --seed, --set?)"],
     [['check', '/nowhere'], '/nowhere does not exist'],
     [['rnu'], "unknown command 'rnu'"],
-    [[], 'name a command'],
+    [[], 'no command given'],
   ])('%j', async (args, line) => {
     const { status, stdout, stderr } = await callBallotproof(...args);
     expect([status, stdout]).toEqual([254, '']);

@@ -10,7 +10,7 @@ test('nodes of a long run restart from snapshots, and the verdict needs their ar
   const options = '--environment process --nodes 3 --rate 200 --nemesis kill --nemesis-interval 8 --time-limit 24';
   const run = await callBallotproof('run', 'long', ...options.split(' '), '--seed', '1', '--store', store);
   expect(run.status, `${run.stdout}${run.stderr}`).toBe(0);
-  expect(run.stdout).toContain('Nodes record no inputs in a long run.');
+  expect(run.stdout).toContain('Nodes do not record their inputs in a long run');
 
   const archive = join(store, 'latest/nodes/n1/data/journal.archive');
   expect(existsSync(archive)).toBe(true);

@@ -29,10 +29,10 @@ export function believed({ history, audit, contradictions }: Testimony): Believe
     ...seen,
     ...mistreatedNodes,
     ...(isRefuted
-      ? [`${history.checker} objects to the history, although the log of the nodes explains every answer in it`]
+      ? [`${history.checker} rejects the history, although the nodes' log explains every answer in it`]
       : []),
     ...(isTooLenient
-      ? [`${history.checker} accepts the history, although the log of the nodes does not explain every answer in it`]
+      ? [`${history.checker} accepts the history, although the nodes' log does not explain every answer in it`]
       : []),
   ];
   const areNodesTreatedWell = mistreatedNodes.length === 0;
@@ -50,6 +50,6 @@ function withoutAccusation(named: NamedVerdict): NamedVerdict {
   const { checker, verdict } = named;
   if (verdict.kind !== 'invalid') return named;
   const [first = ''] = verdict.evidence;
-  const reason = `This is no evidence against the nodes, because the record of the run is wrong: ${first}`;
+  const reason = `This is not evidence against the nodes, because the record of the run is wrong: ${first}`;
   return { checker, verdict: { kind: 'unknown', reasons: [reason] } };
 }

@@ -7,7 +7,7 @@ import type { RunFacts } from './run-facts.ts';
 export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly string[] {
   const { ops, final, digests, system, verdicts, selfTests, faultKinds, clocks, lists } = facts;
   const sentences = [
-    `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} certainly without effect, ${ops.info} unknown).`,
+    `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} definitely failed, ${ops.info} unknown).`,
     ...faultKinds.map((kind) => faultSentence(kind, facts)),
   ];
   if (faultKinds.includes('link')) {
@@ -15,7 +15,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     sentences.push(`Link faults hit ${hit} between the nodes.`);
   }
   if (clocks !== null && clocks.leaseReads !== null) {
-    sentences.push(`${clocks.leaseReads} reads were served on leases in windows in which clocks were proved to lie.`);
+    sentences.push(`${clocks.leaseReads} lease reads were served in windows with confirmed clock skew.`);
   }
   sentences.push(...system.evidence);
   if (lists !== null) {
@@ -28,7 +28,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     if (verdict.kind === 'valid') sentences.push(...verdict.evidence.map((sentence) => `${checker}: ${sentence}`));
   }
   for (const { violation, outcome } of selfTests) {
-    if (outcome === 'convicted') sentences.push(`A ${violation}, planted in a copy of this history, was convicted.`);
+    if (outcome === 'convicted') sentences.push(`A ${violation} planted in a copy of this history was detected.`);
   }
   if (final !== null && final.wanted > 0)
     sentences.push(`${final.ok} of ${final.wanted} final reads (every key through every node) succeeded.`);
@@ -38,7 +38,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
   }
   if (summary.latency !== null) {
     const { p50Ms, p99Ms, maxMs } = summary.latency;
-    sentences.push(`Latency: p50 ${p50Ms.toFixed(1)} ms, p99 ${p99Ms.toFixed(1)} ms, most ${maxMs.toFixed(0)} ms.`);
+    sentences.push(`Latency: p50 ${p50Ms.toFixed(1)} ms, p99 ${p99Ms.toFixed(1)} ms, max ${maxMs.toFixed(0)} ms.`);
   }
   sentences.push(...system.notJudged);
   return sentences;

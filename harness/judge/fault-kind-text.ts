@@ -5,5 +5,5 @@ import type { WindowFacts } from './run-facts.ts';
 export function faultKindText(kind: FaultKind, windows: readonly Pick<WindowFacts, 'kind' | 'text'>[]): string {
   if (kind !== 'own') return kind;
   const names = windows.filter((window) => window.kind === kind).map(({ text }) => text.split(' ')[0]);
-  return names.length === 0 ? 'the faults of the definition' : [...new Set(names)].join(' and ');
+  return names.length === 0 ? 'the custom faults' : [...new Set(names)].join(' and ');
 }

@@ -167,7 +167,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     lines.find(({ event }) => event.phase === phase)?.op.timeNs ?? null;
   if (first.event.phase === 'no-target') {
     const { timeNs } = first.op;
-    const evidence = 'nobody led, so there was no target';
+    const evidence = 'there was no leader, so there was no target';
     return {
       number,
       kind,

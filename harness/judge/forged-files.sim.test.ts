@@ -23,38 +23,38 @@ const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> 
     },
     'final reads were needed',
   ],
-  'operations without an answer are dropped': [{ ops: withoutUnknown }, 'which is missing in the history'],
+  'operations without an answer are dropped': [{ ops: withoutUnknown }, 'which is missing from the history'],
   'two keys are one in the history': [
     { ops: (ops) => ops.map((op) => (op.key === 'r1' ? { ...op, key: 'r0' } : op)) },
     'values were written twice',
   ],
   'the operations of one client are not recorded': [
     { ops: (ops) => ops.filter(({ process }) => process !== 3) },
-    'commands that are missing in the history',
+    'commands that are missing from the history',
   ],
   'operations are recorded to end at once': [{ ops: endingAtOnce }, 'recorded to end before a node answered them'],
-  'operations are recorded when they end': [{ ops: beginningLate }, 'reached a node before the time at which'],
+  'operations are recorded when they end': [{ ops: beginningLate }, 'reached a node before their recorded start time'],
   'all clients use the same node': [
     { ops: (ops) => ops.map((op) => (op.node === undefined ? op : { ...op, node: 'n1' })) },
-    'clients were to use 3 nodes, and used only n1',
+    'clients should have used 3 nodes, but used only n1',
   ],
   'a window is skipped': [
     { ops: (ops) => ops.filter(({ value }) => !isOfWindow(value, 1)) },
-    'window 2 was planned, and the history has no fault for it',
+    'window 2 was planned, but the history has no fault for it',
   ],
   'the schedule lacks a kind of fault': [
     {
       ops: (ops) => ops.filter(({ f }) => f !== 'kill'),
       plan: (plan) => ({ ...plan, faultKinds: ['partition'], schedule: plan.schedule.slice(0, 0) }),
     },
-    'kill was asked for, and the schedule has no such fault',
+    'kill was requested, but the schedule has no such fault',
   ],
   'the list of links has one direction only': [
     {
       ops: (ops) => ops.map((op) => ({ ...op, value: withOneDirection(op.value) })),
       plan: (plan) => ({ ...plan, schedule: withOneDirection(plan.schedule) as typeof plan.schedule }),
     },
-    'is cut in one only',
+    'is cut in only one',
   ],
 };
 

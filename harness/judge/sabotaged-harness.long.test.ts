@@ -19,22 +19,22 @@ const smallest = { kind: 'cardinality', phase1: 1, classic: 1, fast: 1 } as cons
 const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, Partial<AskedPaxosRun>?]>> = {
   'operations without an answer are reported as never sent': [
     { connect: clients.timeoutsFail() },
-    'certainly without effect, but a node got them',
+    'definitely failed, but a node got them',
   ],
   'nothing is sent twice': [{ connect: clients.neverResend() }, 'were to be sent more than once'],
-  'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing in the history'],
-  'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes as other ones'],
+  'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing from the history'],
+  'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes with different contents'],
   'reads come from a cache of the clients': [
     { connect: clients.cacheReads() },
     'succeeded without having reached a node',
   ],
   'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave'],
   'rejections are reported as successes': [{ connect: clients.ignoreRejections() }, 'with an answer that no node gave'],
-  'all clients speak to one node': [{ connect: clients.oneNode }, 'reached other nodes than the recorded ones'],
-  'clients do not wait for their answers': [{ connect: clients.impatient }, 'ms had passed'],
+  'all clients speak to one node': [{ connect: clients.oneNode }, 'reached different nodes than recorded'],
+  'clients do not wait for their answers': [{ connect: clients.impatient }, 'ms timeout, starting with operation'],
   'links are cut in one direction only': [
     { fault: (fault) => oneDirection(fault) },
-    'window 1 (partition) is recorded as in force, but',
+    'window 1 (partition) is recorded as active, but',
     { nemesis: 'partition:halves' },
   ],
   'the leader is always n1': [
@@ -42,15 +42,15 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
     'is recorded as a fault on the leader n1, but',
     { nemesis: 'kill@leader' },
   ],
-  'killed nodes go on': [{ fault: () => null }, 'is recorded as in force, but', { nemesis: 'kill' }],
-  'paused nodes go on': [{ fault: () => null }, 'went on working', { nemesis: 'pause' }],
+  'killed nodes go on': [{ fault: () => null }, 'is recorded as active, but', { nemesis: 'kill' }],
+  'paused nodes go on': [{ fault: () => null }, 'kept working', { nemesis: 'pause' }],
   'messages do not suffer on bad links': [
     { fault: () => null },
-    'the messages on its links did not suffer',
+    'the messages on its links were not affected',
     { nemesis: 'link:loss,link:delay' },
   ],
   'faults are not healed': [{ heals: false }, 'is recorded as healed, but', { nemesis: 'kill@one,pause@one' }],
-  'all digests are the same': [{ digest: () => 'abc' }, 'has another state after instance'],
+  'all digests are the same': [{ digest: () => 'abc' }, 'that does not match its log'],
   'nodes are started with quorums that are too small': [
     { nodes: (plan) => ({ ...plan, unsafeQuorums: true, quorums: { ...smallest, nodes: plan.nodes.length } }) },
     'was started with',

@@ -42,7 +42,7 @@ async function convict(
     case 'invalid':
       return { outcome: 'convicted', reason: planting.sentence };
     case 'valid':
-      return { outcome: 'not-convicted', reason: `it passed the copy with this in it: ${planting.sentence}` };
+      return { outcome: 'not-convicted', reason: `it accepted a copy that contained this: ${planting.sentence}` };
     case 'unknown':
       return { outcome: 'not-convicted', reason: verdict.reasons.join(' ') };
   }

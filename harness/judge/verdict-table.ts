@@ -84,7 +84,7 @@ export const verdictTable: readonly VerdictRow[] = [
     find: ({ faultKinds, windows }) =>
       faultKinds.length === 0 || windows.some(isEffective)
         ? []
-        : ['no fault took effect, so nothing was shown about faults'],
+        : ['no fault took effect, so fault tolerance was not tested'],
   },
   {
     name: 'a checker could not decide',
@@ -99,7 +99,9 @@ export const verdictTable: readonly VerdictRow[] = [
     verdict: 'unknown',
     find: ({ selfTests }) =>
       selfTests.flatMap(({ violation, outcome, reason }) =>
-        outcome === 'convicted' ? [] : [`the checker did not prove itself on a planted ${violation}: ${reason}`],
+        outcome === 'convicted'
+          ? []
+          : [`the checker did not pass its self-test with a planted ${violation}: ${reason}`],
       ),
   },
   {
@@ -184,7 +186,7 @@ export const verdictTable: readonly VerdictRow[] = [
     find: ({ lists }) =>
       lists !== null && lists.shown < lists.appends
         ? [
-            `${lists.appends - lists.shown} of ${lists.appends} acknowledged appends were read by no other transaction, so nothing shows that they kept their place`,
+            `${lists.appends - lists.shown} of ${lists.appends} acknowledged appends were never read by another transaction, so their position was not verified`,
           ]
         : [],
   },
@@ -212,7 +214,7 @@ export const verdictTable: readonly VerdictRow[] = [
     verdict: 'unknown',
     find: ({ clocks, windows }) =>
       clocks?.leaseReads === 0 && windows.some((window) => window.kind === 'clock' && isEffective(window))
-        ? ['reads were to lean on leases, and none was served on one while clocks lied']
+        ? ['lease reads were enabled, but none was served while clocks were skewed']
         : [],
   },
   {
@@ -220,10 +222,10 @@ export const verdictTable: readonly VerdictRow[] = [
     verdict: 'unknown',
     find: ({ hostClockMovedMs: movedMs, clocks }) => {
       if (clocks === null) return []; // then the nemesis changed no clocks, and nothing is concluded from them
-      if (movedMs === null) return ["whether the host's clock moved is not on file"];
+      if (movedMs === null) return ["the run did not record whether the host's clock moved"];
       return movedMs > hostClockMovedMaxMs
         ? [
-            `the host's wall clock moved by ${Math.round(movedMs)} ms during the run, over the bound of ${hostClockMovedMaxMs} ms: what clocks showed cannot be put down to the nemesis`,
+            `the host's wall clock moved by ${Math.round(movedMs)} ms during the run, over the limit of ${hostClockMovedMaxMs} ms: clock skew cannot be attributed to the nemesis`,
           ]
         : [];
     },
@@ -232,10 +234,10 @@ export const verdictTable: readonly VerdictRow[] = [
     name: 'recorder lag past its bound',
     verdict: 'unknown',
     find: ({ recorderLagP99Ms: lagMs }) => {
-      if (lagMs === null) return ['how late completions were recorded is not on file'];
+      if (lagMs === null) return ['the recorder lag was not measured'];
       return lagMs > recorderLagMaxMs
         ? [
-            `completions were recorded ${Math.round(lagMs)} ms late (p99), over the bound of ${recorderLagMaxMs} ms: use a quieter machine or a lower --rate`,
+            `completions were recorded ${Math.round(lagMs)} ms late (p99), over the limit of ${recorderLagMaxMs} ms: use a quieter machine or a lower --rate`,
           ]
         : [];
     },
@@ -246,7 +248,7 @@ export const verdictTable: readonly VerdictRow[] = [
     find: ({ hostLoad }) =>
       hostLoad !== null && hostLoad > hostLoadUsual
         ? [
-            `this machine was overloaded: ${Math.round(hostLoad)} tasks wanted each processor. Nodes may stall and faults may take no effect, so that runs end unknown: do less at the same time, or lower --rate and --concurrency`,
+            `this machine was overloaded: ${Math.round(hostLoad)} runnable tasks per CPU. Nodes may stall and faults may have no effect, so runs may end as unknown: reduce other load, or lower --rate and --concurrency`,
           ]
         : [],
   },
@@ -303,7 +305,7 @@ function digestSentences({ digests, system: { hasDigests, nodeCount } }: RunFact
   if (!hasDigests) return [];
   if (digests === null) return ['the state digests of the nodes were not compared'];
   if (digests.length < nodeCount) {
-    return [`${few(digests.length)} of ${nodeCount} nodes told their state digest`];
+    return [`${few(digests.length)} of ${nodeCount} nodes reported their state digest`];
   }
   if (new Set(digests.map(({ applied }) => applied)).size > 1) {
     const instances = digests.map(({ node, applied }) => `${node} ${applied}`).join(', ');

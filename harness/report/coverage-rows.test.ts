@@ -34,6 +34,6 @@ test('the table tells for each fault and target what became of it, and what neve
   expect(neverHappened(coverage)).toEqual([
     'Never happened: partition bridge',
     'Targets never hit: kill on minority, majority',
-    'Not asked for: pause, restart, power, disk, starve, link, clock, quorum, quorums',
+    'Not requested: pause, restart, power, disk, starve, link, clock, quorum, quorums',
   ]);
 });

@@ -30,7 +30,7 @@ export function neverHappened(coverage: readonly FaultCoverage[]): readonly stri
   return [
     ...sentence('Never happened', [...faults], ', '),
     ...sentence('Targets never hit', targets, '; '),
-    ...sentence('Not asked for', [...others], ', '),
+    ...sentence('Not requested', [...others], ', '),
   ];
 }
 

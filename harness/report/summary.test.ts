@@ -29,10 +29,10 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
 
 test('a valid run opens with its verdict, shows its evidence and ends with the line that repeats it', () => {
   const lines = text().trimEnd().split('\n');
-  expect(lines[0]).toBe('VALID: every promise was kept, and the faults were real.');
+  expect(lines[0]).toBe('VALID: all guarantees held, and the faults took effect.');
   expect(lines[1]).toContain('register with fast-flexible, N=3 L=2 R=2 F=3, on process, seed 7');
   expect(lines).toContain('  - kill: 1 of 1 windows were proved effective, and 200 operations succeeded in them.');
-  expect(lines).toContain('  - A stale read, planted in a copy of this history, was convicted.');
+  expect(lines).toContain('  - A stale read planted in a copy of this history was detected.');
   expect(lines.at(-1)).toMatch(/^Reproduce: npx ballotproof run register .* --seed 7 {3}# at 3f2c1aa$/);
 });
 
@@ -43,21 +43,23 @@ test('links that were slow are told', () => {
 test('a conviction comes first, whatever else is missing', () => {
   const convicted = text({ final: null, alarms: [{ node: 'n2', message: 'two values' }] });
   expect(convicted).toMatch(/^INVALID: n2 raised an alarm and stopped: two values\n/);
-  expect(convicted).toContain('What is missing for a proof\n  - the run ended before the final reads');
+  expect(convicted).toContain('Missing evidence\n  - the run ended before the final reads');
 });
 
 test('an unknown run says what was missing', () => {
-  expect(text({ final: null })).toMatch(/^UNKNOWN: nothing was convicted, and nothing is proved: the run ended before/);
+  expect(text({ final: null })).toMatch(
+    /^UNKNOWN: no violation was found, but the run is inconclusive: the run ended before/,
+  );
 });
 
 test('an interrupted run says so', () => {
-  expect(text({ isInterrupted: true })).toContain('seed 7 (interrupted: judged on what there is)');
+  expect(text({ isInterrupted: true })).toContain('seed 7 (interrupted: partial run checked)');
 });
 
 test('clocks that were made to lie are told, with what leaned on them meanwhile', () => {
   const clocks = { greatestSkews: [{ node: 'n2', wallMs: -1250, monotonicMs: 3 }], leaseReads: 812 };
   const told = text({ clocks });
-  expect(told).toContain('  - 812 reads were served on leases in windows in which clocks were proved to lie.');
+  expect(told).toContain('  - 812 lease reads were served in windows with confirmed clock skew.');
   expect(told).toMatch(/^ {2}n2 +-1250 +3$/m);
 });
 

@@ -22,10 +22,14 @@ function nodesOf(system: QuorumSystem, named: readonly string[]): readonly strin
   const known = nodeNames(system);
   if (named.every((node) => known.includes(node))) return known;
   if (system.kind !== 'cardinality') {
-    throw new UsageError(`the file has events of ${named.join(', ')}, but the quorums are of ${known.join(', ')}.`);
+    throw new UsageError(
+      `the file has events from ${named.join(', ')}, but the quorums are defined for ${known.join(', ')}.`,
+    );
   }
   if (named.length > system.nodes) {
-    throw new UsageError(`the file has events of ${named.length} nodes, but the quorums are of ${system.nodes}.`);
+    throw new UsageError(
+      `the file has events from ${named.length} nodes, but the quorums are defined for ${system.nodes}.`,
+    );
   }
   const others = Array.from({ length: system.nodes - named.length }, (_, index) => `silent node ${index + 1}`);
   return [...named, ...others];

@@ -19,7 +19,7 @@ let mistakes: readonly string[] | null = null;
 export function claimVerdicts(run: ClaimedRun): readonly NamedVerdict[] {
   mistakes ??= testJudges(judgeClaims);
   if (mistakes.length === 0) return judgeClaims(run);
-  const reasons = [`the judges of votes are broken: in their test they misjudge ${mistakes.join(', ')}`];
+  const reasons = [`the vote checkers are broken: their self-test gives the wrong verdict for ${mistakes.join(', ')}`];
   return [{ checker: 'votes', verdict: { kind: 'unknown', reasons } }];
 }
 

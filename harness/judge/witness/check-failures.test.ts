@@ -17,8 +17,8 @@ function failedWrite(error: string): readonly Op[] {
 test('a write that timed out and is recorded as fail accuses the clients, not the nodes', () => {
   const [sentence = ''] = checkFailures([...failedWrite('timed out'), ...read], 'my-kv');
   expect(sentence).toContain('1 operation is recorded as never sent, but a client read what was written: operation 1');
-  expect(sentence).toContain('The clients of my-kv may say "fail" only if');
-  expect(checkFailures([...failedWrite('timed out'), ...read], null)[0]).not.toContain('may say');
+  expect(sentence).toContain('The clients of my-kv may report "fail" only if');
+  expect(checkFailures([...failedWrite('timed out'), ...read], null)[0]).not.toContain('may report');
 });
 
 test('a write that the system refused and still executed is left to the checker', () => {

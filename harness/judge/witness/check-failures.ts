@@ -30,7 +30,7 @@ export function checkFailures(ops: readonly Op[], definedSystem: string | null):
   const [first] = shown;
   if (first === undefined) return [];
   const { index, f, error } = first.op;
-  const advice = `. The clients of ${definedSystem} may say "fail" only if an operation certainly had no effect, and have to say "info" after a timeout`;
+  const advice = `. The clients of ${definedSystem} may report "fail" only if an operation definitely had no effect, and must report "info" after a timeout`;
   return [
     `${shown.length === 1 ? '1 operation is' : `${shown.length} operations are`} recorded as never sent, but a client read what was written: operation ${index} (${f}, ${error})${definedSystem === null ? '' : advice}`,
   ];

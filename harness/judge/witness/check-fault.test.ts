@@ -24,6 +24,6 @@ test.each([
   };
   expect(problems(hit)).toEqual([]);
   expect(problems(hit + 1)).toEqual(
-    target === 'n3' ? [] : [`was to hit ${target} of ${nodes} nodes, and hit ${hit + 1}`],
+    target === 'n3' ? [] : [`should have hit ${target} of ${nodes} nodes, but hit ${hit + 1}`],
   );
 });

@@ -10,25 +10,26 @@ export function checkFault(
   { leader, nodes }: Readonly<{ leader: string | null; nodes: number }>,
 ): readonly string[] {
   if (plan.on === 'overlap') {
-    if (fault.kind !== 'overlap' || fault.faults.length !== plan.parts.length) return ['has other faults than planned'];
+    if (fault.kind !== 'overlap' || fault.faults.length !== plan.parts.length)
+      return ['has different faults than planned'];
     return plan.parts.flatMap((part, place) => {
       const one = fault.faults[place];
       return one === undefined ? [] : checkFault(part, one, { leader, nodes });
     });
   }
   if (plan.on === 'nodes' && JSON.stringify(fault) !== JSON.stringify(plan.fault)) {
-    return ['has another fault than the one that was planned'];
+    return ['has a different fault than planned'];
   }
   if (plan.on === 'leader' && (leader === null || !isOn(fault, leader))) {
-    return [`was to hit the leader, and did not hit ${leader ?? 'one'}`];
+    return [`should have hit the leader, but did not hit ${leader ?? 'one'}`];
   }
   const wanted = plan.on === 'nodes' ? sizeOf(plan.target, nodes) : null;
   const hit = 'nodes' in fault ? fault.nodes.length : null;
   if (wanted !== null && hit !== null && hit !== wanted) {
-    return [`was to hit ${plan.on === 'nodes' ? plan.target : ''} of ${nodes} nodes, and hit ${hit}`];
+    return [`should have hit ${plan.on === 'nodes' ? plan.target : ''} of ${nodes} nodes, but hit ${hit}`];
   }
   const link = fault.kind === 'partition' && !oneWay.includes(fault.variant) ? oneWayLink(fault.grudge) : null;
-  return link === null ? [] : [`was to cut links in both directions, and ${link} is cut in one only`];
+  return link === null ? [] : [`should have cut links in both directions, but ${link} is cut in only one`];
 }
 
 /** How many of `nodes` nodes a word on the command line means; null: it names some. */

@@ -34,7 +34,7 @@ test('clients have to use all nodes, and keys more than one', () => {
       reads((place) => `n${(place % 2) + 1}`),
       plan,
     ),
-  ).toEqual(['clients were to use 3 nodes, and used only n1, n2']);
+  ).toEqual(['clients should have used 3 nodes, but used only n1, n2']);
   expect(
     checkHomes(
       reads((_, key) => `n${(key % 3) + 1}`),

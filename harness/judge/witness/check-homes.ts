@@ -23,7 +23,7 @@ export function checkHomes(
   const asked = new Set(invoked.flatMap(({ node }) => node ?? []));
   const wanted = Math.min(nodes.length, concurrency / pipeline);
   if (asked.size > 0 && asked.size < wanted)
-    return [`clients were to use ${wanted} nodes, and used only ${[...asked].join(', ')}`];
+    return [`clients should have used ${wanted} nodes, but used only ${[...asked].join(', ')}`];
   if (!onSharedKeys.includes(workload)) return [];
   const nodesOf = new Map<string, Set<string>>();
   const counts = new Map<string, number>();

@@ -27,10 +27,10 @@ export function checkProcesses(ops: readonly Op[], { concurrency }: Pick<RunPlan
     ...(orphan === undefined
       ? []
       : [
-          `process ${orphan} replaces process ${orphan - concurrency} after an operation with an unknown outcome, which is missing in the history`,
+          `process ${orphan} replaces process ${orphan - concurrency} after an operation with an unknown outcome, which is missing from the history`,
         ]),
     ...(clients < concurrency && operations >= operationsPerClient * concurrency
-      ? [`${concurrency} clients were planned, and only ${clients} are in the history`]
+      ? [`${concurrency} clients were planned, but only ${clients} are in the history`]
       : []),
   ];
 }

@@ -36,7 +36,7 @@ export function checkSchedule(
   return [
     ...[...left]
       .filter((kind) => !kinds.has(kind))
-      .map((kind) => `${kind} was asked for, and the schedule has no such fault`),
+      .map((kind) => `${kind} was requested, but the schedule has no such fault`),
     ...windows.flatMap((window) => (isWhole || window.events.length > 0 ? checkWindow(window, nodes.length) : [])),
   ];
 }
@@ -64,7 +64,7 @@ function checkWindow({ step, number, events }: Window, nodes: number): readonly 
   const injected = events.find((event) => event.phase === 'inject');
   if (injected === undefined) {
     const isMissing = !events.some(({ phase }) => phase === 'no-target');
-    return isMissing ? [`window ${number} was planned, and the history has no fault for it`] : [];
+    return isMissing ? [`window ${number} was planned, but the history has no fault for it`] : [];
   }
   const { fault, leader = null } = injected;
   const proved = events.find((event) => event.phase === 'probe' && event.effective);

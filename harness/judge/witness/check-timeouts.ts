@@ -20,6 +20,6 @@ export function checkTimeouts(
   return first === undefined
     ? []
     : [
-        `${early.length} operations were given up before their ${opTimeoutMs} ms had passed, operation ${first.index} first`,
+        `${early.length} operations were abandoned before their ${opTimeoutMs} ms timeout, starting with operation ${first.index}`,
       ];
 }

@@ -32,7 +32,7 @@ function repeatedValues(invoked: readonly Op[]): readonly string[] {
   if (first === undefined) return [];
   const where = first.key === null ? '' : ` to ${first.key}`;
   return [
-    `${repeated.length} values were written twice, although each was to be unique: ${JSON.stringify(first.value)}${where}`,
+    `${repeated.length} values were written twice, although each should be unique: ${JSON.stringify(first.value)}${where}`,
   ];
 }
 
@@ -40,5 +40,5 @@ function missingKeys(invoked: readonly Op[], { workload, register, append }: Val
   const planned = { register: register.keysInUse, append: append.keysInUse }[workload] ?? 0;
   const used = new Set(invoked.flatMap(keysOf)).size;
   if (used >= planned || invoked.length < operationsPerKey * planned * planned) return [];
-  return [`clients were to use ${planned} keys at a time, and the history has only ${used}`];
+  return [`clients should have used ${planned} keys at a time, but the history has only ${used}`];
 }

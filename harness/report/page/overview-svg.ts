@@ -117,7 +117,7 @@ function countBars(slices: readonly Slice[], x: (ms: number) => number, top: num
   });
   return [
     ...bars,
-    `<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations begun: ok blue, fail grey, unknown orange</text>`,
+    `<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations started: ok blue, fail grey, unknown orange</text>`,
   ];
 }
 

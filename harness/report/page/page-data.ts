@@ -145,7 +145,7 @@ function lanesOf(fault: WindowFault, nodes: readonly string[]): readonly NodeLan
     case 'partition':
       return lanes(
         Object.keys(fault.grudge).filter((node) => (fault.grudge[node] ?? []).length > 0),
-        (node) => `hears nothing from ${(fault.grudge[node] ?? []).join(', ')}`,
+        (node) => `receives nothing from ${(fault.grudge[node] ?? []).join(', ')}`,
       );
     case 'link':
       return lanes(Object.keys(fault.links), () => `bad links: ${fault.variant}`);

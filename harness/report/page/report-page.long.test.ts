@@ -48,7 +48,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
 
   test('of a valid run shows all operations, and those that are chosen', async () => {
     expect(await openRun('register', { timeLimit: '30' })).toBe('valid');
-    expect(await page.locator('h1').innerText()).toMatch(/^VALID every promise was kept/);
+    expect(await page.locator('h1').innerText()).toMatch(/^VALID all guarantees held/);
     const all = await inView();
     expect(all).toBeGreaterThan(1000);
     await page.selectOption('#f', { label: 'write' });

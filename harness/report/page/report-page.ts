@@ -72,8 +72,8 @@ function violationSection(explanation: ExplanationForms | null): readonly string
 const findingsShown = 5;
 
 const headings: Readonly<Record<VerdictKind, string>> = {
-  invalid: 'What convicts it',
-  unknown: 'What is missing for a proof',
+  invalid: 'Violations found',
+  unknown: 'Missing evidence',
   valid: 'Worth knowing',
 };
 
@@ -84,7 +84,7 @@ function findingSections({ verdict: decided, findings }: Judgement): readonly st
     if (sentences.length === 0) return [];
     // A violation often stops the cluster, so that much else is missing.
     return decided === 'invalid' && kind === 'unknown'
-      ? [`<details><summary>Also missing for a proof (${sentences.length})</summary>${list(sentences)}</details>`]
+      ? [`<details><summary>Other missing evidence (${sentences.length})</summary>${list(sentences)}</details>`]
       : [listSection(headings[kind], sentences.slice(0, findingsShown)), ...folded(sentences.slice(findingsShown))];
   });
 }
@@ -105,9 +105,9 @@ function chart(data: PageData): string {
 <label>Process <input id="process" inputmode="numeric"></label><label>Key or value <input id="text" type="search"></label></div>
 <div class="tools"><button id="closer" type="button">Zoom in</button><button id="farther" type="button">Zoom out</button><button id="earlier" type="button">Earlier</button><button id="later" type="button">Later</button><button id="all" type="button">Whole run</button>${hasBlamed ? '<button id="blamed" type="button">The violation</button>' : ''}</div>
 <div id="frame"><canvas id="chart" tabindex="0" role="img" aria-label="Latency of each operation, operations over time, and faults of each node. The list below has the same operations."></canvas><div id="tip" hidden></div></div>
-<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: certainly without effect, orange: unknown${hasBlamed ? ', red: the verdict rests on it' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run.</p>
+<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run.</p>
 <p id="count" aria-live="polite"></p>
-<div id="list" class="scroll" tabindex="0"><table><thead><tr><th>Second</th><th>Process</th><th>Node</th><th>Operation</th><th>Key</th><th>Asked → answered</th><th>Outcome</th><th>ms</th></tr></thead><tbody id="rows"></tbody></table></div>
+<div id="list" class="scroll" tabindex="0"><table><thead><tr><th>Second</th><th>Process</th><th>Node</th><th>Operation</th><th>Key</th><th>Request → response</th><th>Outcome</th><th>ms</th></tr></thead><tbody id="rows"></tbody></table></div>
 </div>`;
 }
 

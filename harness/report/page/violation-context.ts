@@ -21,7 +21,7 @@ export function violationContext(
 
 const clientSentences = {
   invalid: 'Clients: some got answers that contradict each other. These operations are below.',
-  valid: 'Clients: no operation is impossible. The mistake was noticed inside the nodes.',
+  valid: 'Clients: no operation is impossible. The violation was detected inside the nodes.',
   unknown: 'Clients: the checker could not decide whether their answers were right.',
 } as const;
 

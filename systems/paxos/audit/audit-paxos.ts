@@ -74,10 +74,10 @@ export async function auditPaxos(
 }
 
 const unrecordedText =
-  'Nodes record no inputs in a long run. So requests and cut links were not compared with what the nodes received.';
+  'Nodes do not record their inputs in a long run, so requests and cut links were not compared with what the nodes received.';
 
 const shortenedText =
-  'The end of a journal was removed, which no node can notice. So votes were not judged, and only a violation says something about the nodes.';
+  'The end of a journal was removed, which no node can detect. Votes were therefore not checked, and only a violation is conclusive.';
 
 /** For example `fast-flexible, N=5 L=3 R=3 F=4`. */
 export function paxosTitle({

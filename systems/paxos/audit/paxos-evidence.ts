@@ -12,19 +12,19 @@ export function paxosEvidence({ setting, protocol, tight, quorumChanges }: Paxos
     decided,
     ...(quorumChanges.count > 0
       ? [
-          `The quorums were changed ${quorumChanges.count} times, and ${quorumChanges.decided} instances were decided with others than ${systemText(setting)}.`,
+          `The quorums were changed ${quorumChanges.count} times, and ${quorumChanges.decided} instances were decided with quorums other than ${systemText(setting)}.`,
         ]
       : []),
     ...(isTightMeant
       ? [
-          `Tight events: ${tight.classic} classic, ${tight.fast} fast: a decision without a vote to spare, picked up from reports without one to spare.`,
+          `Tight events: ${tight.classic} classic, ${tight.fast} fast: decided by a minimal quorum, then recovered from a minimal set of reports.`,
         ]
       : []),
     ...tight.impossible
       .filter((kind) => tight[kind] === 0)
       .map(
         (kind) =>
-          `With ${systemText(setting)} no decision of a ${kind} round can be kept from the next leader, so none was tested at its bound.`,
+          `With ${systemText(setting)} no decision of a ${kind} round can be hidden from the next leader, so none was tested at its bound.`,
       ),
   ];
 }

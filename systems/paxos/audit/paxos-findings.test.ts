@@ -17,17 +17,17 @@ describe('a run of the built-in node', () => {
     [
       'missing or damaged journal',
       { journalProblems: [{ node: 'n1', problem: 'there is none' }] },
-      'agreement cannot be judged without the journal of n1: there is none',
+      'agreement cannot be checked without the journal of n1: there is none',
     ],
     [
       'no fast decision although fast rounds are on',
       { protocol: nothingFast },
-      'fast rounds are on (N=3 L=2 R=2 F=3), and nothing was decided in one',
+      'fast rounds are on (N=3 L=2 R=2 F=3), but nothing was decided in one',
     ],
     [
       'no tight event although quorum faults were asked for',
       { tight: { ...good.tight, fast: 0 } },
-      'no decision of a fast round came as near to being lost as N=3 L=2 R=2 F=3 permits, so the setting was not tested at its bound',
+      'no decision of a fast round came as close to being lost as N=3 L=2 R=2 F=3 permits, so the setting was not tested at its bound',
     ],
   ])('proves too little with: %s', (row, changes, sentence) => {
     expect(paxosFindings({ ...good, ...changes })).toEqual([{ row, verdict: 'unknown', sentence }]);
@@ -45,13 +45,13 @@ describe('a run of the built-in node', () => {
 test('the evidence tells how often the quorums were changed', () => {
   const quorumChanges = { count: 4, decided: 70 };
   expect(paxosEvidence({ ...good, quorumChanges })).toContain(
-    'The quorums were changed 4 times, and 70 instances were decided with others than N=3 L=2 R=2 F=3.',
+    'The quorums were changed 4 times, and 70 instances were decided with quorums other than N=3 L=2 R=2 F=3.',
   );
 });
 
 test('the evidence names what a setting leaves no room to test', () => {
   const sentence =
-    'With N=3 L=2 R=2 F=3 no decision of a fast round can be kept from the next leader, so none was tested at its bound.';
+    'With N=3 L=2 R=2 F=3 no decision of a fast round can be hidden from the next leader, so none was tested at its bound.';
   const evidence = (fast: number, impossible: readonly 'fast'[]): readonly string[] =>
     paxosEvidence({ ...good, tight: { classic: 5, fast, wanted: ['classic'], impossible } });
   expect(evidence(0, ['fast'])).toContain(sentence);

@@ -10,14 +10,14 @@ const rows: readonly Row[] = [
     name: 'missing or damaged journal',
     find: ({ journalProblems }) =>
       journalProblems.map(
-        ({ node, problem }) => `agreement cannot be judged without the journal of ${node}: ${problem}`,
+        ({ node, problem }) => `agreement cannot be checked without the journal of ${node}: ${problem}`,
       ),
   },
   {
     name: 'no fast decision although fast rounds are on',
     find: ({ setting, protocol }) =>
       usesFastRounds(setting) && protocol.fast === 0
-        ? [`fast rounds are on (${systemText(setting)}), and nothing was decided in one`]
+        ? [`fast rounds are on (${systemText(setting)}), but nothing was decided in one`]
         : [],
   },
   {
@@ -27,7 +27,7 @@ const rows: readonly Row[] = [
         .filter((kind) => tight[kind] === 0)
         .map(
           (kind) =>
-            `no decision of a ${kind} round came as near to being lost as ${systemText(setting)} permits, so the setting was not tested at its bound`,
+            `no decision of a ${kind} round came as close to being lost as ${systemText(setting)} permits, so the setting was not tested at its bound`,
         ),
   },
 ];

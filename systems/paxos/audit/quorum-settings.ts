@@ -71,7 +71,7 @@ export class QuorumSettings {
       for (const event of events) if (event.kind === 'decided') highest = Math.max(highest, event.round);
     const needed = numberOf(highest);
     if (needed > this.changes) {
-      const reason = `Nodes voted after change ${needed} of the quorums, but no trace tells change ${this.changes + 1}.`;
+      const reason = `Nodes voted after change ${needed} of the quorums, but no trace records change ${this.changes + 1}.`;
       return { checker, verdict: { kind: 'unknown', reasons: [reason] } };
     }
     if (this.changes === 0) return null;

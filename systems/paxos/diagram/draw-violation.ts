@@ -36,7 +36,7 @@ export function drawPaxosViolation(
     rowsMax,
     choosesValue: choosesValueIn(plan),
   });
-  const lacks = gaps.length === 0 ? [] : [`The record is not whole: ${[...new Set(gaps)].join('; ')}.`];
+  const lacks = gaps.length === 0 ? [] : [`The record is incomplete: ${[...new Set(gaps)].join('; ')}.`];
   if (diagram === null) {
     const draws = isSimulated ? [`This command draws them: ${command}`] : [];
     return { heading, svg: null, notes: ['The messages of this instance were not recorded.', ...lacks, ...draws] };

@@ -93,11 +93,11 @@ function lifeEvents(
     sent: sent.map(inHostTime),
     lives: [{ node, fromMs, toMs: nowMs + aheadMs, isOrderly: !isKilled }],
     gaps: [
-      ...(differs ? [`${inputs.node} does something else than recorded when its inputs are repeated`] : []),
+      ...(differs ? [`${inputs.node} diverges from the record when its inputs are replayed`] : []),
       ...(isKilled && !differs && traced.length > traces
         ? [`the last moments of ${inputs.node} before a crash are missing`]
         : []),
-      ...(inputs.end === 'full' ? [`the record of ${inputs.node} was full before its end`] : []),
+      ...(inputs.end === 'full' ? [`the record of ${inputs.node} filled up before the end`] : []),
     ],
   };
 }

@@ -63,7 +63,7 @@ describe('a quorum system', () => {
     [
       'is nested too deep',
       `{"system":${'['.repeat(100_000)}${']'.repeat(100_000)}}`,
-      /: the JSON is nested too deep\.$/,
+      /: the JSON is nested too deeply\.$/,
     ],
   ])('that %s is refused in one line with the name of the file', (_what, content, expected) => {
     const path = file(content);

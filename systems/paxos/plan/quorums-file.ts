@@ -39,7 +39,7 @@ function read<Quorums>(fileOrJson: string, name: string, parse: (value: unknown)
     return parse(parseJsonText(text));
   } catch (error) {
     if (error instanceof QuorumSettingError) throw new UsageError(`${name}: ${error.message}.`);
-    if (error instanceof RangeError) throw new UsageError(`${name}: the JSON is nested too deep.`);
+    if (error instanceof RangeError) throw new UsageError(`${name}: the JSON is nested too deeply.`);
     if (error instanceof SyntaxError) throw new UsageError(`${name}: ${oneLine(error.message)}.`);
     throw error;
   }

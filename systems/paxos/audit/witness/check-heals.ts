@@ -25,7 +25,7 @@ export function checkHeals(
       aroundLeader.includes(fault.variant) &&
       isInUse(fault.grudge, lives, { ...time, fromMs: time.fromMs + observedMsMin / 2 }) &&
       !lives.some((each) => hearsAgain(each, fault.grudge, time));
-    const what = isCut ? 'nothing passed the links that were cut' : `${dead.join(', ')} did nothing`;
+    const what = isCut ? 'no message crossed the links that were cut' : `${dead.join(', ')} did nothing`;
     return isCut || dead.length > 0 ? [`window ${window} is recorded as healed, but ${what}`] : [];
   });
 }

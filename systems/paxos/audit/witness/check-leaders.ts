@@ -25,7 +25,7 @@ export async function checkLeaders(
     const ledOnce = before.some(({ node, leads }) => leads && node === leader);
     const other = leadersAt(changes, injectedMs).find(({ node }) => node !== leader);
     if (ledOnce && other === undefined) return [];
-    const whoLed = other === undefined ? 'it had never led' : `${other.node} led`;
+    const whoLed = other === undefined ? 'it had never been the leader' : `${other.node} was the leader`;
     return [`window ${window} is recorded as a fault on the leader ${leader}, but ${whoLed}`];
   });
 }

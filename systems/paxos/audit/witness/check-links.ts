@@ -27,9 +27,9 @@ export function checkLinks(
     const isLasting = isHealed && after !== null && after > sufferingAfterwardsMax;
     return [
       ...(isIdle
-        ? [`window ${window} (link) is recorded as in force, but the messages on its links did not suffer`]
+        ? [`window ${window} (link) is recorded as active, but the messages on its links were not affected`]
         : []),
-      ...(isLasting ? [`window ${window} is recorded as healed, but messages on its links still suffered`] : []),
+      ...(isLasting ? [`window ${window} is recorded as healed, but messages on its links were still affected`] : []),
     ];
   });
 }

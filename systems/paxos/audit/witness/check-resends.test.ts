@@ -28,7 +28,7 @@ function complaints(asked: number, twice: number): readonly string[] {
 test('operations have to arrive as often as planned', () => {
   expect(complaints(count, 50)).toEqual([]);
   expect(complaints(count, 3)).toEqual([
-    '10 % of the operations were to be sent more than once, but the nodes got only 3 of 1000 twice',
+    '10 % of the operations should have been sent more than once, but the nodes got only 3 of 1000 twice',
   ]);
 });
 

@@ -27,7 +27,7 @@ export function checkResends(
   return expected < expectedMin || repeated >= expected * seenFractionMin
     ? []
     : [
-        `${Math.round(resendFraction * 100)} % of the operations were to be sent more than once, but the nodes got only ${repeated} of ${candidates.length} twice`,
+        `${Math.round(resendFraction * 100)} % of the operations should have been sent more than once, but the nodes got only ${repeated} of ${candidates.length} twice`,
       ];
 }
 

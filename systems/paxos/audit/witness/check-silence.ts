@@ -19,13 +19,13 @@ export function checkSilence(
     const sentences = basicFaults(fault).flatMap((basic) => signsOfLife(basic, lives, time));
     return sentences.length === 0
       ? []
-      : [`window ${window} (${fault.kind}) is recorded as in force, but ${sentences.join(', ')}`];
+      : [`window ${window} (${fault.kind}) is recorded as active, but ${sentences.join(', ')}`];
   });
 }
 
 function signsOfLife(fault: BasicFault, lives: readonly TimedLife[], time: Time): readonly string[] {
   if (fault.kind !== 'partition') {
-    return fault.nodes.flatMap((node) => (isActive(lives, node, time) ? [`${node} went on working`] : []));
+    return fault.nodes.flatMap((node) => (isActive(lives, node, time) ? [`${node} kept working`] : []));
   }
   return Object.entries(fault.grudge).flatMap(([to, senders]) =>
     senders.flatMap((from) => (hears(lives, to, from, time) ? [`${to} heard from ${from}`] : [])),

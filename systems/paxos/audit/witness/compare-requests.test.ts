@@ -32,6 +32,6 @@ function compared(recordedAfterMs: number): readonly string[] {
 test('answers that are recorded late make everything look concurrent', () => {
   expect(compared(0.2)).toEqual([]);
   expect(compared(400)).toEqual([
-    '40 operations are recorded to end more than 100 ms after a node answered them: operation 0 (write r0 0)',
+    '40 operations are recorded as ending more than 100 ms after a node answered them: operation 0 (write r0 0)',
   ]);
 });

@@ -38,10 +38,13 @@ export function compareRequests(
     return request !== undefined && !isRequestOf(invoke, request);
   });
   return [
-    ...firstOf(unexplained, (count, first) => `nodes got ${count} commands that are missing in the history: ${first}`),
+    ...firstOf(
+      unexplained,
+      (count, first) => `nodes got ${count} commands that are missing from the history: ${first}`,
+    ),
     ...firstOf(
       changed.map((call) => `${callText(call)} arrived as ${seen.get(call.name)?.request}`),
-      (count, first) => `${count} operations reached the nodes as other ones: ${first}`,
+      (count, first) => `${count} operations reached the nodes with different contents: ${first}`,
     ),
     ...firstOf(
       unseen.length > lostMax ? unseen : [],
@@ -51,7 +54,7 @@ export function compareRequests(
     ...firstOf(
       ended('fail').filter((call) => isWrongFailure(call, seen.get(call.name), { haveAnswers, isWhole })),
       (count, first) =>
-        `${count} operations are recorded as certainly without effect, but a node got them and did not reject them: ${callText(first)}, ${first.end?.error}`,
+        `${count} operations are recorded as definitely failed, but a node got them and did not reject them: ${callText(first)}, ${first.end?.error}`,
     ),
     ...(haveAnswers ? compareAnswers(ended('ok'), seen, isWhole) : []),
     ...(nodes.every(({ clock }) => clock === 'run') ? compareArrivals(all, seen) : []),
@@ -74,7 +77,7 @@ function compareArrivals(calls: readonly Call[], seen: ReadonlyMap<string, Seen>
   return firstOf(
     late.length > ended.length * lateFractionMax ? late : [],
     (count, first) =>
-      `${count} operations are recorded to end more than ${arrivalMsMax} ms after a node answered them: ${callText(first)}`,
+      `${count} operations are recorded as ending more than ${arrivalMsMax} ms after a node answered them: ${callText(first)}`,
   );
 }
 
@@ -97,7 +100,7 @@ function compareNodes(succeeded: readonly Call[], seen: ReadonlyMap<string, Seen
   return firstOf(
     isTooMuch ? [...final, ...elsewhere] : [],
     (_, first) =>
-      `${elsewhere.length} operations reached other nodes than the recorded ones: ${callText(first)} did not reach ${first.invoke.node}`,
+      `${elsewhere.length} operations reached different nodes than recorded: ${callText(first)} did not reach ${first.invoke.node}`,
   );
 }
 
@@ -117,8 +120,7 @@ function compareAnswers(
     ),
     ...firstOf(
       known.filter(({ call, firstMs }) => firstMs + roundingMs < call.invoke.timeNs / 1e6),
-      (count, { call }) =>
-        `${count} operations reached a node before the time at which they are recorded to begin: ${callText(call)}`,
+      (count, { call }) => `${count} operations reached a node before their recorded start time: ${callText(call)}`,
     ),
     ...firstOf(
       known.filter(({ call, answers }) => {
@@ -127,7 +129,7 @@ function compareAnswers(
         );
         return Number.isFinite(atMs) && atMs > (call.end?.timeNs ?? 0) / 1e6 + roundingMs;
       }),
-      (count, { call }) => `${count} operations are recorded to end before a node answered them: ${callText(call)}`,
+      (count, { call }) => `${count} operations are recorded as ending before a node answered them: ${callText(call)}`,
     ),
   ];
 }

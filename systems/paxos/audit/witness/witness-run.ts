@@ -51,7 +51,7 @@ export async function witnessRun(
   const log = replayLog(traces, new Set(digests?.map(({ applied }) => applied)));
   const doubts = (digests ?? [])
     .filter(({ applied, digest }) => (log?.digests.get(applied) ?? digest) !== digest)
-    .map(({ node, applied }) => `${node} has another state after instance ${applied} than its log gives`);
+    .map(({ node, applied }) => `${node} has a state after instance ${applied} that does not match its log`);
   const contradictions =
     usesFastRounds(quorums) === protocol.startsWith('fast')
       ? []
