@@ -125,7 +125,7 @@ describe('what makes no sense is refused in one line', () => {
     [{ reads: 'remote' }, '--reads "remote" is unknown'],
     [{ workload: 'register,banks' }, '--workload register,banks: "banks" is unknown; did you mean "bank"?'],
     [{ workload: 'bank,bank' }, '--workload bank,bank names bank twice.'],
-    [{ workload: 'bank,set', concurrency: '1' }, '--concurrency 1: each of the 2 workloads needs a client of its own.'],
+    [{ workload: 'bank,set', concurrency: '1' }, '--concurrency 1: each of the 2 workloads needs its own client.'],
     [{ values: 'odd' }, '--values "odd" is unknown'],
     [
       { workload: 'append', values: 'repeated' },

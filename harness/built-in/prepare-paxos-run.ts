@@ -16,9 +16,7 @@ export function preparePaxosRun(scenario: string, asked: AskedPaxosRun): PaxosRu
   const workloads = plan.workload.split(',').length;
   const takesSnapshots = plan.scenario === 'long' && plan.environment !== 'sim';
   if (plan.concurrency >= workloads) return { ...plan, ...(takesSnapshots && { takesSnapshots }) };
-  throw new UsageError(
-    `--concurrency ${plan.concurrency}: each of the ${workloads} workloads needs a client of its own.`,
-  );
+  throw new UsageError(`--concurrency ${plan.concurrency}: each of the ${workloads} workloads needs its own client.`);
 }
 
 function planned(given: Partial<AskedPaxosRun>): PlannedSystem<PaxosPlan> {

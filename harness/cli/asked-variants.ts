@@ -6,9 +6,9 @@ export type VariantOptions = Readonly<{ votes?: string; recovery?: string; first
 
 /** The flags and help texts of these options; each help text still lacks the default. */
 export const variantFlags: readonly (readonly [name: keyof VariantOptions, flags: string, help: string])[] = [
-  ['votes', '--votes <to>', 'who hears of the votes in fast rounds: proposer, or everybody'],
+  ['votes', '--votes <to>', 'recipients of fast-round votes: proposer, or everybody'],
   ['recovery', '--recovery <how>', 'how collisions are recovered: coordinated, new-round or uncoordinated'],
-  ['firstLeader', '--first-leader <how>', 'elected, or first-node, which leads at once'],
+  ['firstLeader', '--first-leader <how>', 'elected, or first-node, which leads from the start'],
 ];
 
 /** The variants that were given. @throws UsageError with one line for the first invalid one */

@@ -18,7 +18,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .optionsGroup('History files:')
     .option('--model <name>', 'data model, see below (default: inferred from the operations)')
     .option('--format <name>', 'file format, see below (default: auto, detected from the first bytes)')
-    .option('--by-key', 'values are [key, value] pairs; check each key alone (default: if all values are pairs)')
+    .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if all values are pairs)')
     .option(
       '--initial <json>',
       'initial registers or bank accounts, such as {"x": 0} (default: null; bank: first read)',
@@ -42,13 +42,13 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     )
     .option(
       '--unwritten-reads <how>',
-      'register reads of a value that nobody wrote: initial-state (one such value may be the initial one of its key), ' +
+      'register reads of a value that was never written: initial-state (one such value may be the initial one of its key), ' +
         'garbage-read (an anomaly) or ignored (as in Elle) (default: initial-state)',
     )
     .option('--linearizable-keys', 'assume that each register is linearizable, to order its versions')
     .option('--sequential-keys', 'assume that the versions of each register follow the order of each process')
     .option('--wfr-keys', 'assume that a transaction which reads and writes a register writes the later version')
-    .optionsGroup('Votes of your own implementation of Paxos:')
+    .optionsGroup('Votes from your own Paxos implementation:')
     .option('--claims <file>', 'file with the promises, votes and choices of all nodes, see docs/claims.md')
     .option('--quorums <N/L/R/F or file>', 'the quorums that the claims are checked against')
     .addHelpText('after', checkHelp)
@@ -71,7 +71,7 @@ export async function checkCommand(path: string | undefined, options: CheckComma
     const { checkClaimsFile } = await import('./check-claims-file.ts');
     return checkClaimsFile(claims, quorums, { isJson: options.json === true });
   }
-  if (path === undefined) throw new UsageError('name a run directory or a history file, or give --claims.');
+  if (path === undefined) throw new UsageError('specify a run directory or a history file, or use --claims.');
   if (claims !== undefined || quorums !== undefined) {
     throw new UsageError(`--${claims === undefined ? 'quorums' : 'claims'} cannot be combined with ${path}.`);
   }
@@ -92,6 +92,6 @@ function isRun(path: string): boolean {
   try {
     return statSync(path).isDirectory() && (existsSync(join(path, 'plan.json')) || historyInStore(path) === null);
   } catch {
-    throw new UsageError(`${path} does not exist; name a run directory or a history file.`);
+    throw new UsageError(`${path} does not exist; specify a run directory or a history file.`);
   }
 }

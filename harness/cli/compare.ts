@@ -15,7 +15,7 @@ export async function compareCommand(
 ): Promise<number> {
   const nights = [one, other].flatMap((directory) => readNight(directory) ?? []);
   if (nights.length === 1)
-    throw new UsageError(`only one of ${one} and ${other} is a finished night; name two nights or two runs.`);
+    throw new UsageError(`only one of ${one} and ${other} is a finished night; specify two nights or two runs.`);
   if (nights.length === 2) return printNights([one, other], compareNights(nights), json === true);
   const runs = await Promise.all([one, other].map(readRun));
   const [first, second] = runs;
@@ -51,7 +51,7 @@ async function readRun(
 ): Promise<Readonly<{ ops: Awaited<ReturnType<typeof readHistory>>['ops']; results: RunResults | undefined }>> {
   const files = runFiles(directory);
   if (!existsSync(files.history))
-    throw new UsageError(`${directory} is not a run; name a directory such as store/latest.`);
+    throw new UsageError(`${directory} is not a run; specify a directory such as store/latest.`);
   const { ops } = await readHistory(files.history);
   return { ops, results: readJson(files.results) as RunResults | undefined };
 }

@@ -20,9 +20,13 @@ test.each<readonly [Capabilities, readonly string[], string]>([
   [
     withoutClocks,
     ['kill', 'clock:bump'],
-    'environment "process" has no faults "clock:bump" here: they need libfaketime: apt-get install libfaketime.',
+    'environment "process" does not support "clock:bump" faults on this machine: they need libfaketime: apt-get install libfaketime.',
   ],
-  [withoutClocks, ['starve:files'], 'environment "process" has no faults "starve:files" here: it takes root.'],
+  [
+    withoutClocks,
+    ['starve:files'],
+    'environment "process" does not support "starve:files" faults on this machine: it takes root.',
+  ],
   [{ ...withoutClocks, available: false }, [], 'environment "process" cannot be used here: Run on Linux.'],
 ])('a missing capability is refused in one line, with the remedy', (capabilities, faultKinds, message) => {
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(UsageError);

@@ -51,7 +51,8 @@ export function refuseMissingFaults(
   if (!available) throw new UsageError(`environment "${name}" cannot be used here: ${remedies.join(' ')}`);
   for (const fault of faults) {
     const reason = missing[fault] ?? missing[fault.split(':')[0] ?? ''];
-    if (reason !== undefined) throw new UsageError(`environment "${name}" has no faults "${fault}" here: ${reason}.`);
+    if (reason !== undefined)
+      throw new UsageError(`environment "${name}" does not support "${fault}" faults on this machine: ${reason}.`);
   }
 }
 

@@ -154,7 +154,7 @@ describe('a file for what is wrong', () => {
       expect(await check(history, ...args)).toMatchObject({
         status: 254,
         stdout: '',
-        stderr: expect.stringMatching(/Name (another file|two files)/),
+        stderr: expect.stringMatching(/Choose a different file|Use two different files/),
       });
     }
     expect(readFileSync(history, 'utf8')).toBe(content);

@@ -18,7 +18,7 @@ export function assertWritable(input: string, { html, minimal }: ExplanationFile
   for (const { flag, file } of asked) {
     if (file === undefined) continue;
     if (isSameFile(file, input))
-      throw new UsageError(`${flag}: ${file} is the history file itself. Name another file.`);
+      throw new UsageError(`${flag}: ${file} is the history file itself. Choose a different file.`);
     try {
       accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
     } catch (error) {
@@ -27,7 +27,7 @@ export function assertWritable(input: string, { html, minimal }: ExplanationFile
     if (existsSync(file) && statSync(file).isDirectory()) throw unwritable(flag, file);
   }
   if (html !== undefined && minimal !== undefined && isSameFile(html, minimal))
-    throw new UsageError(`--html and --minimal name the same file, ${html}. Name two files.`);
+    throw new UsageError(`--html and --minimal name the same file, ${html}. Use two different files.`);
 }
 
 /** Writes the files. Returns a line for each that says whether it was written, or why not. @throws UsageError */
@@ -63,8 +63,9 @@ export function writeExplanation(
   ];
 }
 
-const noPicture = 'this kind of violation has a page but no picture: name a file that does not end in .svg';
-const noEdn = 'a history without a real-time order cannot be written as EDN: name a file that does not end in .edn';
+const noPicture = 'this kind of violation has a page but no picture: choose a file name that does not end in .svg';
+const noEdn =
+  'a history without a real-time order cannot be written as EDN: choose a file name that does not end in .edn';
 
 /** `otherEnding`: an explanation exists, but not in the format of this file extension. */
 function nothingFor(flag: string, file: string, kind: VerdictKind, otherEnding: string | null): string {
@@ -79,7 +80,7 @@ function nothingFor(flag: string, file: string, kind: VerdictKind, otherEnding: 
 }
 
 function unwritable(flag: string, file: string, cause?: unknown): UsageError {
-  return new UsageError(`${flag}: ${file} cannot be written. Name a file in an existing directory.`, { cause });
+  return new UsageError(`${flag}: ${file} cannot be written. Choose a path in an existing directory.`, { cause });
 }
 
 /** Compares existing files by inode, so that links are recognised, and others by name. */

@@ -27,11 +27,11 @@ export function addFindings(command: Command, end: (status: number) => void): vo
 }
 
 const help = `
-Each finding was published about a database. It is run as published, which has to be convicted, and then as its control, with the
-configuration that is right, which has to stay valid. A run that ends unknown has proved nothing and is repeated once.
+Each finding was published about a database. It is run as published, where the violation must be detected, and then as a control
+with the correct configuration, which must stay valid. A run that ends as unknown is inconclusive and is repeated once.
 
-Exit status: 0 every finding was convicted and every control valid, 1 a control was convicted, 2 a finding did not show, or a run
-proved too little, 254 wrong usage, 255 Ballotproof itself failed.
+Exit status: 0 every finding was detected and every control valid, 1 a control was invalid, 2 a finding did not appear, or a run
+was inconclusive, 254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof findings etcd-stale-reads`;
 
 /** Lists the findings, or reproduces those that `name` means. Returns the exit status. */
@@ -120,7 +120,7 @@ function reportText(finding: Finding, { name, shown, controls }: FindingReport):
   const valid = controls.filter(({ verdict }) => verdict === 'valid');
   const [first] = convicted;
   const lines = [
-    `${name}: convicted in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
+    `${name}: detected in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
     `  ${finding.sentence}`,
     ...(first === undefined ? [] : [`  ${first.sentence}`]),
     `  Control: ${finding.controlSentence}`,

@@ -37,7 +37,7 @@ function withHelpLast(argv: readonly string[]): string[] {
 
 /** Commander puts its suggestion on a second line; Ballotproof prints errors on one line. */
 function usageLine({ message, code }: CommanderError): string {
-  if (code === 'commander.help') return 'name a command; run "ballotproof --help".';
+  if (code === 'commander.help') return 'no command given; run "ballotproof --help".';
   return message.replace(/^error: /, '').replaceAll(/\s*\n\s*/g, ' ');
 }
 
@@ -74,7 +74,7 @@ export function commandLine(end: (status: number) => void): Command {
   addWhenNamed(
     program,
     'systems',
-    'list the systems that can be tested, and write and check a definition of your own',
+    'list the systems that can be tested, and write and check your own definition',
     async (systems) => (await import('./systems/commands.ts')).addSystems(systems, end),
   );
   addWhenNamed(
@@ -83,7 +83,7 @@ export function commandLine(end: (status: number) => void): Command {
     'reproduce published findings on databases, each with a control',
     async (findings) => (await import('./findings.ts')).addFindings(findings, end),
   );
-  addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and tell what is new', async (nightly) =>
+  addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and report what is new', async (nightly) =>
     (await import('./nightly-options.ts')).addNightly(nightly, end),
   );
   program

@@ -6,21 +6,21 @@ import { mergeCommand, type NightlyOptions, nightlyCommand } from './nightly.ts'
 export function addNightly(nightly: Command, end: (status: number) => void): void {
   nightly
     .argument('<file>', 'the suite, a YAML file; docs/nightly.md describes it')
-    .option('--time-limit <time>', 'time for everything, such as 15m or 2h; replaces that of the file')
+    .option('--time-limit <time>', 'total time limit, such as 15m or 2h; overrides the one in the file')
     .option('--shard <k/n>', 'run only the k-th of n parts of the tests, such as 3/16')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText(
       'after',
       `
-Exit status: 0 nothing that somebody has to look at, 1 something new, 2 nothing was proved, or interrupted (the same command
+Exit status: 0 nothing needs attention, 1 something new, 2 nothing was proved, or interrupted (the same command
 continues), 254 wrong usage.
 Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     )
     .action(async (file: string, options: NightlyOptions) => end(await nightlyCommand(file, options)));
   nightly
     .command('merge <stores...>')
-    .description('join the last nights of all shards')
+    .description('merge the latest nights of all shards')
     .configureHelp({ showGlobalOptions: true })
     .addHelpText('after', '\nExample: ballotproof nightly merge part-1/store part-2/store')
     .action((stores: readonly string[]) => end(mergeCommand(stores, nightly.opts<NightlyOptions>())));

@@ -78,7 +78,7 @@ describe('a system of processes', () => {
   });
 
   test.each([
-    ['docker', 'names no image, such as "dockerfile: ./small"; use --environment process.'],
+    ['docker', 'specifies no image, such as "dockerfile: ./small"; use --environment process.'],
     ['sim', 'sim runs only the built-in node'],
   ])('is not run in the environment %s', async (environment, sentence) => {
     const { status, stderr } = await run(command, '--environment', environment);

@@ -19,9 +19,9 @@ test('a finding and its control run by turns, and what ends unknown is repeated 
   expect(said).toEqual([
     'try 1 of 2',
     'control 1 of 2',
-    'control 1 of 2 once more, because it ended unknown',
+    'control 1 of 2 again, because it ended as unknown',
     'try 2 of 2',
-    'try 2 of 2 once more, because it ended unknown',
+    'try 2 of 2 again, because it ended as unknown',
     'control 2 of 2',
   ]);
 });

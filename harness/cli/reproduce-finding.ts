@@ -33,7 +33,7 @@ export async function reproduceFinding(
     say(text, isControl);
     const first = await tryOnce(isControl);
     if (first.verdict !== 'unknown' || signal.aborted) return first;
-    say(`${text} once more, because it ended unknown`, isControl);
+    say(`${text} again, because it ended as unknown`, isControl);
     return { ...(await tryOnce(isControl)), repeated: first.sentence };
   };
   const shown: Try[] = [];

@@ -68,7 +68,7 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
     ['--zones <zones>', 'groups of nodes that faults can hit: a=n1,n2;b=n3, or their sizes: 2,1'],
     [
       '--mutant <name>',
-      'break one rule in every node; "ballotproof mutants --help" lists those of the protocol, docs/running.md those of the data',
+      'break one rule in every node; "ballotproof mutants --help" lists the protocol mutants, docs/running.md the data mutants',
     ],
   ],
   Quorums: [
@@ -104,7 +104,7 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
     ['--op-timeout <seconds>', 'timeout of an operation; its outcome then counts as unknown', runDefaults.opTimeout],
     [
       '--consistency <model>',
-      'model that the transactions of append have to satisfy, as in "ballotproof check" (default: what the system promises)',
+      'model that append transactions must satisfy, as in "ballotproof check" (default: what the system promises)',
     ],
     ['--values <kind>', 'values written to registers: unique per key, or repeated', runDefaults.values],
     [
@@ -130,7 +130,7 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
 };
 
 const runHelp = `
-Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Those joined by + overlap:
+Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap:
 ${faultWords.map((kind) => `  ${kind.padEnd(10)} ${inLines(faultVariants[kind], 13).trimStart()}`.trimEnd()).join('\n')}
 Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
 

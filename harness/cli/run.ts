@@ -163,7 +163,8 @@ async function inDefaultEnvironment(tests: readonly PlannedTest[]): Promise<read
 async function environmentFor({ plan, system }: PlannedTest): Promise<Readonly<{ name: string; reason: string }>> {
   if (plan.system === undefined) return defaultEnvironment();
   const { name: title } = plan.system;
-  if (system.container === undefined) return { name: 'process', reason: `the definition of ${title} names no image` };
+  if (system.container === undefined)
+    return { name: 'process', reason: `the definition of ${title} specifies no image` };
   const found = await defaultEnvironment();
   if (found.name === 'docker' || system.process !== undefined) return found;
   throw new UsageError(`${title} runs in containers only, and ${found.reason}`);

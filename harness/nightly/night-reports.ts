@@ -34,7 +34,7 @@ function testCase(record: NightRecord, known: ReadonlySet<string>): string {
     return `${open}><error message="${message}" type="failed">${escapedXml(reproduce)}</error></testcase>`;
   if (verdict === 'unknown' || known.has(fingerprint ?? ''))
     return `${open}><skipped message="${message}"/></testcase>`;
-  const why = kind === 'control' ? 'the control was not convicted' : message;
+  const why = kind === 'control' ? 'the control was not detected' : message;
   return `${open}><failure message="${why}" type="${fingerprint ?? verdict}">${escapedXml(reproduce)}</failure></testcase>`;
 }
 
@@ -126,7 +126,7 @@ function countsText(records: readonly NightRecord[]): string {
   const count = (verdict: string): number =>
     records.filter((record) => record.verdict === verdict && record.kind !== 'control').length;
   const controls = records.filter(({ kind }) => kind === 'control');
-  return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter(({ verdict }) => verdict === 'invalid').length} of ${controls.length} controls convicted`;
+  return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter(({ verdict }) => verdict === 'invalid').length} of ${controls.length} controls detected`;
 }
 
 function seconds(ms: number): string {

@@ -49,7 +49,7 @@ export type Shard = Readonly<{ part: number; parts: number }>;
 
 /** The verdicts of a night, each with that of a run that has the same exit status. */
 export const nightVerdicts = {
-  green: { kind: 'valid', sentence: 'nothing that somebody has to look at' },
-  red: { kind: 'invalid', sentence: 'somebody has to look at this' },
-  unknown: { kind: 'unknown', sentence: 'no test came to a verdict; give the night more time or a quieter machine' },
+  green: { kind: 'valid', sentence: 'nothing needs attention' },
+  red: { kind: 'invalid', sentence: 'this needs attention' },
+  unknown: { kind: 'unknown', sentence: 'no test reached a verdict; give the night more time or a quieter machine' },
 } as const;

@@ -27,9 +27,10 @@ export function readShards(
 ): Readonly<{ suitePath: string; records: readonly NightRecord[] }> {
   const nights = stores.map((path) => {
     const files = NightFiles.last(resolve(path));
-    if (files === null) throw new UsageError(`${path} has no night; name the --store of a shard.`);
+    if (files === null) throw new UsageError(`${path} has no night; specify the --store of a shard.`);
     const { summary, suitePath } = files;
-    if (summary === null) throw new UsageError(`the night in ${path} is not finished; its command continues it.`);
+    if (summary === null)
+      throw new UsageError(`the night in ${path} is not finished; rerun its command to continue it.`);
     return { path, summary, suitePath };
   });
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));
@@ -45,6 +46,6 @@ function refuseMissing(shards: readonly Shard[]): void {
   const parts = shards[0]?.parts ?? 0;
   for (let part = 1; part <= parts; part += 1) {
     if (shards.some((shard) => shard.part === part && shard.parts === parts)) continue;
-    throw new UsageError(`shard ${part}/${parts} is missing; name the stores of all shards.`);
+    throw new UsageError(`shard ${part}/${parts} is missing; specify the stores of all shards.`);
   }
 }

@@ -55,7 +55,7 @@ test.each([
   ['tests:\n  - command: run {what}', '{what} has no values'],
   ['tests:\n  - command: run register\n    what: [a]', 'nightly.yaml:3: the command has no {what}'],
   ['tests: [run register]\nknown: [{ ticket: A }]', '"fingerprint" is missing'],
-  ['tests: [run register]\nknown: [{ fingerprint: a, until: soon }]', '"soon" is no date'],
+  ['tests: [run register]\nknown: [{ fingerprint: a, until: soon }]', '"soon" is not a date'],
   ['test: []', 'unknown key "test"; did you mean "tests"?'],
 ])('a mistake is refused with its line: %j', (text, why) => {
   expect(() => read(text)).toThrow(why);

@@ -74,7 +74,7 @@ function combinations(item: YamlValue): readonly SuiteTest[] {
     const placeholder = `{${name}}`;
     if (!texts[0]?.includes(placeholder)) throw value.error(`the command has no ${placeholder}.`);
     texts = texts.flatMap((text) => value.texts().map((word) => text.replaceAll(placeholder, word)));
-    if (texts.length > combinationsMax) throw value.error(`these are more than ${combinationsMax} combinations.`);
+    if (texts.length > combinationsMax) throw value.error(`there are more than ${combinationsMax} combinations.`);
   }
   const left = /\{[\w-]+\}/.exec(texts[0] ?? '')?.[0];
   if (left !== undefined)
@@ -95,10 +95,9 @@ function commandIn(value: YamlValue): string {
 function knownFinding(item: YamlValue): KnownFinding {
   const fields: Fields = item.fields(['fingerprint', 'ticket', 'until']);
   const fingerprint = fields.get('fingerprint');
-  if (fingerprint === undefined)
-    throw item.error('"fingerprint" is missing: the one that the page of the night shows.');
+  if (fingerprint === undefined) throw item.error('"fingerprint" is missing: copy it from the nightly report page.');
   const until = fields.get('until');
   if (until !== undefined && !/^\d{4}-\d{2}-\d{2}$/.test(until.text()))
-    throw until.error(`"${until.text()}" is no date; write 2027-01-31.`);
+    throw until.error(`"${until.text()}" is not a date; use the form 2027-01-31.`);
   return { fingerprint: fingerprint.text(), ticket: fields.get('ticket')?.text() ?? '', until: until?.text() ?? null };
 }

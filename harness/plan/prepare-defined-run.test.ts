@@ -82,7 +82,7 @@ describe('nodes that are defined elsewhere', () => {
     [{ linkDelay: '5' }, ['a', 'b'], 'its links cannot be delayed'],
     [{ nemesis: 'link' }, ['a', 'b', 'c'], 'its packets cannot be relayed'],
     [{ nemesis: 'power' }, ['a'], 'without disks that could fail'],
-    [{ workload: 'append' }, ['a'], 'may have data of earlier runs; remove it in "prepare"'],
+    [{ workload: 'append' }, ['a'], 'may contain data from earlier runs; remove it in "prepare"'],
   ])('%o with nodes %o is refused in one line', (asked, nodes, sentence) => {
     expect(() => plan(asked, [...nodes])).toThrow(UsageError);
     expect(() => plan(asked, [...nodes])).toThrow(sentence);

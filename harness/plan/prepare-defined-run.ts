@@ -46,7 +46,7 @@ function planned(
   const set = chosenSettings(given.set ?? [], definition, name);
   const hasLeader = leader !== undefined;
   if (!hasLeader && /@leader\b/.test(given.nemesis ?? '')) {
-    throw new UsageError(`--nemesis: ${name} does not tell who leads, so no fault can aim at the leader.`);
+    throw new UsageError(`--nemesis: ${name} does not report its leader, so faults cannot target the leader.`);
   }
   refuseOldData(given.workload, { name, definition });
   refuseEnvironment(given.environment, { name, definition });
@@ -78,7 +78,7 @@ function planned(
     simulatedNodesMax: null,
     refusedFaults: {
       clock: `the clocks of ${name} cannot be changed`,
-      quorum: `${name} has no quorums that could be chosen`,
+      quorum: `${name} has no configurable quorums`,
       ...(foreign !== null && {
         link: `the networks of ${name} are defined elsewhere, so its packets cannot be relayed`,
       }),
@@ -86,7 +86,7 @@ function planned(
         link: `only packets between containers can be relayed; run ${name} with --environment docker`,
       }),
       ...diskRefusals(data, foreign === null ? null : `the nodes of ${name} are defined elsewhere`, name),
-      ...(isProcess && sameForDisks(`processes of ${name} have no disks of their own; use --environment docker`)),
+      ...(isProcess && sameForDisks(`processes of ${name} have no dedicated disks; use --environment docker`)),
     },
     workloads: Object.keys(workloads),
     without,
@@ -122,7 +122,7 @@ function diskRefusals(
   name: string,
 ): Pick<NonNullable<PlannedSystem<unknown>['refusedFaults']>, 'power' | 'disk'> {
   if (foreign !== null) return sameForDisks(`${foreign}, without disks that could fail`);
-  return data.length === 0 ? sameForDisks(`the definition of ${name} does not name its data directories`) : {};
+  return data.length === 0 ? sameForDisks(`the definition of ${name} does not list its data directories`) : {};
 }
 
 function sameForDisks(reason: string): Readonly<{ power: string; disk: string }> {
@@ -155,7 +155,7 @@ function refuseEnvironment(
   }
   if (environment === 'docker' && !canRunInContainers(definition)) {
     throw new UsageError(
-      `--environment docker: the definition of ${name} names no image, such as "dockerfile: ./${name}"; use --environment process.`,
+      `--environment docker: the definition of ${name} specifies no image, such as "dockerfile: ./${name}"; use --environment process.`,
     );
   }
 }
@@ -167,7 +167,7 @@ function refuseOldData(
 ): void {
   if (definition.containers === undefined || definition.prepare !== undefined || workload === 'register') return;
   throw new UsageError(
-    `--workload ${workload}: the containers of ${name} may have data of earlier runs; remove it in "prepare" of the definition.`,
+    `--workload ${workload}: the containers of ${name} may contain data from earlier runs; remove it in "prepare" of the definition.`,
   );
 }
 
@@ -181,7 +181,7 @@ function asDefined(nodes: readonly string[], given: Partial<AskedDefinedRun>): r
   if (nodes.length > nodesMax) throw new UsageError(`a cluster has at most ${nodesMax} nodes, not ${nodes.length}.`);
   if (!nodes.includes(clientsSender)) return nodes;
   throw new UsageError(
-    `a node cannot be called "${clientsSender}", which means the clients; rename it, or leave it out with "services".`,
+    `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
   );
 }
 

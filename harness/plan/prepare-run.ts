@@ -174,14 +174,14 @@ function consistencyOf(
 function refuseFaults(schedule: RunPlan['schedule'], { refusedFaults = {} }: PlannedSystem<unknown>): void {
   for (const kind of new Set(schedule.flatMap(({ plan }) => kindsIn(plan)))) {
     const reason = refusedFaults[kind];
-    if (reason !== undefined) throw new UsageError(`--nemesis: no ${kind} faults here: ${reason}.`);
+    if (reason !== undefined) throw new UsageError(`--nemesis: ${kind} faults are not supported here: ${reason}.`);
   }
 }
 
 function resendFraction(text: string, { canResend }: PlannedSystem<unknown>): number {
   const fraction = decimalNumber('--resend', text, { min: 0, max: 100, unit: 'percent' }) / 100;
   if (canResend || fraction === 0) return fraction;
-  throw new UsageError('--resend: the system would perform an operation twice that is sent twice.');
+  throw new UsageError('--resend: the system would execute a resent operation twice.');
 }
 
 /** Clients per register: enough for overlapping operations, but few enough to keep the checker's search small. */

@@ -22,12 +22,12 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'counter',
-    description: 'counters that lose no increment and repeat none',
+    description: 'counters that never lose or repeat an increment',
     options: { workload: 'counter' },
   },
   {
     name: 'bank',
-    description: 'transfers between accounts; the total never changes, and no account gets below zero',
+    description: 'transfers between accounts; the total never changes, and no account goes below zero',
     options: { workload: 'bank' },
   },
   {
@@ -37,22 +37,22 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'queue',
-    description: 'elements that must all come out of a queue, in their order',
+    description: 'elements that must all come out of a queue in order',
     options: { workload: 'queue' },
   },
   {
     name: 'lock',
-    description: 'a lock that one client at a time may have, with tokens that only rise',
+    description: 'a lock held by one client at a time, with increasing tokens',
     options: { workload: 'lock' },
   },
   {
     name: 'unique-ids',
-    description: 'identifiers of which none is given twice',
+    description: 'identifiers that are never issued twice',
     options: { workload: 'unique-ids' },
   },
   {
     name: 'monotonic',
-    description: 'clients that change nodes and never see less than before',
+    description: 'clients that switch nodes and never see older state',
     options: { workload: 'monotonic' },
   },
   {

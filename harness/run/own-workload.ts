@@ -48,7 +48,7 @@ async function verdictOf(judge: HistoryJudge, ops: readonly Op[]): Promise<Histo
     ? {
         kind: 'valid',
         model: 'function',
-        evidence: [`${ofClients.length} lines of the history are as they should be.`],
+        evidence: [`${ofClients.length} lines of the history passed the check.`],
       }
     : { kind: 'invalid', model: 'function', evidence: wrong };
 }

@@ -33,7 +33,7 @@ test('runs that begin in the same second share nothing', () => {
 
 test('a store that cannot be written is one clear error', () => {
   writeFileSync(join(storeDirectory, 'register'), 'not a directory');
-  expect(open).toThrow(`cannot make a run in ${storeDirectory}; choose another --store.`);
+  expect(open).toThrow(`cannot create a run in ${storeDirectory}; choose another --store.`);
 });
 
 test('a missing file reads as undefined, a broken one is an error that names it', () => {

@@ -74,9 +74,13 @@ export function openRun({ storeDirectory, plan, startedAt }: OpenRunRequest): St
     pointLatest(resolve(storeDirectory), directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {
-    throw new OperatingError('STORE_NOT_WRITABLE', `cannot make a run in ${storeDirectory}; choose another --store.`, {
-      cause: error,
-    });
+    throw new OperatingError(
+      'STORE_NOT_WRITABLE',
+      `cannot create a run in ${storeDirectory}; choose another --store.`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 

@@ -23,14 +23,14 @@ export const historyMatchers = {
 
 /** A history that could not be decided matches neither `expect` nor `expect(…).not`. `options`: those of `check`. */
 function matched(verdict: HistoryVerdict, options: string): Matched {
-  if (verdict.kind === 'unknown') throw new Error(`The history could not be judged: ${verdict.reasons.join(' ')}`);
+  if (verdict.kind === 'unknown') throw new Error(`The history could not be checked: ${verdict.reasons.join(' ')}`);
   const { kind, model, evidence, explanations = [] } = verdict;
   const minimal = explanationForms(explanations)?.minimal ?? [];
   return {
     pass: kind === 'valid',
     message: () =>
       kind === 'valid'
-        ? `The history is valid as ${model}, and should not be.`
+        ? `The history is valid as ${model}, but should not be.`
         : [
             `The history is invalid as ${model}:`,
             ...evidence.map((sentence) => `  - ${sentence}`),

@@ -43,7 +43,7 @@ test('histories of objects are linearizable, or the operations that contradict e
   expect(() => expect(reading(null)).toBeLinearizable('register')).toThrow(
     /contradicts write 1[\s\S]+npx ballotproof check --model register \/dev\/stdin <<'END'\n\{.*"write"/,
   );
-  expect(() => expect([]).toBeLinearizable('register')).toThrow('could not be judged');
+  expect(() => expect([]).toBeLinearizable('register')).toThrow('could not be checked');
 });
 
 const transaction = (process: number, type: 'invoke' | 'ok', ...value: unknown[]) => {

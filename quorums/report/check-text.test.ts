@@ -46,7 +46,7 @@ test('a safe setting comes with its proof and its costs', () => {
       leader change       any 2 nodes        any 3       99.988 %
       collision recovery  any 3 nodes        any 4       99.99979 %
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to go on.
+      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
 
     Cost of one decision
                           messages  delays  copies  waiting
@@ -126,7 +126,7 @@ test('a grid names the nodes whose crash stops it', () => {
       leader change       any 1 node         n1, n4      99.911 %
       collision recovery  any 1 node         n3, n6      99.969 %
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to go on.
+      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
 
     Cost of one decision
                           messages  delays  copies  waiting
@@ -167,7 +167,7 @@ test('weights that fail the sums are safe where their quorums meet', () => {
       leader change       no node            n1          98.9 %
       collision recovery  no node            n1          99.0 %
       Enough nodes up: probability, if each node is down 1 % of the time, independently.
-      If the leader is among the crashed nodes, the cluster needs a leader change to go on.
+      If the leader is among the crashed nodes, the cluster needs a leader change to continue.
       WARNING: the crash of a single node may stop the fast path and the leader change and the collision recovery.
 
     Cost of one decision

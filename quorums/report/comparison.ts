@@ -84,7 +84,7 @@ function measures({ delays }: Circumstances): readonly Measure[] {
     ...ofPaths(
       'loss of any one zone',
       ({ survivesAnyZone }) => (survivesAnyZone === null ? null : Number(survivesAnyZone)),
-      (value) => (value === 1 ? 'goes on' : 'may stop'),
+      (value) => (value === 1 ? 'works' : 'may stop'),
       true,
     ),
     ...ofPaths('enough nodes up', (price) => price.available, percentUp, true),

@@ -42,7 +42,7 @@ function betweenNodes(
   zones: readonly Zone[],
 ): object {
   if (zones.length === 0) throw new UsageError('a table of zones needs --zones');
-  if ('nodes' in others) throw new UsageError('"zones" and "nodes" exclude each other');
+  if ('nodes' in others) throw new UsageError('"zones" and "nodes" cannot be combined');
   if (!isNames(names) || !zones.every(({ name }) => names.includes(name))) {
     throw new UsageError(`"zones" must be a list with ${zones.map(({ name }) => name).join(', ')}`);
   }

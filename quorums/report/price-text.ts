@@ -47,7 +47,7 @@ function crashNotes(price: Price): readonly string[] {
 function leaderNote(price: Price): readonly string[] {
   const crashes = price.paths.leaderChange?.crashesSurvived ?? Number.POSITIVE_INFINITY;
   const isWeakest = pricedPaths(price).some(([, { crashesSurvived }]) => (crashesSurvived ?? 0) > crashes);
-  return isWeakest ? ['If the leader is among the crashed nodes, the cluster needs a leader change to go on.'] : [];
+  return isWeakest ? ['If the leader is among the crashed nodes, the cluster needs a leader change to continue.'] : [];
 }
 
 function costRows(price: Price): readonly (readonly (string | number)[])[] {

@@ -121,8 +121,8 @@ function why(best: ListedSetting | undefined, prefer: Preference): string {
   const reason = ownReason(best, prefer);
   if (best.lost === null) return reason;
   return best.lost.length === 0
-    ? `it keeps what goes on today while a zone is down; of the settings that do, ${reason}`
-    : `every setting loses something that goes on today: here ${pathsText(best.lost)}`;
+    ? `it survives the same zone losses as today; of the settings that do, ${reason}`
+    : `every setting loses something that works today: here ${pathsText(best.lost)}`;
 }
 
 function ownReason(best: ListedSetting, prefer: Preference): string {

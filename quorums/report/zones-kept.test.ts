@@ -30,7 +30,7 @@ describe('the loss of a zone', () => {
     const [answer, warning] = checkText(candidate, report, { toBreak: '', toRun: '' }).split('\n');
     expect(answer).toBe('SAFE: N=7 L=5 R=3 F=5');
     expect(warning).toBe(
-      'Before you change: the loss of z1 stops the leader change. With the quorums of today (N=7 L=4 R=4), this goes on.',
+      'Before you change: the loss of z1 stops the leader change. With the current quorums (N=7 L=4 R=4), this keeps working.',
     );
   });
 

@@ -8,7 +8,7 @@ import type { StoppedPath, ZonesKept } from './zones-kept.ts';
 /** What the loss of a zone stops, for the first line of an answer; null: nothing that goes on today. */
 export function lostHeadline(kept: ZonesKept | null): string | null {
   if (kept === null || kept.lost.length === 0) return null;
-  return `Before you change: ${pathsText(kept.lost)}. With ${todayText(kept)}, this goes on.`;
+  return `Before you change: ${pathsText(kept.lost)}. With ${todayText(kept)}, this keeps working.`;
 }
 
 /** The same as the reason against a change, with the nearest setting that loses nothing. */
@@ -17,12 +17,12 @@ export function lostText(kept: ZonesKept | null): string | null {
   const [largest, second] = kept.zones.toSorted((one, other) => other.nodes.length - one.nodes.length);
   const name = largest?.nodes.length === second?.nodes.length ? null : largest?.name;
   const lost = kept.lost.map(({ path, zone }) => ({ path, zone: zone === name ? `the largest zone (${zone})` : zone }));
-  const reason = `${pathsText(lost)}, which goes on with ${todayText(kept)}`;
+  const reason = `${pathsText(lost)}, which keeps working with ${todayText(kept)}`;
   return kept.keeping === null ? reason : `${reason}. The nearest alternative: ${keepingText(kept.keeping)}`;
 }
 
 function keepingText({ text, stops }: NonNullable<ZonesKept['keeping']>): string {
-  return `${text} keeps what goes on today${stops.length === 0 ? '' : `, but ${pathsText(stops)}`}`;
+  return `${text} keeps everything that works today${stops.length === 0 ? '' : `, but ${pathsText(stops)}`}`;
 }
 
 /** What each zone takes with it, as a table, and the nearest quorums that lose nothing. */
@@ -34,16 +34,16 @@ export function zonesText(kept: ZonesKept | null, paths: readonly QuorumPath[]):
       ['', ...zones.map(({ name, nodes }) => `${name} (${namesText(nodes)})`)],
       ...paths.map((path) => [
         pathNames[path],
-        ...zones.map(({ stops }) => (stops.includes(path) ? 'stops' : 'goes on')),
+        ...zones.map(({ stops }) => (stops.includes(path) ? 'stops' : 'works')),
       ]),
     ]),
-    ...(lost.length === 0 ? [`Nothing stops that goes on with ${todayText(kept)}.`] : []),
+    ...(lost.length === 0 ? [`Everything that works with ${todayText(kept)} still works.`] : []),
     ...(keeping === null ? [] : [`${keepingText(keeping)}.`]),
   ]);
 }
 
 function todayText({ today: { text, isAssumed } }: ZonesKept): string {
-  return isAssumed ? `majorities (${text})` : `the quorums of today (${text})`;
+  return isAssumed ? `majorities (${text})` : `the current quorums (${text})`;
 }
 
 /** `the loss of z1 stops the leader change; the loss of z1 or z2 stops the fast path`. */

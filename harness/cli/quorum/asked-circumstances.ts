@@ -50,5 +50,5 @@ function todayIn(text: string, systems: readonly QuorumSystem[]): QuorumSystem {
   const today = askedSystem(text, {});
   const names = nodeNames(today).join();
   if (systems.every((system) => nodeNames(system).join() === names)) return today;
-  throw new UsageError(`--today ${text}: it has other nodes.`);
+  throw new UsageError(`--today ${text}: it has different nodes.`);
 }

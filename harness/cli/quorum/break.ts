@@ -131,7 +131,7 @@ function targetTexts(targets: readonly BreakTarget[]): readonly string[] {
     first !== undefined &&
     JSON.stringify({ ...first.scenario, onBrokenPick: null }) ===
       JSON.stringify({ ...second?.scenario, onBrokenPick: null });
-  return isOne ? [targetText(first, 'goes on or stops')] : targets.map((target) => targetText(target));
+  return isOne ? [targetText(first, 'continues or stops')] : targets.map((target) => targetText(target));
 }
 
 function targetText(
@@ -149,7 +149,7 @@ function targetText(
   ].join('\n');
 }
 
-const coordinatorReactions = { choose: 'goes on with one of them', stop: 'stops' } as const;
+const coordinatorReactions = { choose: 'continues with one of them', stop: 'stops' } as const;
 
 async function runTargets(targets: readonly BreakTarget[], options: BreakOptions): Promise<number> {
   const environment = options.environment ?? (await saidDefaultEnvironment());
@@ -184,7 +184,7 @@ async function runTargets(targets: readonly BreakTarget[], options: BreakOptions
 
 async function saidDefaultEnvironment(): Promise<string> {
   const { name, reason } = await defaultEnvironment();
-  say(`environment ${name}: ${reason}; --environment chooses another`);
+  say(`environment ${name}: ${reason}; choose another with --environment`);
   return name;
 }
 

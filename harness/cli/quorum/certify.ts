@@ -45,10 +45,10 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   const started = new Date();
   const startMs = performance.now();
   const nowMs = (): number => performance.now() - startMs;
-  using interrupts = new Interrupts(say, { stopping: 'stopping: the page has what is known so far' });
+  using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
   const report = checkReport(candidate, { ...circumstances, today });
   const lost = lostText(report.zones);
-  if (lost !== null) say(`DO NOT: ${lost}. The tests run nevertheless; Ctrl-C writes the page at once.`);
+  if (lost !== null) say(`DO NOT: ${lost}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const isSafe = report.safety === 'safe';
   const tests = isSafe
     ? await performTests({
@@ -124,34 +124,36 @@ function changeOverText(today: QuorumSystem, candidate: QuorumSystem): string {
   const how = 'The built-in node changes its quorums while it runs ("quorum change").';
   return orders.every((rounds) => examineRounds(rounds).safety === 'safe')
     ? `Old and new quorums always share a node. ${how} In your own system, change them through the log, or while all nodes are stopped.`
-    : `Old and new quorums need not share a node. So nodes with both must never run at the same time: a change of one node after the other can lose writes. ${how}`;
+    : `Old and new quorums need not share a node. Nodes with old and new quorums must never run at the same time: a rolling change can lose writes. ${how}`;
 }
 
 function nodesText(system: string | undefined): string {
   return system === undefined
-    ? 'The nodes were those of Ballotproof. They show what the quorums do, not what your implementation does with them.'
-    : `The nodes were those of ${system}, with the quorums that its definition gives them.`;
+    ? "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them."
+    : `The tests used ${system} nodes, with the quorums from its definition.`;
 }
 
 function notCovered({ system, latency, zones, today, environment }: CertifyOptions): readonly string[] {
   return [
-    ...(today === undefined ? ['Your quorums of today: majorities were assumed, and --today takes others.'] : []),
+    ...(today === undefined ? ['Your current quorums: majorities were assumed; specify others with --today.'] : []),
     ...(environment === 'sim' && system === undefined ? ['Real nodes: all of these were simulated.'] : []),
     ...(system === undefined
       ? ['Your own implementation: certify it with --system, or check its votes with "ballotproof check --claims".']
       : [
           'Whether these nodes use the new quorums: their definition decides that.',
-          'The votes of the nodes: only what clients saw was judged.',
+          'The votes of the nodes: only what clients saw was checked.',
           'Random clusters in the simulator.',
         ]),
-    ...(system === undefined && latency === undefined ? ['The delays between your nodes: --latency takes them.'] : []),
+    ...(system === undefined && latency === undefined
+      ? ['The delays between your nodes: specify them with --latency.']
+      : []),
     ...(system === undefined && latency !== undefined
-      ? ['Faults while messages take as long as between your nodes: only the answer times were measured so.']
+      ? ['Faults combined with your network delays: the delays were applied only when measuring answer times.']
       : []),
     ...(system === undefined ? [] : ['The delays between your nodes, and how long clients wait for answers.']),
     ...(zones === undefined
-      ? ['Which nodes may fail together: --zones takes them.']
-      : ['The loss of a whole zone: it was computed, not tried.']),
+      ? ['Which nodes may fail together: specify them with --zones.']
+      : ['The loss of a whole zone: it was computed, not tested.']),
     'The change itself, from the old quorums to the new ones.',
     'The load of your clients, and faults that last longer than the tests.',
   ];

@@ -29,10 +29,10 @@ test('the quorums of a running run change, and the run is judged by both', { tim
   expect(changed).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(
-      /^Changed the quorums from N=3 L=2 R=2 F=3 to N=3 L=3 R=1 F=2\.\nThey were in force after \d+ ms, and the change was complete after \d+ ms\.\n$/,
+      /^Changed the quorums from N=3 L=2 R=2 F=3 to N=3 L=3 R=1 F=2\.\nThey took effect after \d+ ms, and the change was complete after \d+ ms\.\n$/,
     ),
   });
-  expect(await change('3/3/1/2')).toMatchObject({ status: 0, stdout: 'The quorums are N=3 L=3 R=1 F=2 already.\n' });
+  expect(await change('3/3/1/2')).toMatchObject({ status: 0, stdout: 'The quorums are already N=3 L=3 R=1 F=2.\n' });
   expect(await change('5/3/3')).toMatchObject({ status: 254, stdout: '' });
   const [port] = adminPortsOf(latest).values();
   const back = await change('3/2/2', '--node', `127.0.0.1:${port}`, '--json');

@@ -38,11 +38,11 @@ export async function changeCommand(asked: string, options: ChangeOptions): Prom
   const { name, nodes } = await runningCluster(options.node, options.store);
   const [node] = nodes;
   const before = (await node?.known(answerTimeoutMs)) ?? null;
-  if (node === undefined || before === null) throw new UsageError(`${name} does not answer any more.`);
+  if (node === undefined || before === null) throw new UsageError(`${name} no longer responds.`);
   refuseOtherNodes(to, before.system);
   if (before.isSettled && isDeepStrictEqual(to, before.system)) {
     const results = resultsOf(before, { to, number: before.number, inForceAfterMs: 0, settledAfterMs: 0 });
-    return print(results, `The quorums are ${systemText(to)} already.`, options);
+    return print(results, `The quorums are already ${systemText(to)}.`, options);
   }
   process.stderr.write(`changing the quorums of ${name} ...\n`);
 
@@ -52,7 +52,7 @@ export async function changeCommand(asked: string, options: ChangeOptions): Prom
     const { kind, reason } = change;
     return kind === 'refused'
       ? refuse(`the cluster refused the change: ${reason}.`)
-      : doubt(`the quorums may have changed or not: ${reason}.`);
+      : doubt(`the quorums may or may not have changed: ${reason}.`);
   }
   const { number } = change;
   // a node that does not lead sees only that the change is complete
@@ -67,7 +67,7 @@ export async function changeCommand(asked: string, options: ChangeOptions): Prom
   }
   return print(
     resultsOf(before, { to, number, inForceAfterMs, settledAfterMs }),
-    `Changed the quorums from ${systemText(before.system)} to ${systemText(to)}.\nThey were in force after ${inForceAfterMs} ms, and the change was complete after ${settledAfterMs} ms.`,
+    `Changed the quorums from ${systemText(before.system)} to ${systemText(to)}.\nThey took effect after ${inForceAfterMs} ms, and the change was complete after ${settledAfterMs} ms.`,
     options,
   );
 }

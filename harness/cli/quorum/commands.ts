@@ -137,10 +137,7 @@ function addChange(quorum: Command, end: (status: number) => void): void {
     .command('change')
     .argument('<new>', fileHelp)
     .description('change the quorums of a running cluster of built-in nodes, and wait until the change is complete')
-    .option(
-      '--node <host:port>',
-      'administration port of any node of the cluster (default: the newest run that still runs)',
-    )
+    .option('--node <host:port>', 'administration port of any node of the cluster (default: the newest active run)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', changeHelp)
@@ -152,7 +149,7 @@ function addChange(quorum: Command, end: (status: number) => void): void {
 function addCertify(quorum: Command, end: (status: number) => void): void {
   withPrices(quorum.command('certify').argument('<new>', fileHelp))
     .description('examine a change of the quorums, and write a page for the change request')
-    .option('--time-limit <duration>', 'time for everything, such as 20m', '20m')
+    .option('--time-limit <duration>', 'total time limit, such as 20m', '20m')
     .option('--environment <name>', environmentHelp)
     .option('--system <file>', 'test your own system instead of the built-in node')
     .option('--store <dir>', storeHelp, storeDefault)

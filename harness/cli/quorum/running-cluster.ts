@@ -15,7 +15,7 @@ export async function runningCluster(asked: string | undefined, store: string): 
   if (asked !== undefined) {
     const node = nodeAt(addressIn(asked));
     if (await answers(node)) return { name: asked, nodes: [node] };
-    throw new UsageError(`--node ${asked}: no built-in node answers there; name its administration port.`);
+    throw new UsageError(`--node ${asked}: no built-in node answers there; specify its administration port.`);
   }
   for (const directory of runsIn(store)) {
     const known = [...adminPortsOf(directory).values()].map((port) => nodeAt({ host: '127.0.0.1', port }));
@@ -23,7 +23,7 @@ export async function runningCluster(asked: string | undefined, store: string): 
     const nodes = known.filter((_, place) => areUp[place] === true);
     if (nodes.length > 0) return { name: directory, nodes };
   }
-  throw new UsageError(`no run in ${store} has running nodes; start one, or name a node with --node HOST:PORT.`);
+  throw new UsageError(`no run in ${store} has running nodes; start one, or specify a node with --node HOST:PORT.`);
 }
 
 /** The built-in node with this administration port. */

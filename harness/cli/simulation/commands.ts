@@ -45,7 +45,7 @@ export function addReplay(replay: Command, end: (status: number) => void): void 
 /** Gives the command `shrink` its options and its action. */
 export function addShrink(shrink: Command, end: (status: number) => void): void {
   shrink
-    .argument('<run>', `${runHelp}; the run has to be a failing one`)
+    .argument('<run>', `${runHelp}; must be a failing run`)
     .option('--out <file>', 'file for the small scenario (default: STORE/shrunk/TIME/scenario.json)')
     .option(
       '--time-limit <seconds>',
@@ -85,9 +85,9 @@ Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
 
 const replayHelp = `
 A simulated run is repeated and compared byte by byte; with --until up to that event, and without a verdict.
-A run on processes or containers is repeated for each node alone, without a diagram.
+A run on processes or containers is repeated for each node separately, without a diagram.
 
-Exit status: 0 no violation (processes, containers: every node did the same), 1 a violation, 2 it differs from the record,
+Exit status: 0 no violation (processes, containers: every node matched the record), 1 a violation, 2 it differs from the record,
 254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 

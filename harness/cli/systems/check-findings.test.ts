@@ -36,9 +36,9 @@ const unknown: Completion = { kind: 'indefinite', error: 'socket hang up', sent:
 
 test.each([
   ['an unknown outcome after one arrival', 1, unknown, 'ok', 'arrived once'],
-  ['a second arrival', 2, unknown, 'problem', 'silently sends again'],
+  ['a second arrival', 2, unknown, 'problem', 'silently retries'],
   ['success without an answer', 1, { kind: 'ok', value: 1 }, 'problem', 'success without an answer'],
-  ['a definite failure', 1, { kind: 'rejected', error: 'lost' }, 'problem', 'certainly had no effect (lost)'],
+  ['a definite failure', 1, { kind: 'rejected', error: 'lost' }, 'problem', 'definitely failed (lost)'],
 ] as const)('%s of a cut request', (_what, arrivals, completion, kind, text) => {
   expect(cutFinding({ arrivals, completion })).toEqual({ kind, text: expect.stringContaining(text) });
 });

@@ -26,8 +26,8 @@ export function operationFindings(ops: readonly Op[]): readonly CheckFinding[] {
     const unknown = ended.findLast(({ type }) => type === 'info');
     if (unknown === undefined) return good(`${f}: ${count('ok')} of ${ended.length} succeeded`);
     return problem(
-      `${f}: ${count('info')} of ${ended.length} ended with an unknown outcome although nothing was disturbed, which makes the check weak: ` +
-        `${unknown.error ?? 'no reason'}. If such a request certainly has no effect, report it as a definite failure.`,
+      `${f}: ${count('info')} of ${ended.length} ended with an unknown outcome although no fault was injected, which weakens the check: ` +
+        `${unknown.error ?? 'no reason'}. If such a request definitely has no effect, report it as a definite failure.`,
     );
   });
 }
@@ -37,19 +37,19 @@ export function cutFinding(outcome: CutOutcome): CheckFinding | null {
   if (outcome === 'no-value') return null;
   if (outcome === 'unseen') {
     const text =
-      'cut connection: the written value was not seen on its way to the node. Either the client connects to another address than that of its node, or it sends values in a form that is not recognized.';
+      'cut connection: the written value was not seen on its way to the node. Either the client connects to an address other than that of its node, or it sends values in a form that is not recognized.';
     return { kind: 'skipped', text };
   }
   const { arrivals, completion } = outcome;
   if (arrivals > 1) {
     return problem(
-      `cut connection: the write arrived ${arrivals} times. The driver silently sends again, so a write can take effect twice, and a correct system is accused. Switch off its retries.`,
+      `cut connection: the write arrived ${arrivals} times. The driver silently retries, so a write can take effect twice and a correct system can be reported as invalid. Disable its retries.`,
     );
   }
   if (completion.kind === 'ok') return problem('cut connection: the client reported success without an answer.');
   if (completion.kind === 'rejected' || !completion.sent) {
     return problem(
-      `cut connection: the write had arrived, but the client says that it certainly had no effect (${completion.error}). Report this error as unknown, else a correct system is accused.`,
+      `cut connection: the write had arrived, but the client reports that it definitely failed (${completion.error}). Report this error as unknown, or a correct system can be reported as invalid.`,
     );
   }
   return good('cut connection: the write arrived once, and its outcome counts as unknown');

@@ -82,13 +82,16 @@ async function killEach(
     } catch (error) {
       signal.throwIfAborted();
       const why = error instanceof Error ? error.message : String(error);
-      const text = `kill: ${node} did not start again. The command also has to work with the files of the start before. ${why}`;
+      const text = `kill: ${node} did not restart. The command must also work with the files from the previous start. ${why}`;
       tell({ kind: 'problem', text });
       return false;
     }
     longestNs = Math.max(longestNs, clock.nowNs() - startNs);
   }
-  tell({ kind: 'ok', text: `kill: each node was killed in turn, and ready again after at most ${seconds(longestNs)}` });
+  tell({
+    kind: 'ok',
+    text: `kill: the nodes were killed one at a time, and each was ready again within ${seconds(longestNs)}`,
+  });
   return true;
 }
 

@@ -34,7 +34,7 @@ export async function checkSystemCommand(
   const { plan } = test;
   const environment = await environmentNamed(name, ['kill']);
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
-  using interrupts = new Interrupts(say, { stopping: 'stopping: the nodes are removed' });
+  using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
   process.stdout.write(`${systemTitle(plan)}, workload ${plan.workload}\n`);
   let problems = 0;
   const tell = ({ kind, text }: CheckFinding): void => {

@@ -8,13 +8,13 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .action(async () => end(await (await import('./list.ts')).listSystems()));
   systems
     .command('new')
-    .description('write a working example of a system of your own, to change')
+    .description('create a working example system that you can adapt')
     .argument('<name>', 'name of the system; NAME.yaml and the folder NAME are created here')
     .addHelpText('after', '\nExample: ballotproof systems new my-kv')
     .action(async (name: string) => end((await import('./new.ts')).newSystem(name, process.cwd())));
   systems
     .command('check')
-    .description('start a system once and show what a run would stumble over')
+    .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
     .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
     .option(

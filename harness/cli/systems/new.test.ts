@@ -17,9 +17,9 @@ test('a new system is a definition that can be loaded, and never replaces files'
   const { name, definition } = await loadDefinition(join(folder, 'shop-kv.yaml'));
   expect([name, definition.dockerfile]).toEqual(['shop-kv', join(folder, 'shop-kv')]);
   expect(readFileSync(join(folder, 'shop-kv/server.py'), 'utf8')).toContain('HTTP');
-  expect(() => newSystem('shop-kv', folder)).toThrow('shop-kv.yaml is already here');
+  expect(() => newSystem('shop-kv', folder)).toThrow('shop-kv.yaml already exists');
 });
 
 test('a name that is none is refused', () => {
-  expect(() => newSystem('../elsewhere', folder)).toThrow('is no name for a system');
+  expect(() => newSystem('../elsewhere', folder)).toThrow('is not a valid system name');
 });

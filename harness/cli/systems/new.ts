@@ -9,10 +9,10 @@ const example = 'my-kv';
 export function newSystem(given: string, folder: string): number {
   const name = given.replace(/\.ya?ml$/, '');
   if (!/^[a-z\d][\w-]*$/i.test(name)) {
-    throw new UsageError(`"${given}" is no name for a system; use letters, digits and "-", such as "my-kv".`);
+    throw new UsageError(`"${given}" is not a valid system name; use letters, digits and "-", such as "my-kv".`);
   }
   const taken = [`${name}.yaml`, name].find((path) => existsSync(join(folder, path)));
-  if (taken !== undefined) throw new UsageError(`${taken} is already here; choose another name, or remove it.`);
+  if (taken !== undefined) throw new UsageError(`${taken} already exists; choose another name, or remove it.`);
   const source = fileURLToPath(new URL('examples/systems', packageRoot));
   const definition = readFileSync(join(source, `${example}.yaml`), 'utf8');
   writeFileSync(join(folder, `${name}.yaml`), `${explanation}${definition.replaceAll(example, name)}`);
@@ -21,7 +21,7 @@ export function newSystem(given: string, folder: string): number {
   for (const file of files) writeFileSync(join(folder, name, file), readFileSync(join(source, example, file)));
   process.stdout.write(
     [
-      `${name}.yaml describes the system, and ${name}/ has it: ${files.join(', ')}. Both work as they are. Change them, then:`,
+      `${name}.yaml describes the system, and ${name}/ contains its files: ${files.join(', ')}. Both work as they are. Change them, then:`,
       `  npx ballotproof systems check ./${name}.yaml`,
       `  npx ballotproof run register --system ./${name}.yaml`,
       '',

@@ -35,7 +35,7 @@ export async function createFixedNetwork(docker: Docker, request: FixedNetworkRe
     const why =
       others[0] === undefined
         ? error.message
-        : `${others[0].Name} has addresses in it; remove that network, or choose another subnet`;
+        : `${others[0].Name} already uses addresses in it; remove that network, or choose another subnet`;
     throw new UsageError(`${path}: the network ${key} needs the subnet ${subnet}, but ${why}.`);
   }
 }

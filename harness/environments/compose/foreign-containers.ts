@@ -18,7 +18,7 @@ export async function containersLabelled(
   { containers: label, services }: Readonly<{ containers: string; services?: readonly string[] }>,
 ): Promise<ReadonlyMap<string, string>> {
   if (!/^[^=]+=./.test(label))
-    throw new UsageError(`"containers: ${label}" is no label with a value, such as "app=store".`);
+    throw new UsageError(`"containers: ${label}" is not a label with a value, such as "app=store".`);
   const listed = await docker.listContainers({ all: true, filters: { label: [label] } });
   return chosenContainers(listed, { label, services });
 }

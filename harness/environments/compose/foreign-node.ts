@@ -79,9 +79,9 @@ export class ForeignNode implements FaultyNode, StatedNode {
       end === null
         ? `was not ready within ${timeoutMs / 1000} s${refusal === null ? '' : ` (${refusal})`}. Check "port" and "ready" in the definition, or raise "startSeconds".`
         : `${end} before it was ready.`;
-    const often = restarts === 0 ? '' : ` It was started again ${restarts} times.`;
+    const often = restarts === 0 ? '' : ` It was restarted ${restarts} times.`;
     const said = await this.#output(logTailLines, ' / ');
-    const hint = ' If it is no node, name the others with "services".';
+    const hint = ' If it is not a node, list the nodes in "services".';
     return `${what}${often}${hint} ${said === '' ? 'Its log is empty' : `Its log ends with: ${said}`} (${this.files.log})`;
   }
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { addressesOf } from './node-network.ts';
 
 test('a container without an address is refused, because clients would connect to this machine', () => {
-  expect(addressesOf([{ IPAddress: '' }]).objection).toBe('its container has no address of its own');
-  expect(addressesOf([]).objection).toBe('its container has no address of its own');
+  expect(addressesOf([{ IPAddress: '' }]).objection).toBe('its container does not have its own address');
+  expect(addressesOf([]).objection).toBe('its container does not have its own address');
 });
 
 test('a container has an address in each of its networks', () => {

@@ -102,7 +102,7 @@ export class NodeNetwork implements FilteredNetwork {
     const agent = await FilterAgent.attach(docker, helper, this.node);
     await helper.start();
     if (before === null && / ?-A /.test(await agent.savedRules())) {
-      throw new UsageError(`${this.node} cannot be a node: it has rules of its own in its packet filter.`);
+      throw new UsageError(`${this.node} cannot be a node: it has its own packet filter rules.`);
     }
     if (this.#rules !== '') await agent.setRules(this.#rules);
     this.#agent = agent;
@@ -143,7 +143,7 @@ export function addressesOf(
 ): Readonly<{ addresses: readonly string[]; objection: string | null }> {
   const addresses = networks.map(({ IPAddress }) => IPAddress).filter((address) => address !== '');
   const ipv6 = networks.find(({ GlobalIPv6Address = '' }) => GlobalIPv6Address !== '')?.GlobalIPv6Address;
-  if (addresses.length === 0) return { addresses, objection: 'its container has no address of its own' };
+  if (addresses.length === 0) return { addresses, objection: 'its container does not have its own address' };
   if (ipv6 === undefined) return { addresses, objection: null };
   return { addresses, objection: `partitions would not cut its IPv6 address ${ipv6}` };
 }

@@ -28,9 +28,9 @@ test('named services are the nodes in this order', () => {
 });
 
 test.each([
-  [{ a: { image: 'x' }, b: { image: 'y' } }, undefined, 'c.yml: no image is used by more services than all others'],
+  [{ a: { image: 'x' }, b: { image: 'y' } }, undefined, 'c.yml: no single image is used by the most services'],
   [{ node1: { image: 'x' } }, ['nod1'], 'c.yml: there is no service "nod1"; did you mean "node1"?'],
-  [{ a: { network_mode: 'host' } }, ['a'], 'it has no network of its own ("network_mode: host")'],
+  [{ a: { network_mode: 'host' } }, ['a'], 'it does not have its own network ("network_mode: host")'],
   [{ a: { deploy: { replicas: 3 } } }, ['a'], 'it runs 3 times; write one service for each node'],
 ])('is refused in one line: %j', (services, asked, message) => {
   expect(() => projectNodes({ services }, asked, 'c.yml')).toThrow(message);

@@ -29,7 +29,7 @@ function alike(
   const [nodes, ...others] = groups.filter(({ length }) => length === largest);
   if (nodes !== undefined && others.length === 0) return nodes;
   throw new UsageError(
-    `${path}: no image is used by more services than all others, so name the nodes: "services: [${names.join(', ')}]".`,
+    `${path}: no single image is used by the most services, so list the nodes: "services: [${names.join(', ')}]".`,
   );
 }
 
@@ -41,7 +41,7 @@ function originOf({ image, build }: ComposeService): string {
 }
 
 function objectionTo({ network_mode: mode, deploy, scale }: ComposeService): string | null {
-  if (mode !== undefined && mode !== 'bridge') return `it has no network of its own ("network_mode: ${mode}")`;
+  if (mode !== undefined && mode !== 'bridge') return `it does not have its own network ("network_mode: ${mode}")`;
   const replicas = Math.max(deploy?.replicas ?? 1, scale ?? 1);
   return replicas > 1 ? `it runs ${replicas} times; write one service for each node` : null;
 }

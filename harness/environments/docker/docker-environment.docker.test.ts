@@ -80,7 +80,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
     const files = join(directory, 'nodes/n2');
     await mkdir(join(files, 'data'), { recursive: true });
     await chmod(files, 0o555); // also for root, whose rights a container does not have
-    await expect(start()).rejects.toThrow(`It has written no log, so its container may not write to ${files}`);
+    await expect(start()).rejects.toThrow(`It wrote no log, so its container may be unable to write to ${files}`);
     await chmod(files, 0o755);
   });
 

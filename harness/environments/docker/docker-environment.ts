@@ -42,7 +42,7 @@ export class DockerEnvironment implements Environment {
     const noProcesses =
       process.getuid?.() === 0
         ? true
-        : { files: 'the limits of a process in a container are changed by root: use sudo' };
+        : { files: 'changing the limits of a process in a container requires root: use sudo' };
     return {
       available: true,
       remedies: [],

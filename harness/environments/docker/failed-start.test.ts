@@ -22,7 +22,7 @@ test('a node that is never ready is told with the reason, the remedy and the end
 });
 
 test('a server that only its own container reaches is told so', () => {
-  expect(failedStart({ ...start, ports: [] }).message).toContain('a server has to listen on 0.0.0.0');
+  expect(failedStart({ ...start, ports: [] }).message).toContain('a server must listen on 0.0.0.0');
 });
 
 test('a node that exits at once is told with its status', () => {

@@ -30,6 +30,6 @@ export function failedStart({ system, node, exit, readyTimeoutMs, refusal, ports
 
 function listening(ports: FailedStart['ports']): string {
   if (ports === null) return '';
-  if (ports.length === 0) return ' It listens on no port that others reach; a server has to listen on 0.0.0.0.';
+  if (ports.length === 0) return ' It does not listen on any reachable port; a server must listen on 0.0.0.0.';
   return ` It listens on ${ports.length === 1 ? 'port' : 'the ports'} ${ports.toSorted((a, b) => a - b).join(', ')}.`;
 }

@@ -192,7 +192,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
   #advice(): string {
     const { directory, log } = this.files;
     if (existsSync(log)) return `Read ${log}.`;
-    return `It has written no log, so its container may not write to ${directory}: use another --store, or --environment process.`;
+    return `It wrote no log, so its container may be unable to write to ${directory}: use another --store, or --environment process.`;
   }
 
   get place(): ClusterNode {

@@ -5,7 +5,7 @@ import { nodePorts } from './node-ports.ts';
 import { addressPool } from './run-network.ts';
 
 const dialTimeoutMs = 2_000;
-const remedy = 'Steered and delayed links lead through this machine. Use --environment process';
+const remedy = 'Steered and delayed links are routed through this machine. Use --environment process';
 
 /**
  * Opens a link through this machine for each pair of containers. `gateway` is the address of this machine in their network.
@@ -35,7 +35,7 @@ export async function reachProxiedLinks(holder: Holder, links: ProxyNetwork): Pr
     // And this process may be busy and accept the connection later than the kernel.
     const proxy = links.proxy({ from: holder.node, to });
     if (await waitUntil(() => proxy.counters.admitted > 0, { timeoutMs: dialTimeoutMs })) continue;
-    const what = `the container of ${holder.node} does not reach ${host}:${port} on this machine`;
+    const what = `the container of ${holder.node} cannot reach ${host}:${port} on this machine`;
     throw new OperatingError(
       'LINK_NOT_REACHABLE',
       `${what}. ${remedy}, or let ${addressPool()} in through the firewall.`,

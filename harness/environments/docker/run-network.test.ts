@@ -29,7 +29,7 @@ test('a wrong range is refused before a run starts', async () => {
   const { available, remedies } = await new DockerEnvironment().capabilities();
   expect([available, remedies]).toEqual([
     false,
-    [expect.stringMatching(/^BALLOTPROOF_SUBNETS: "10.42.0.0" is no IPv4/)],
+    [expect.stringMatching(/^BALLOTPROOF_SUBNETS: "10.42.0.0" is not an IPv4/)],
   ]);
 });
 

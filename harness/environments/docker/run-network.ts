@@ -50,7 +50,7 @@ export async function createRunNetwork(
       refusal = error;
     }
   }
-  const remedy = `Run "ballotproof clean", or name another range, for example ${poolVariable}=10.42.0.0/16`;
+  const remedy = `Run "ballotproof clean", or choose a different range, for example ${poolVariable}=10.42.0.0/16`;
   throw new OperatingError('NO_FREE_SUBNET', `no /24 of ${pool} is free for a network. ${remedy}.`, { cause: refusal });
 }
 
@@ -69,7 +69,7 @@ export function addressPool(): string {
 export function addressPoolError(): string | null {
   const pool = addressPool();
   if (isPool(pool)) return null;
-  return `${poolVariable}: "${pool}" is no IPv4 range from /8 to /24, for example 10.42.0.0/16.`;
+  return `${poolVariable}: "${pool}" is not an IPv4 range from /8 to /24, for example 10.42.0.0/16.`;
 }
 
 /** The ranges of the engine's networks and of this machine's interfaces, among them bridges that a killed engine left. */

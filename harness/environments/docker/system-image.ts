@@ -58,7 +58,7 @@ export async function pulledImage(
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     throw new UsageError(
-      `there is no image ${name} on this machine, and it cannot be pulled: ${why.trim()}. Name another "image", or use "packages" or "dockerfile".`,
+      `there is no image ${name} on this machine, and it cannot be pulled: ${why.trim()}. Choose a different "image", or use "packages" or "dockerfile".`,
     );
   }
 }

@@ -8,7 +8,7 @@ import type { LinkSteering } from './steered-link.ts';
 /** The steering of a run with a schedule of messages; null: messages pass by themselves. @throws UsageError */
 export function linkSteering({ name, steering: support }: System, { steered }: RunPlace): LinkSteering | null {
   if (steered !== true) return null;
-  if (support === undefined) throw new UsageError(`no schedule of messages can be played to ${name}.`);
+  if (support === undefined) throw new UsageError(`message schedules cannot be played on ${name}.`);
   return { gate: new MessageGate(), support };
 }
 

@@ -48,7 +48,7 @@ export class ProcessEnvironment implements Environment {
         clock: this.#faketimeLibrary === null ? faketimeRemedy : true,
         power: noDisks ?? true,
         disk: noDisks ?? true,
-        own: 'faults of a definition work in Docker only',
+        own: 'custom faults work only in Docker',
         quorums: true,
       }),
     };

@@ -28,8 +28,8 @@ test('a conviction as foretold beside a valid control is shown', () => {
 test.each<readonly [string, readonly BreakRun[], RegExp]>([
   ['without the fingerprint', [{ ...unsafe, fingerprint: { matches: false, sentences: [] } }, control], /fingerprint/],
   ['that did not happen', [{ ...unsafe, verdict: 'valid' }, control], /did not happen: the run is valid/],
-  ['by agreement alone', [{ ...unsafe, convictedBy: ['agreement'] }, control], /linearizability did not convict/],
-  ['by clients alone', [{ ...unsafe, convictedBy: ['linearizability'] }, control], /agreement did not convict/],
+  ['by agreement alone', [{ ...unsafe, convictedBy: ['agreement'] }, control], /linearizability did not detect/],
+  ['by clients alone', [{ ...unsafe, convictedBy: ['linearizability'] }, control], /agreement did not detect/],
   ['beside a control that is convicted', [unsafe, { ...control, verdict: 'invalid' }], /control .* is invalid/],
   ['beside a control that proves nothing', [unsafe, { ...control, verdict: 'unknown' }], /control .* is unknown/],
   ['without a control', [unsafe], /interrupted/],

@@ -50,9 +50,9 @@ function objection({ fingerprint }: BreakTarget, run: BreakRun): string | null {
     return run.verdict === 'valid' ? null : `the control on safe quorums is ${run.verdict}`;
   }
   if (run.verdict !== 'invalid') return `it did not happen: the run is ${run.verdict}`;
-  if (!run.fingerprint.matches) return 'what happened is not what was meant: the fingerprint does not match';
+  if (!run.fingerprint.matches) return 'a different violation occurred: the fingerprint does not match';
   const expected = fingerprint.alarm === null ? ['linearizability', 'agreement'] : ['alarm'];
   const missing = expected.filter((name) => !run.convictedBy.includes(name));
-  if (missing.length > 0) return `it happened, and ${missing.join(' and ')} did not convict it`;
+  if (missing.length > 0) return `it happened, and ${missing.join(' and ')} did not detect it`;
   return null;
 }

@@ -66,7 +66,7 @@ function breakSetting(
   if (!matches) return { isAlarm, failure: sentences.join('; ') };
   if (isAlarm && outcome.violation?.judge !== 'halt') return { isAlarm, failure: 'no coordinator stopped' };
   if (!isAlarm && outcome.operations.ok < 2) {
-    return { isAlarm, failure: 'not both clients were told that they succeeded' };
+    return { isAlarm, failure: 'at least one client did not get a success response' };
   }
   return { isAlarm, failure: null };
 }

@@ -145,7 +145,7 @@ function lookAtEffects({
   if (checksum === batch.checksum && !lacksOwnMessage) return null;
   return {
     what: 'effects',
-    recorded: lacksOwnMessage ? 'a message of its own that it does not send' : `checksum ${batch.checksum}`,
+    recorded: lacksOwnMessage ? 'a message to itself that it does not send' : `checksum ${batch.checksum}`,
     replayed: `checksum ${checksum}: ${effects
       .slice(0, effectsShownMax)
       .map((effect) => JSON.stringify(effect))

@@ -71,14 +71,14 @@ describe('a run with kills and pauses on processes', () => {
     const [first, ...others] = nodes;
     const incomplete = first === undefined ? [] : [{ ...first, journal: null }, ...others];
     expect(drawViolation(plan, incomplete, { instance, sentence: 'the end' }, run)?.notes).toContainEqual(
-      expect.stringMatching(/^The record is not whole: n1 left no journal/),
+      expect.stringMatching(/^The record is incomplete: n1 left no journal/),
     );
   });
 
   test('is replayed from the command line, with the messages of an instance', async () => {
     const { status, stdout } = await startBallotproof('replay', files.directory, '--around', '5', '--rows', '999')
       .ended;
-    expect([status, stdout]).toEqual([0, expect.stringContaining('every node did the same once more, bit for bit')]);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('every node behaved identically, bit for bit')]);
     expect(stdout).toMatch(/^ +ms +event +clients +n1 +n2 +n3$/m);
     expect(stdout).toMatch(/■ .* on disk: vote in instance 5: /);
     const refused = await startBallotproof('replay', files.directory, '--around', 'n1').ended;

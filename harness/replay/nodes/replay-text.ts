@@ -6,8 +6,8 @@ import type { RunReplay } from './replay-run.ts';
 export function replayText({ nodes, isSame }: RunReplay): string {
   const lines = nodes.flatMap(nodeLines);
   const sentence = isSame
-    ? `As recorded: every node did the same once more, bit for bit${isAllThere(nodes) ? '' : ', as far as what it was given is on file'}.`
-    : 'Not every node did what was recorded.';
+    ? `As recorded: every node behaved identically, bit for bit${isAllThere(nodes) ? '' : ', as far as its inputs were recorded'}.`
+    : 'At least one node diverged from the record.';
   return [...lines, sentence, ''].join('\n');
 }
 
@@ -28,7 +28,7 @@ function lifeLines(node: string, life: LifeReplay): string[] {
   if (difference === null) return [head];
   return [
     head,
-    `  DIFFERS at step ${difference.step}, in ${difference.what === 'failure' ? 'what it broke with' : `its ${difference.what}`}`,
+    `  DIFFERS at step ${difference.step}, in ${difference.what === 'failure' ? 'its failure' : `its ${difference.what}`}`,
     `    recorded: ${difference.recorded}`,
     `    replayed: ${difference.replayed}`,
     ...difference.events.map((event) => `    given:    ${event}`),
@@ -43,6 +43,6 @@ function endText({ end, lastedMs, beyond }: LifeReplay): string {
   const rest =
     journalBytes + traceEvents === 0
       ? ''
-      : `; what it was given for its last ${journalBytes} bytes of journal and ${traceEvents} trace events was lost`;
-  return `${until} until its sudden end${rest}`;
+      : `; the inputs for its last ${journalBytes} bytes of journal and ${traceEvents} trace events were lost`;
+  return `${until} until it ended abruptly${rest}`;
 }

@@ -79,22 +79,22 @@ describe('the script of a scenario', () => {
   });
 
   test.each([
-    ['rounds begin by timeouts', drawScenario(1), 'its rounds begin by timeouts'],
+    ['rounds begin by timeouts', drawScenario(1), 'its rounds are started by timeouts'],
     [
       'clocks are wrong in two ways',
       {
         ...directed('no-k2a'),
         faults: [{ atMs: 1, kind: 'clock', nodes: ['n1'], rate: 2, wallOffsetMs: 9, forMs: 9 }],
       },
-      'clocks both jump and run at other rates',
+      'combines clock jumps with clock rate changes',
     ],
     [
       'a journal is damaged',
       { ...directed('no-k2a'), faults: [{ atMs: 1, kind: 'corrupt', node: 'n1' }] },
       'a damaged journal',
     ],
-    ['nodes do not come back', { ...directed('no-k2a'), lostForGood: ['n3'] }, 'nodes are lost for good'],
-    ['leases are to outlast a start', directed('lease-forgotten'), 'nodes start again in it while a lease holds'],
+    ['nodes do not come back', { ...directed('no-k2a'), lostForGood: ['n3'] }, 'loses nodes permanently'],
+    ['leases are to outlast a start', directed('lease-forgotten'), 'restarts nodes during a lease'],
     ['a crash tears what is written', directed('unsynced-vote'), 'a crash in it loses what was being written'],
     ['a crash loses what was never synced', directed('never-synced'), 'a crash in it loses what was being written'],
   ] as const)('is refused in one line where %s', (_what, scenario, objection) => {

@@ -88,20 +88,21 @@ const onlySimulated: Readonly<Record<string, string>> = {
 
 function objectionTo(scenario: SimScenario, events: readonly RecordedEvent[]): string | null {
   const { roundsBy, lostForGood, faults } = scenario;
-  if (roundsBy !== 'request') return 'its rounds begin by timeouts, whose order a real cluster decides by itself';
-  if (lostForGood.length > 0) return 'nodes are lost for good in it';
+  if (roundsBy !== 'request')
+    return 'its rounds are started by timeouts, whose order cannot be controlled on a real cluster';
+  if (lostForGood.length > 0) return 'it loses nodes permanently';
   const fault = faults.map(({ kind }) => onlySimulated[kind]).find((words) => words !== undefined);
   if (fault !== undefined) return `it needs ${fault}, which only the simulator has`;
-  if (ratesIn(scenario) && jumpsIn(scenario)) return 'clocks both jump and run at other rates in it';
+  if (ratesIn(scenario) && jumpsIn(scenario)) return 'it combines clock jumps with clock rate changes';
   if (scenario.reads === 'lease' && events.some(({ kind }) => kind === 'crashed')) {
-    return 'nodes start again in it while a lease holds, and real ones take as long to start';
+    return 'it restarts nodes during a lease, and real nodes take as long as the lease to start';
   }
   const isSynced = scenario.mutant === null || mutants.get(scenario.mutant)?.rules.syncs() !== false;
   const losesData = events.some(
     (one) => one.kind === 'crashed' && (!isSynced || ['lost', 'torn', 'garbled'].includes(one.append)),
   );
   return losesData
-    ? 'a crash in it loses what was being written, and a kill loses nothing that was handed to the system'
+    ? 'a crash in it loses what was being written, but a kill loses nothing that was handed to the OS'
     : null;
 }
 

@@ -34,7 +34,7 @@ test('all is well when each mutant is convicted in one of its tries, and the cor
   const report = playedReport([played('amnesia', [innocent, convicted]), played('no-k2a', [convicted])], run);
   expect(report).toMatchObject({ verdict: 'valid', survived: [], accused: [] });
   const text = playedText(report);
-  expect(text).toContain('On process 2 of 2 mutants are convicted, 1 of them in the first try.');
+  expect(text).toContain('On process 2 of 2 mutants were caught, 1 of them on the first try.');
   expect(text).toMatch(/amnesia +N=3 .*linearizability, agreement +2 +24 of 25 +valid\n/);
 });
 
@@ -47,7 +47,7 @@ test('a mutant that no try convicts has survived, and is named', () => {
 test('the correct node that is convicted under a schedule is accused', () => {
   const report = playedReport([played('amnesia', [convicted], convicted)], run);
   expect(report).toMatchObject({ verdict: 'invalid', accused: ['amnesia'] });
-  expect(playedText(report)).toContain('The correct node was convicted under the schedules of amnesia.');
+  expect(playedText(report)).toContain('The correct node was found invalid under the schedules of amnesia.');
 });
 
 test('a control of which nothing can be said is no conviction, and does not count as valid', () => {

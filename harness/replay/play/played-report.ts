@@ -68,11 +68,11 @@ export function playedText({ environment, mutants, survived, accused, durationMs
   return [
     ...textTable([heads, ...tried.map(cellsOf)]),
     '',
-    `On ${environment} ${convicted.length} of ${tried.length} mutants are convicted, ${atOnce} of them in the first try` +
+    `On ${environment} ${convicted.length} of ${tried.length} mutants were caught, ${atOnce} of them on the first try` +
       `${survived.length === 0 ? '' : `; survived: ${survived.join(', ')}`}.`,
     accused.length === 0
-      ? `The correct node was convicted in none of ${controls.length} runs under the same schedules, and found valid in ${valid}.`
-      : `The correct node was convicted under the schedules of ${accused.join(', ')}.`,
+      ? `The correct node was found invalid in none of ${controls.length} runs under the same schedules, and found valid in ${valid}.`
+      : `The correct node was found invalid under the schedules of ${accused.join(', ')}.`,
     ...mutants.flatMap(({ number, name, objection }) =>
       objection === null ? [] : [`Not expressible: bug ${number}, ${name}: ${objection}.`],
     ),
@@ -81,7 +81,7 @@ export function playedText({ environment, mutants, survived, accused, durationMs
   ].join('\n');
 }
 
-const heads = ['bug', 'mutant', 'setting', 'convicted by', 'tries', 'steps', 'correct node'];
+const heads = ['bug', 'mutant', 'setting', 'caught by', 'tries', 'steps', 'correct node'];
 
 function cellsOf({ number, name, setting, tries, isConvicted, control }: PlayedLine): readonly (string | number)[] {
   const last = tries.at(-1);

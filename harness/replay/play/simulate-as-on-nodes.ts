@@ -4,23 +4,23 @@ import { type RunOptions, type SimJudge, type SimOutcome, type SimScenario, simu
 export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([
   [
     'picking',
-    'The simulator objects when a wrong value is sent; real runs are judged by what came of it, if anything did.',
+    'The simulator reports a violation when a wrong value is sent; real runs show only the consequences, if any.',
   ],
   [
     'durability',
-    'The simulator objects when something leaves before it is on disk; a kill loses nothing that was handed to the system, so nothing comes of it here.',
+    'The simulator reports a violation when something is sent before it is on disk; a kill loses nothing that was handed to the OS, so it has no effect here.',
   ],
   [
     'report',
-    'The simulator objects when an acceptor reports other votes than it has; real runs are judged by what came of it, if anything did.',
+    'The simulator reports a violation when an acceptor misreports its votes; real runs show only the consequences, if any.',
   ],
   [
     'reads',
-    'The simulator objects when a leader trusts a lease or a confirmation without reason; real runs are judged by the reads that were stale for it, if any were.',
+    'The simulator reports a violation when a leader wrongly trusts a lease or a confirmation; real runs show only the resulting stale reads, if any.',
   ],
   [
     'early-answer',
-    'The simulator objects when a client is answered too early; real runs are judged by what was lost of it, if anything was.',
+    'The simulator reports a violation when a client is answered too early; real runs show only the resulting data loss, if any.',
   ],
 ]);
 

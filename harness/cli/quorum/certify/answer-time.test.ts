@@ -45,7 +45,7 @@ test.each([
     'it does not, and the machine was busy',
     { withoutDelaysMs: 2, tasksPerProcessor: 4 },
     'Without delays, an answer took 2.0 ms here. With the delays, that makes 82.0 ms, which does not agree either. ' +
-      'This machine was busy: 4.0 tasks wanted each processor.',
+      'This machine was busy: 4.0 runnable tasks per CPU.',
   ],
   ['it does not, and the machine was idle', { withoutDelaysMs: 2 }, expect.stringContaining('The cause is unknown.')],
   ['only the load is known', { tasksPerProcessor: 4 }, expect.stringMatching(/^This machine was busy: 4\.0 tasks/)],

@@ -68,7 +68,7 @@ function reasonFor(
 ): string {
   const busy =
     tasksPerProcessor > busyTasksPerProcessor
-      ? `This machine was busy: ${tasksPerProcessor.toFixed(1)} tasks wanted each processor.`
+      ? `This machine was busy: ${tasksPerProcessor.toFixed(1)} runnable tasks per CPU.`
       : null;
   if (medianMs < predictedMs) return 'The answers came sooner than the delays allow: the cause is unknown.';
   if (withoutDelaysMs === null) return busy ?? 'The cause is unknown: there was no time to measure without delays.';

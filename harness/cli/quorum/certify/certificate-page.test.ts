@@ -65,7 +65,7 @@ test('without delays there is nothing to compare, and no column for it', () => {
 });
 
 test.each([
-  [[250, 260, 240], '200 writes a second, and 250 today. The new quorums were slower in every run.'],
+  [[250, 260, 240], '200 writes per second, and 250 today. The new quorums were slower in every run.'],
   [[250, 260, 205], 'this may be noise'],
 ])('the throughput is compared with that of today, %j', (rates, sentence) => {
   const measured = [answerTime(facts), answerTime({ ...facts, setting: certificate.today, path: 'classic', rates })];

@@ -34,7 +34,7 @@ ${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentenc
 ${tightEvents(certificate)}
 <h2>Would these tests notice a mistake?</h2>
 <p>The same random clusters with something broken on purpose:</p>
-${table([['Broken on purpose', 'Noticed in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests are worth more' : ''}`])], 'Not tried.')}
+${table([['Broken on purpose', 'Noticed in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests would help' : ''}`])], 'Not tried.')}
 <h2>Not covered</h2>
 <ul>${notCovered.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 <h2>Repeat it</h2>
@@ -107,8 +107,8 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): st
     time.reason ?? '',
   ]);
   return `<h2>Answer times</h2>
-<p>One client at a time on ${environment === 'sim' ? 'simulated nodes, in their time' : 'this machine'}, with both settings by turns and all nodes up: the median.
-${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages took as long as between your nodes, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
+<p>One client at a time on ${environment === 'sim' ? 'simulated nodes, in their time' : 'this machine'}, alternating between the settings, with all nodes up: the median.
+${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
 ${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
 }
 
@@ -121,8 +121,8 @@ function throughputSection({ measured }: Certificate): string {
     runs === 1 ? '-' : `${Math.round(least)} to ${Math.round(most)}`,
   ]);
   return `<h2>Throughput</h2>
-<p>The same clusters with ${throughputClients} clients at once, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
-${table([['Setting', 'Path', 'Writes a second', 'All runs'], ...rows], '')}`;
+<p>The same clusters with ${throughputClients} concurrent clients, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
+${table([['Setting', 'Path', 'Writes per second', 'All runs'], ...rows], '')}`;
 }
 
 function tightEvents({ trials }: Certificate): string {

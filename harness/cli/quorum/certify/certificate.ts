@@ -84,7 +84,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     verdict: 'valid',
     words: 'NO OBJECTION FOUND',
     reason: isBuiltIn
-      ? `the tests found nothing wrong, and noticed each of ${controls.length} things that were broken on purpose`
-      : 'the tests found nothing wrong; how many mistakes of these nodes they would notice is unknown, and so is whether the nodes use these quorums',
+      ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
+      : 'the tests found nothing wrong; it is unknown how many bugs in these nodes they would detect, and whether the nodes use these quorums',
   };
 }

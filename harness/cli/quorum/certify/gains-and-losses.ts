@@ -15,11 +15,11 @@ export function gainsAndLosses(today: Price, candidate: Price): readonly string[
     ...(next.name === 'fast path' && candidate.paths.classic !== null
       ? crashSentence(old.price, candidate.paths.classic, {
           old: oldName,
-          next: 'The classic path, which takes over then,',
+          next: 'The classic path, which is the fallback,',
         })
       : []),
     ...(oldLeader !== null && nextLeader !== null
-      ? crashSentence(oldLeader, nextLeader, { old: 'that of today', next: 'The change of a leader' })
+      ? crashSentence(oldLeader, nextLeader, { old: "today's", next: 'A leader change' })
       : []),
   ];
 }
@@ -39,7 +39,7 @@ function speedSentence(old: PathPrice, next: PathPrice, names: Names): string {
   }
   const [before, after] = [old.costs.delays.elsewhere, next.costs.delays.elsewhere];
   const word = after < before ? 'Probably faster' : after > before ? 'Probably slower' : 'Probably as fast as today';
-  return `${word}: a write waits for ${after} messages in a row on ${names.next}, and for ${before} on ${names.old}. --latency tells the times.`;
+  return `${word}: a write waits for ${after} messages in a row on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
 }
 
 /** Nothing if the paths are equally robust. */

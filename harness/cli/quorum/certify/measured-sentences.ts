@@ -14,12 +14,12 @@ export function measuredSentences({
   if (old === undefined || next === undefined) return [];
   return [
     `Measured with one client: a write takes ${next.medianMs.toFixed(1)} ms on the new ${next.path} path, and ${old.medianMs.toFixed(1)} ms on today's ${old.path} path.`,
-    `Measured under load: ${Math.round(next.writesPerSecond.median)} writes a second, and ${Math.round(old.writesPerSecond.median)} today. ${throughputChange(old, next)}`,
+    `Measured under load: ${Math.round(next.writesPerSecond.median)} writes per second, and ${Math.round(old.writesPerSecond.median)} today. ${throughputChange(old, next)}`,
   ];
 }
 
 function throughputChange({ writesPerSecond: old, runs }: AnswerTime, { writesPerSecond: next }: AnswerTime): string {
-  if (runs < 2) return 'One run is too little to tell a difference from noise.';
+  if (runs < 2) return 'One run is not enough to tell a difference from noise.';
   if (next.most < old.least) return 'The new quorums were slower in every run.';
   return next.least > old.most
     ? 'The new quorums were faster in every run.'

@@ -114,7 +114,7 @@ function controlsOf(candidate: QuorumSystem): readonly PlannedControl[] {
   const smaller = candidate.kind === 'cardinality' ? smallerOnes(candidate) : [];
   return [
     ...smaller.map((system) => ({
-      what: `${systemText(system)}, one node less in a quorum`,
+      what: `${systemText(system)}, one node fewer in a quorum`,
       flags: [...flagsOf(system), '--unsafe-quorums', '--on-broken-pick', 'choose'],
     })),
     ...brokenProtocols.map((name) => ({
