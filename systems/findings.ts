@@ -31,7 +31,7 @@ const jepsen = (title: string, page: string): Finding['published'] => ({
 export const findings: readonly Finding[] = [
   {
     name: 'etcd-stale-reads',
-    sentence: 'A node that is cut off answers serializable reads from the past.',
+    sentence: 'A node that is cut off answers serializable reads with stale data.',
     published: jepsen('etcd 3.4.3', 'etcd-3.4.3'),
     kind: 'documented',
     version: 'etcd 3.4.23',
@@ -43,7 +43,7 @@ export const findings: readonly Finding[] = [
   {
     name: 'etcd-locks',
     sentence:
-      'A client that rests for longer than its lease still thinks that it has the lock, and so does the next one.',
+      'A client that pauses for longer than its lease still thinks that it has the lock, and so does the next one.',
     published: jepsen('etcd 3.4.3', 'etcd-3.4.3'),
     kind: 'same version',
     version: 'etcd 3.4.23',
@@ -77,7 +77,8 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'redis-wait',
-    sentence: 'Writes vanish although `WAIT` has seen them on a replica, if that is cut off together with the primary.',
+    sentence:
+      'Writes vanish although `WAIT` confirmed them on a replica, if that replica is cut off together with the primary.',
     published: { title: 'Jepsen: Redis', url: 'https://aphyr.com/posts/283-jepsen-redis' },
     kind: 'same mechanism',
     version: 'Redis 7.0',
@@ -113,7 +114,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'zookeeper-stale-reads',
-    sentence: 'A server answers reads alone, from the past if it does not know the latest writes.',
+    sentence: 'A server answers reads locally, with stale data if it has not seen the latest writes.',
     published: {
       title: 'ZooKeeper: consistency guarantees',
       url: 'https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html#ch_zkGuarantees',
@@ -218,7 +219,7 @@ export const findings: readonly Finding[] = [
       'time-limit': '24',
     },
     control: { set: ['queue=quorum'] },
-    controlSentence: 'A quorum queue keeps what it has confirmed.',
+    controlSentence: 'A quorum queue keeps all confirmed messages.',
   },
 ];
 

@@ -15,7 +15,7 @@ export async function auditDefined(
 ): Promise<SystemAudit> {
   const { name, needs, alarms, hasLeader } = system;
   const found = await Promise.all(files.map((file) => alarmsIn(file, [...alarms, processEndAlarm])));
-  const silentAbout = [...(hasLeader ? [] : ['who leads']), 'digests of its state', 'claims of its protocol'];
+  const silentAbout = [...(hasLeader ? [] : ['its leader']), 'state digests', 'protocol claims'];
   return {
     title: definedTitle(system, nodes.length),
     quorums: neededQuorums(nodes.length, needs ?? undefined),
@@ -30,7 +30,7 @@ export async function auditDefined(
     hasDigests: false,
     countsLeaseReads: false,
     witness: null,
-    notJudged: [`Not judged, because ${name} does not tell it: ${silentAbout.join(', ')}.`],
+    notJudged: [`Not checked, because ${name} does not report them: ${silentAbout.join(', ')}.`],
     facts: {},
   };
 }

@@ -175,5 +175,5 @@ function imageSource(
   if (image !== undefined) return { name: image };
   if (dockerfile !== undefined) return { folder: dockerfile };
   if (packages !== undefined) return { packages };
-  throw new Error(`${name} has no image: name packages, an image or the folder of a Dockerfile`);
+  throw new Error(`${name} has no image: specify packages, an image or the folder of a Dockerfile`);
 }

@@ -25,7 +25,7 @@ function unknownSystem(source: string): string {
   const names = Object.keys(knownSystems);
   const nearest = nearestWord(source, names);
   const hint = nearest === null ? '' : ` Did you mean "${nearest}"?`;
-  return `--system ${source}: there is neither such a file nor a system of that name.${hint} Known: ${names.join(', ')}.`;
+  return `--system ${source}: there is no file or system with that name.${hint} Known: ${names.join(', ')}.`;
 }
 
 async function definitionIn(path: string): Promise<SystemDefinition> {

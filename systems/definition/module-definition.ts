@@ -47,7 +47,7 @@ async function imported(path: string, file: string): Promise<Readonly<{ definiti
     if (error instanceof UsageError) throw error;
     const isUnread = error instanceof Error && 'code' in error && error.code === 'ERR_UNKNOWN_FILE_EXTENSION';
     const why = isUnread
-      ? `Node ${process.versions.node} reads no TypeScript; use Node 22.18 or newer, or write the definition in JavaScript (.mjs).`
+      ? `Node ${process.versions.node} cannot load TypeScript; use Node 22.18 or newer, or write the definition in JavaScript (.mjs).`
       : textOf(error);
     throw new UsageError(`${path}${lineIn(file, error)}: ${why}`, { cause: isUnread ? undefined : error });
   } finally {
@@ -114,14 +114,15 @@ function objectionTo(definition: unknown): string | null {
   const isForeign = compose !== undefined || containers !== undefined;
   const origins = [packages, image, dockerfile, compose, containers].filter((origin) => origin !== undefined);
   if (origins.length === 0 && process === undefined) {
-    return 'it names no image; add "packages", "image", "dockerfile", "compose" or "containers", or "process" to run without containers.';
+    return 'it specifies no image; add "packages", "image", "dockerfile", "compose" or "containers", or "process" to run without containers.';
   }
-  if (isForeign && origins.length > 1) return '"compose" and "containers" replace an image, and each other.';
+  if (isForeign && origins.length > 1)
+    return '"compose" and "containers" cannot be combined with an image or with each other.';
   if (!isForeign && (!Number.isInteger(nodes) || Number(nodes) < 1))
     return '"nodes" has to be a number from 1; write "nodes: 3".';
   if (typeof ready !== 'function') return '"ready" has to be a function that says whether a node serves clients.';
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
-    return '"workloads" has to have a client for at least one workload, such as "register".';
+    return '"workloads" must have a client for at least one workload, such as "register".';
   }
   return processesObjection(definition);
 }

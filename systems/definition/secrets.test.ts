@@ -49,5 +49,5 @@ test('errors of clients, of readiness and of the preparation do not have the sec
 
 test('a secret that is not set is named before anything starts', () => {
   delete process.env[variable];
-  expect(leaky).toThrow(`leaky needs the secret ${variable}, and the environment does not have it.`);
+  expect(leaky).toThrow(`leaky needs the secret ${variable}, but it is not set in the environment.`);
 });

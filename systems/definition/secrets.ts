@@ -8,7 +8,7 @@ export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinitio
       const value = process.env[variable];
       if (value !== undefined && value !== '') return [variable, value];
       throw new UsageError(
-        `${name} needs the secret ${variable}, and the environment does not have it. Run "export ${variable}=..." before.`,
+        `${name} needs the secret ${variable}, but it is not set in the environment. Run "export ${variable}=..." first.`,
       );
     }),
   );

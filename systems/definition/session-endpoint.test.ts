@@ -22,7 +22,7 @@ test('a result is that of the session, also if it is no promise', async () => {
 
 test.each([Number.NaN, [['r', 1, [2, Number.NaN]]]])('a client that returns %o has read nothing', async (value) => {
   const odd = endpointWith(async () => value);
-  const error = 'the client returned NaN, which is no value';
+  const error = 'the client returned NaN, which is not a valid value';
   expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'rejected', error });
 });
 

@@ -31,7 +31,7 @@ export class SessionEndpoint implements Endpoint {
       // Definitions in JavaScript may return a value instead of a promise.
       const result = Promise.resolve(session.perform(f, value, key));
       const returned = await within(result, Math.max(1, untilMs - performance.now()));
-      if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is no value');
+      if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
       return { kind: 'ok', value: returned };
     } catch (error) {
       if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };

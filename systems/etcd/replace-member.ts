@@ -16,7 +16,7 @@ export const replaceMember: OwnFault = {
     for (const victim of victims) {
       await kill(victim);
       const helper = nodes.find((node) => !victims.includes(node));
-      if (helper === undefined) throw new Error('one member has to stay');
+      if (helper === undefined) throw new Error('one member must remain');
       const old = await memberOf(helper, victim);
       if (old !== undefined) await change(helper, 'cluster/member/remove', { ID: old.ID });
       await change(helper, 'cluster/member/add', { peerURLs: [peerUrl(victim)] });

@@ -2,7 +2,7 @@ import type { OwnFault } from '#ports';
 
 /** A rolling upgrade: one member after the other gets the image of the setting `upgrade` and keeps its data. The heal rolls back. */
 export const upgrade: OwnFault = {
-  objection: ({ upgrade: image = '' }) => (image === '' ? 'name the new image with --set upgrade=IMAGE' : null),
+  objection: ({ upgrade: image = '' }) => (image === '' ? 'specify the new image with --set upgrade=IMAGE' : null),
   inject: async ({ replaceImage, settings: { upgrade: image = '' } }, victims) => {
     for (const victim of victims) await replaceImage(victim, image);
   },

@@ -11,6 +11,6 @@ export function clientPort(port: number | null, at: Pick<ClusterNode, 'name' | '
   const found = at.port ?? port ?? ports?.[0];
   if (found !== undefined) return found;
   throw new DefiniteFailure(
-    `the container of ${name} publishes no port; name it in the definition, such as "port: 8080"`,
+    `the container of ${name} publishes no port; specify it in the definition, such as "port: 8080"`,
   );
 }

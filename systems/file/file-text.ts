@@ -8,6 +8,6 @@ export function fileText(value: YamlValue, folder: string, path: string = value.
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));
   } catch {
-    throw value.error(`${file} cannot be read as text; name a text file, relative to the definition.`);
+    throw value.error(`${file} cannot be read as text; specify a text file, relative to the definition.`);
   }
 }

@@ -103,7 +103,7 @@ export class HttpSession implements Session {
     const said = valueIn(accepted(answer, cas), cas.part ?? wholeBody);
     if (said === false) throw new DefiniteFailure('another value');
     if (cas.part !== null && said !== true) {
-      throw new Error(`the answer to cas has ${JSON.stringify(said)} where it has to say true or false`);
+      throw new Error(`the answer to cas has ${JSON.stringify(said)} instead of true or false`);
     }
     return to;
   }
@@ -165,7 +165,7 @@ export class HttpSession implements Session {
     const isKnown = named === from.host || [...this.#addresses.values()].includes(named);
     const host = this.#addresses.get(named) ?? (isKnown ? named : undefined);
     if (url === null || host === undefined || url.protocol !== protocol) {
-      throw new DefiniteFailure(`redirected to "${location}", which is no node of the cluster`);
+      throw new DefiniteFailure(`redirected to "${location}", which is not a node of the cluster`);
     }
     return { host, port: Number(url.port || usualPort), target: `${url.pathname}${url.search}` };
   }

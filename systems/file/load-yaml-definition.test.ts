@@ -86,7 +86,7 @@ describe('a mistake is told with its line, and with what would be right', () => 
     ],
     ['no port', `${nodes}${register}`, '"port" is missing'],
     ['no image', `port: 80\n${register}`, 'my-kv.yaml:1: the image is missing'],
-    ['two origins', `image: a\ncompose: b\n${register}`, 'image and compose exclude each other'],
+    ['two origins', `image: a\ncompose: b\n${register}`, 'image and compose cannot be combined'],
     [
       'a command for nodes that somebody else starts',
       `compose: c.yml\ncommand: run\n${register}`,
@@ -231,7 +231,7 @@ describe('a client of a store', () => {
     await session?.perform('write', 5, 'r0');
     expect(await session?.perform('read', null, 'r0')).toBe(5);
     location = 'http://elsewhere.invalid';
-    await expect(session?.perform('write', 6, 'r0')).rejects.toThrow('which is no node of the cluster');
+    await expect(session?.perform('write', 6, 'r0')).rejects.toThrow('which is not a node of the cluster');
     await session?.close?.();
   });
 
@@ -288,7 +288,7 @@ describe('a client program', () => {
       'cat; echo',
       /my-kv\.yaml:3: a read failed: the client program wrote "\{"f":"read".* instead of a result/,
     ],
-    ['does not know its node', null, 'my-kv.yaml:3: the program has to know its node; add {address}'],
+    ['does not know its node', null, 'my-kv.yaml:3: the program needs the address of its node; add {address}'],
   ])('that %s is told with its line', async (_what, program, expected) => {
     await using server = await storeServer(json);
     const text = `image: x\nport: ${server.port}\nclient: ${program === null ? './client' : `${program} {address}`}\n`;

@@ -139,7 +139,7 @@ function settingsIn(fields: Fields): Settings {
 export function portIn(file: YamlValue, fields: Fields): number | null {
   const port = fields.get('port')?.wholeNumber(1, 65_535);
   if (port === undefined && (isAboutForeignNodes(fields) || runsAsProcessOnly(fields))) return null;
-  if (port === undefined) throw file.error('"port" is missing: the port of the clients, such as "port: 8080".');
+  if (port === undefined) throw file.error('"port" is missing: the client port, such as "port: 8080".');
   return port;
 }
 
@@ -231,7 +231,7 @@ function originIn(
   if (runsAsProcessOnly(fields)) return {};
   if (origin === undefined || given.length > 1) {
     throw file.error(
-      `${given.length === 0 ? 'the image is missing' : `${given.join(' and ')} exclude each other`}; write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.`,
+      `${given.length === 0 ? 'the image is missing' : `${given.join(' and ')} cannot be combined`}; write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.`,
     );
   }
   const value = fields.get(origin) ?? file;
@@ -248,5 +248,5 @@ function folderOf(value: YamlValue, folder: string): string {
   const isFile = (file: string): boolean => statSync(file, { throwIfNoEntry: false })?.isFile() === true;
   if (isFile(resolve(path, 'Dockerfile'))) return path;
   if (isFile(path) && basename(path) === 'Dockerfile') return dirname(path);
-  throw value.error(`there is no Dockerfile in ${path}; name the folder that has one.`);
+  throw value.error(`there is no Dockerfile in ${path}; specify the folder that contains one.`);
 }

@@ -22,7 +22,7 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
   const template = templateIn(client, ['node', 'address', 'port', ...namesIn(fields)]);
   if (!template.includes('{address}')) {
     throw client.error(
-      'the program has to know its node; add {address}, for example "client: ./client {address} {port}".',
+      'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
     );
   }
   const names = fields.get('workloads')?.textsAmong(workloadNames) ?? ['register'];

@@ -52,8 +52,8 @@ test('each node gets its own file from this machine', () => {
 test.each([
   ['tls: { cert: client.pem, key: client.key }', '"ca" is missing'],
   ['tls: { ca: n1.pem, cert: client.pem }', 'belong together'],
-  ['tls: { ca: n1.pem, cert: client.pem, key: n1.key }', 'the key has to fit'],
-  ['tls: { ca: n1.key }', 'have to be in PEM'],
+  ['tls: { ca: n1.pem, cert: client.pem, key: n1.key }', 'the key must match'],
+  ['tls: { ca: n1.key }', 'must be in PEM'],
   ['tls: { ca: none.pem }', 'none.pem cannot be read'],
 ])('%s is refused with its line', (line, sentence) => {
   expect(() => load(line)).toThrow(new RegExp(`kv\\.yaml:1: .*${sentence}`));

@@ -11,12 +11,14 @@ export type ClientTls = Readonly<{ ca: string; cert?: string; key?: string }>;
 export function tlsFields(tls: YamlValue, folder: string): ClientTls {
   const texts = [...tls.fields(['ca', 'cert', 'key'])].map(([name, path]) => [name, fileText(path, folder)] as const);
   const { ca, ...client } = Object.fromEntries(texts);
-  if (ca === undefined) throw tls.error('"ca" is missing: the certificate that has signed those of the nodes.');
-  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" belong together; name both or none.');
+  if (ca === undefined) throw tls.error('"ca" is missing: the certificate that signed the node certificates.');
+  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" belong together; specify both or neither.');
   try {
     createSecureContext({ ca: new X509Certificate(ca).toString(), ...client });
   } catch (error) {
-    throw tls.error(`the files of "tls" have to be in PEM, and the key has to fit the certificate: ${textOf(error)}`);
+    throw tls.error(
+      `the files of "tls" must be in PEM format, and the key must match the certificate: ${textOf(error)}`,
+    );
   }
   return { ca, ...client };
 }

@@ -26,7 +26,7 @@ export class YamlValue {
     const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
     const [error] = document.errors;
     if (error !== undefined) {
-      const hint = /mapping/i.test(error.message) ? ' Put a text that contains ": " or " #" in quotes.' : '';
+      const hint = /mapping/i.test(error.message) ? ' Quote any string that contains ": " or " #".' : '';
       const what = error.message.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.');
       throw new UsageError(`${path}:${lines.linePos(error.pos[0]).line}: ${what}${hint}`);
     }
@@ -68,7 +68,7 @@ export class YamlValue {
     const node = this.#node;
     if (isScalar(node) && typeof node.value === 'string') return node.value.trim();
     if (isScalar(node) && node.value !== null && node.source !== undefined) return node.source;
-    throw this.error(`"${this.#name}" has to be a text.`);
+    throw this.error(`"${this.#name}" must be a string.`);
   }
 
   /** A list of texts; a single text is a list of one. @throws UsageError */

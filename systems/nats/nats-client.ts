@@ -35,7 +35,7 @@ export class NatsClient {
     const reply = `${this.#inbox}.${this.#asked}`;
     const message = [`PUB ${subject} ${reply} ${Buffer.byteLength(text)}`, text, ''].join(newline);
     const answer = await this.#connection.ask(reply, message);
-    if (answer.startsWith('NATS/1.0 503')) throw new DefiniteFailure(`nobody answers ${subject}`);
+    if (answer.startsWith('NATS/1.0 503')) throw new DefiniteFailure(`no responders for ${subject}`);
     return answer;
   }
 

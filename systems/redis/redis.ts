@@ -134,7 +134,7 @@ async function askOnce(address: string, port: number, ...command: readonly strin
 
 function asList(reply: Reply): readonly Reply[] {
   if (Array.isArray(reply)) return reply as readonly Reply[];
-  throw new Error('this is no list');
+  throw new Error('this is not a list');
 }
 
 function encoded(value: unknown): string {

@@ -27,5 +27,5 @@ test('the next reply stays for the next call', () => {
 });
 
 test('another protocol is refused', () => {
-  expect(() => replyIn(Buffer.from('HTTP/1.1 200 OK\r\n'), 0)).toThrow('no reply of Redis');
+  expect(() => replyIn(Buffer.from('HTTP/1.1 200 OK\r\n'), 0)).toThrow('not a Redis reply');
 });

@@ -29,7 +29,7 @@ export function replyIn(received: Buffer, start: number): FoundReply | null {
     case '*':
       return Number(line) < 0 ? { reply: null, end } : repliesIn(received, end, Number(line));
     default:
-      throw new Error(`this is no reply of Redis: ${kind}${line}`);
+      throw new Error(`this is not a Redis reply: ${kind}${line}`);
   }
 }
 
