@@ -4,6 +4,7 @@ import type { WindowFault } from '#ports';
 import { systemJson } from '#quorums';
 import { parseScenario, type SimScenario, scenarioText } from '#simulator';
 import { preparePaxosRun } from '../../built-in/prepare-paxos-run.ts';
+import { playPlan } from '../play/play-plan.ts';
 import type { ResentCommand } from './resent-commands.ts';
 import { scenarioOfRun } from './scenario-of-run.ts';
 
@@ -38,6 +39,12 @@ function scenarioWith(lines: readonly Omit<Op, 'index'>[], sentAgain: readonly R
 }
 
 describe('the scenario of a run', () => {
+  test('keeps the variants of the protocol, also when it is played to real nodes again', () => {
+    const variants = { votes: 'everybody', recovery: 'uncoordinated', firstLeader: 'first-node' } as const;
+    const scenario = scenarioOfRun({ ...plan, variants }, [], []);
+    expect(playPlan(scenario, { name: 'played', environment: 'process' }).variants).toEqual(variants);
+  });
+
   test('holds what clients asked for, as long after each other as they did, at their nodes', () => {
     const { operations, mutant, system } = scenarioWith(invoked);
     expect({ mutant, system }).toEqual({ mutant: 'no-k2a', system: plan.quorums });

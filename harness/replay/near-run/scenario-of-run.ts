@@ -43,6 +43,7 @@ export function scenarioOfRun(plan: PaxosRunPlan, ops: readonly Op[], resent: re
     reads: plan.reads,
     onBrokenPick: plan.onBrokenPick,
     roundsBy: 'timeouts',
+    protocol: plan.variants,
     mutant: plan.mutant,
     network: { delayMinMs: 0.1, delayMaxMs: 1, straggling: 0.02, lost: 0, duplicated: 0 },
     disk: { syncMinMs: 0.2, syncMaxMs: 3 },

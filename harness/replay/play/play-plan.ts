@@ -24,6 +24,7 @@ export function playPlan(scenario: SimScenario, request: PlayRequest): PaxosRunP
   const isTransactions = operations.some(({ f }) => f === 'txn');
   const plan = preparePaxosRun(isTransactions ? 'append' : 'register', {
     ...afterwards,
+    ...scenario.protocol,
     environment,
     quorums,
     unsafeQuorums: true,
