@@ -5,7 +5,7 @@ import type { Counts } from './statistics/summarize-operations.ts';
 
 export type FileCheckOptions = ReadOptions & Omit<HistoryQuestion, 'hasRealTime'> & ThreadOptions;
 
-/** What a file was found to hold, and the verdict on it. */
+/** A summary of the file's contents, and the verdict. */
 export type FileCheck = Readonly<{
   verdict: HistoryVerdict;
   /** Null: the check was stopped before the file was read. */
@@ -15,9 +15,9 @@ export type FileCheck = Readonly<{
 }>;
 
 /**
- * Reads a history and checks it, both in a thread of its own and under limits that hold: past the time, past the memory,
- * or when `signal` aborts, the verdict is `unknown`. Half of the memory is for the heap of the thread, half for what the
- * deciders hold in typed arrays, which the limits of threads do not count.
+ * Reads and checks a history in a separate thread with hard limits. If the time or the memory runs out, or `signal`
+ * aborts, the verdict is `unknown`. Half of the memory is for the thread's heap. The other half is for the deciders'
+ * typed arrays, which thread limits do not count.
  *
  * ```ts
  * import { checkFile } from 'ballotproof/checker';

@@ -36,14 +36,14 @@ export type HistoryQuestion = Readonly<{
   model?: string | undefined;
   /** The consistency model for transactions. Default: `strict-serializable`; without real time `serializable`. */
   consistency?: string | undefined;
-  /** How to treat reads of values that nobody wrote, in rw-register. Default: `initial-state`. */
+  /** How to treat rw-register reads of values that were never written. Default: `initial-state`. */
   unwrittenReads?: UnwrittenReads | undefined;
   /**
    * The initial values of the registers of `multi-register` (default: null), or the initial balances of a `bank` (default:
    * those of its first read).
    */
   initial?: MultiRegisterState | undefined;
-  /** What a read of null means, for all models but transactions. Default: `value`, the object was empty. */
+  /** The meaning of a null read, for all models except transactions. Default: `value` (the object was empty). */
   nilReads?: NilReads | undefined;
   /** Whether to explain a violation, which takes a few seconds at most. Default: false. */
   explain?: boolean | undefined;
@@ -142,7 +142,7 @@ type Check = Readonly<{
   explain: boolean;
   limits: CheckOptions;
   startMs: number;
-  /** False: whether a read of null found an empty object is an assumption. */
+  /** False if the caller did not say what a null read means, so it is only assumed to mean an empty object. */
   isNilKnown: boolean;
 }>;
 
@@ -176,7 +176,8 @@ function checkPlainly(
 ): HistoryVerdict {
   const verdict = plainVerdict(table, plainChecker, initial);
   if (!explain || verdict.kind !== 'invalid') return { ...verdict, model };
-  // An inferred model has to be inferred from the part as well. A new table lists only the functions that the part uses.
+  // If the model was inferred, the sub-history must infer the same model. Rebuilding the table drops the functions that
+  // the sub-history does not use.
   const isMeant = (part: OperationTable): boolean =>
     isAsked || modelOrNull(tableOfOps([...opsOfTable(part)])) === model;
   const plain = { model, checker: plainChecker, initial, isMeant };

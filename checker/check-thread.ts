@@ -10,7 +10,7 @@ import { ModelError } from './models/model.ts';
 
 /** The limits of a check in a thread, how to stop it, and a callback for its progress. */
 export type ThreadOptions = Readonly<{
-  /** For the check, without the reading. Default: 60 000. */
+  /** Time limit for the check, not counting reading the file. Default: 60 000. */
   timeLimitMs?: number | undefined;
   /**
    * Half is for the heap of the thread, half for typed arrays: the columns of the history and the deciders. Default: half of the
@@ -54,7 +54,7 @@ async function leastHalf(path: string): Promise<number> {
   return least === null ? 0 : Math.max(least.columnBytes, least.heapBytes);
 }
 
-/** A history that does not fit into the memory is one all the same. */
+/** True if the history was rejected only because it does not fit in memory. */
 function isTooLarge(answer: CheckAnswer): boolean {
   return answer.kind === 'no-history' && answer.code === 'HISTORY_TOO_LARGE';
 }

@@ -4,7 +4,7 @@ import { modelNames, namedModels } from './models/named-models.ts';
 import { plainCheckerNames } from './plain/named-plain-checkers.ts';
 
 /**
- * Everything that a history can be judged as: transactions, the models of objects, and the plain checkers.
+ * Every model that a history can be checked against: transactions, object models and plain checkers.
  *
  * ```ts
  * import { historyModels } from 'ballotproof/checker';
@@ -14,7 +14,7 @@ import { plainCheckerNames } from './plain/named-plain-checkers.ts';
  */
 export const historyModels: readonly string[] = ['list-append', 'rw-register', ...modelNames, ...plainCheckerNames];
 
-/** What each name stands for. */
+/** Maps each name and alias to its model. */
 const known: ReadonlyMap<string, string> = new Map([
   ...plainCheckerNames.map((name) => [`jepsen-${name}`, name] as const),
   ...Object.entries(namedModels).flatMap(([name, { aliases }]) => aliases.map((alias) => [alias, name] as const)),
@@ -22,9 +22,9 @@ const known: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * The member of `historyModels` that goes by `name`: `cas-register` is `register`, and the name of the tool before it may
- * be left out: `knossos-mutex` is `mutex`, `elle-list-append` is `list-append`, `jepsen-bank` is `bank`.
- * @throws ModelError when there is none, with the nearest name
+ * Resolves `name` to a member of `historyModels`: `cas-register` is `register`. A tool prefix is optional:
+ * `knossos-mutex` is `mutex`, `elle-list-append` is `list-append`, `jepsen-bank` is `bank`.
+ * @throws ModelError if there is none; the message suggests the closest name
  */
 export function knownModel(name: string): string {
   const bare = name.replace(/^(?:elle|knossos)-/, '');

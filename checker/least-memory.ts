@@ -1,10 +1,10 @@
 import { type FileHandle, open } from 'node:fs/promises';
 
-/** A lower bound of what a history needs, in bytes: columns of typed arrays, and values in the heap. */
+/** A lower bound on the bytes that a history needs: typed-array columns, and values on the heap. */
 export type LeastMemory = Readonly<{ columnBytes: number; heapBytes: number }>;
 
 const sampleBytes = 2 ** 18;
-/** What the columns of one operation take while the table is built (`TableBuilder`), without times. */
+/** Column bytes per operation while the table is built (`TableBuilder`), excluding times. */
 const columnBytesPerOperation = 76;
 /** V8 on 64 bits: an array with its storage, one element, a string without its characters. */
 const arrayBytes = 48;
@@ -14,8 +14,8 @@ const stringBytes = 16;
 const distinctShare = 0.75;
 
 /**
- * Estimates from three samples of a file what its history needs at least, so that a check that cannot end is refused at once. Null
- * if the file is small, compressed or has no events with a type.
+ * Estimates a history's minimum memory from three samples of the file, so that a check that cannot finish is rejected
+ * immediately. Returns null if the file is small, is compressed or has no events with a type.
  */
 export async function leastMemory(path: string): Promise<LeastMemory | null> {
   const handle = await open(path).catch(() => null); // the reader reports missing files

@@ -26,8 +26,8 @@ export type WorkerOutcome<Answer, Progress> =
 const graceMs = 2_000;
 
 /**
- * Runs the module at `url` in a thread with hard limits. The thread has ended when the promise settles, except after an abort:
- * then the promise settles at once, and the thread ends soon after. Throws the errors of the thread.
+ * Runs the module at `url` in a thread with hard limits. The thread has ended when the promise settles, except after an
+ * abort: then the promise settles immediately, and the thread ends soon after. Rethrows the thread's errors.
  */
 export async function runInWorker<Answer, Progress>(
   url: URL,

@@ -3,8 +3,9 @@ import { endings, type OperationTable } from './history/operation-table.ts';
 const ok = endings.indexOf('ok');
 
 /**
- * A sentence for a history in which a value was written as a number and read as a text, or the other way round. To a checker
- * these are two values, but the cause is usually the client and not the system. Null: there is none. Linear.
+ * A hint for a history in which a value was written as a number and read as a string, or vice versa. A checker treats
+ * these as different values, but the cause is usually the client, not the system. Returns null if there is no such
+ * value. Linear.
  */
 export function mixedTypeHint({ size, type, input, output, values }: OperationTable): string | null {
   const asked = new Set<unknown>();
@@ -29,7 +30,7 @@ function addScalars(value: unknown, scalars: Set<unknown>): void {
   else scalars.add(value);
 }
 
-/** The number that a text prints, or the text of a number. */
+/** Converts a numeric string to a number and a number to a string; null for anything else. */
 function otherType(value: unknown): number | string | null {
   if (typeof value === 'number') return String(value);
   if (typeof value !== 'string' || value === '') return null;

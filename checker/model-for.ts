@@ -1,7 +1,7 @@
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { ModelError } from './models/model.ts';
 
-/** The functions of each model. The first model that has all functions of a history counts. */
+/** The functions of each model. The first model that has all functions of a history wins. */
 const vocabularies: readonly (readonly [model: string, functions: readonly string[]])[] = [
   ['register', ['read', 'write', 'cas']],
   ['key-value', ['get', 'put', 'append']],
@@ -26,9 +26,9 @@ const kafkaFunctions: ReadonlySet<string> = new Set(['send', 'poll', 'subscribe'
 const ok = endings.indexOf('ok');
 
 /**
- * Infers the model from the functions of a history, and from its values if several models have these functions: `push` and
- * `pop` are those of a stack, transactions that append those of list-append, reads that return a map those of a bank.
- * @throws ModelError if no model fits, or several do: `add` and `read` are those of a set and of a counter
+ * Infers the model from the functions of a history, and from its values if several models share those functions: `push`
+ * and `pop` mean a stack, transactions that append mean list-append, and reads that return a map mean a bank.
+ * @throws ModelError if no model fits, or several do: `add` and `read` fit both a set and a counter
  */
 export function modelFor(table: OperationTable): string {
   const { functions } = table;
@@ -60,7 +60,7 @@ function spokenFor(known: typeof vocabularies, words: readonly string[]): string
   throw new ModelError(`the functions ${words.join(', ')} do not show the model; name one${meant}`);
 }
 
-/** The values of models that read and write, but are no registers. */
+/** The value shapes of models that read and write but are not registers. */
 const readShapes: readonly (readonly [model: string, isWritten: Looks, isRead: Looks])[] = [
   ['long-fork', isGroup, isGroup],
   ['bank', () => false, isMap],

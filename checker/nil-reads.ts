@@ -1,8 +1,8 @@
 import { endings, neverReturned, type OperationTable } from './history/operation-table.ts';
 
 /**
- * What a read of null means. `value`: the object was empty. `unknown`: the answer is not known, so the read is always legal, as
- * in the models of Knossos.
+ * The meaning of a null read. `value`: the object was empty. `unknown`: the result is unknown, so the read is always
+ * legal, as in Knossos's models.
  */
 export type NilReads = 'value' | 'unknown';
 
@@ -26,7 +26,7 @@ export function withoutNilAnswers(table: OperationTable): OperationTable {
   return { ...table, type, ret, output };
 }
 
-/** A sentence for a violation that rests on a read of null. Null: `operation`, which fits nowhere, is no such read. */
+/** A hint for a violation that depends on a null read. Returns null if the misfit `operation` is not such a read. */
 export function nilReadHint(
   operation: Readonly<{ f: string; type: string; output: unknown }> | undefined,
 ): string | null {

@@ -1,6 +1,6 @@
 /**
- * What a checker says. `invalid` outranks `unknown`, which outranks `valid`; a weaker verdict never hides a stronger.
- * `evidence` and `reasons` are whole sentences for a person; `details` is for programs and must be JSON.
+ * The result of a checker. `invalid` outranks `unknown`, which outranks `valid`; a weaker verdict never hides a
+ * stronger one. `evidence` and `reasons` are human-readable sentences; `details` is for programs and must be JSON.
  */
 export type Verdict =
   | Readonly<{ kind: 'valid'; evidence: readonly string[]; details?: unknown }>

@@ -3,7 +3,7 @@ import type { Generator, GeneratorContext, PlannedOp } from '#ports';
 
 /** How long a client keeps a lock. */
 const holdMs = { min: 20, max: 300 } as const;
-/** After as many attempts a new lock replaces the lock, because a client of which nobody knows anything may keep it forever. */
+/** A new lock replaces the current one after this many attempts, because a client in an unknown state may hold it forever. */
 const acquiresEach = 150;
 const lateShare = 0.2;
 
@@ -18,7 +18,7 @@ export function fencedLockOps(): Generator {
 type Grant = Readonly<{ key: string; token: unknown; untilNs: number }>;
 
 type State = Readonly<{
-  /** By process: the lock that it has, and the one that it had before. */
+  /** Per process: the lock it holds, and the one it held before. */
   held: ReadonlyMap<number, Grant>;
   late: ReadonlyMap<number, Grant>;
   acquires: number;

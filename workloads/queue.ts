@@ -8,7 +8,7 @@ const finalAttemptsMax = 1000;
 /** More go in than come out, so that the queue is never empty for long. */
 const enqueuedShare = 0.6;
 
-/** Jepsen's queue: every `enqueue` has an element of its own, and some are taken out by `dequeue`. The generator never ends. */
+/** Jepsen's queue: every `enqueue` has a unique element, and `dequeue` takes some out. The generator never ends. */
 export function queueOps(): Generator {
   return queueOpsFrom({ element: 1, opsIssued: 0 });
 }

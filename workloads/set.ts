@@ -6,12 +6,12 @@ import { untilOk } from './generator/until-ok.ts';
 
 const finalAttemptsMax = 1000;
 
-/** Jepsen's set: every operation adds an element of its own. The generator never ends. */
+/** Jepsen's set: every operation adds a unique element. The generator never ends. */
 export function setOps(): Generator {
   return addFrom(1);
 }
 
-/** Several sets with keys, to which elements are added and which are read meanwhile. The generator never ends. */
+/** Several sets with keys, with concurrent adds and reads. The generator never ends. */
 export function keyedSetOps(): Generator {
   return onObjects({ type: 'set', inUse: 3, opsEach: 300 }, (number, rng) =>
     rng.fraction() < 0.7 ? { f: 'add', value: number } : { f: 'read', value: null },

@@ -1,8 +1,8 @@
 const picosecondDigits = 12;
 
 /**
- * The time that a text such as `2024-01-31T10:00:00.123456789Z` tells, in picoseconds since 1970; null: it is no date with
- * a time. Without a zone it is UTC.
+ * Parses a timestamp such as `2024-01-31T10:00:00.123456789Z` into picoseconds since 1970. Returns null if the text is
+ * not a date with a time. The default time zone is UTC.
  */
 export function dateTimePs(text: string): bigint | null {
   const [, second, fraction = '', zone = 'Z'] =

@@ -1,9 +1,9 @@
 import type { Verdict } from '../verdict.ts';
 
-/** An anomaly that a verdict on transactions tells, with its first case. */
+/** An anomaly reported in a transaction verdict, with its first example. */
 export type ToldAnomaly = Readonly<{ type: string; example: unknown }>;
 
-/** The anomalies of an `invalid` verdict, whichever checker found them: that of cycles, that of sessions, or both. */
+/** The anomalies of an `invalid` verdict, from the cycle checker, the session checker or both. */
 export function anomaliesOf({ kind, ...rest }: Verdict): readonly ToldAnomaly[] {
   return kind === 'invalid' && 'details' in rest ? anomaliesIn(rest.details) : [];
 }

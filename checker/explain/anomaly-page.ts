@@ -5,7 +5,7 @@ import { htmlPage } from './page.ts';
 import { transactionsHeadline } from './transactions-headline.ts';
 
 /**
- * An anomaly of transactions as one page that needs nothing else: the cycle drawn, in sentences, and every transaction.
+ * Renders a transaction anomaly as a self-contained page: the cycle as a diagram and as text, and every transaction.
  *
  * ```ts
  * import { writeFile } from 'node:fs/promises';

@@ -1,11 +1,11 @@
-/** Numbers of calls per value, in the order of the calls, in two columns: lists would cost a hundred bytes a value. */
+/** Call numbers grouped by value, in call order. Uses two columns because lists would cost 100 bytes per value. */
 export type CallsByValue = Readonly<{
   /** The calls of value v are `calls[start[v]]` to `calls[start[v + 1] - 1]`. */
   start: Int32Array;
   calls: Int32Array;
 }>;
 
-/** `valueOf` is asked twice for each call; -1: it belongs to no value. O(calls + values). */
+/** Calls `valueOf` twice per call; it returns -1 for a call that belongs to no value. O(calls + values). */
 export function callsByValue(size: number, valueCount: number, valueOf: (call: number) => number): CallsByValue {
   const start = new Int32Array(valueCount + 2);
   for (let call = 0; call < size; call++) {
@@ -17,7 +17,7 @@ export function callsByValue(size: number, valueCount: number, valueOf: (call: n
   for (let call = 0; call < size; call++) {
     const value = valueOf(call);
     if (value === -1) continue;
-    // While they are filled in, a value's start stands one place too far right, at the next free place.
+    // During filling, `start[value + 1]` holds the next free index for the value.
     const place = start[value + 1] ?? 0;
     calls[place] = call;
     start[value + 1] = place + 1;

@@ -11,8 +11,8 @@ const characterPx = 7.2;
 const charactersMax = 110;
 
 /**
- * The transactions of an explanation below each other as a whole SVG document: each comes before the next, for the reason
- * beside the arrow, and the last one before the first, which is drawn in red on the left.
+ * Draws the transactions of an explanation top to bottom as an SVG document. Each arrow is labelled with the reason one
+ * transaction precedes the next. The arrow from the last back to the first is drawn in red on the left.
  *
  * ```ts
  * import { writeFile } from 'node:fs/promises';
@@ -82,13 +82,13 @@ function box(transaction: ExplainedTransaction, y: number, widthPx: number): str
   );
 }
 
-/** Who did it, when, and how it ended. */
+/** The transaction's name, process, positions and outcome. */
 export function header({ name, process, node, invokeIndex, completeIndex, type }: ExplainedTransaction): string {
   const end = completeIndex === null ? ', never returned' : ` to ${completeIndex}`;
   return `${name} by process ${process}${node === null ? '' : ` on ${node}`} (position ${invokeIndex}${end}), ${type}`;
 }
 
-/** What it did, in words: `append 1 to "x"; "y" is [2]`. */
+/** The transaction's micro-operations in words: `append 1 to "x", read "y" = [2]`. */
 export function contents({ input, output, type }: ExplainedTransaction): string {
   const value = type === 'ok' && output !== undefined ? output : input;
   if (!Array.isArray(value)) return 'nothing is known of it';

@@ -1,8 +1,8 @@
 /**
- * The minimizing delta debugging of Zeller & Hildebrandt ("Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28
- * (2002), figure 3): a part of `items`, in their order, that still `fails` and of which no single item can be left out.
- * `fails(items)` is taken for granted. Where `fails` is monotone (more items never make it false) no smaller part of the
- * result fails either. At worst O(n²) questions. When `isOver` says so, the best so far is returned.
+ * Minimizing delta debugging (Zeller & Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28
+ * (2002), figure 3). Returns a subsequence of `items` that still `fails` and from which no single item can be removed.
+ * Assumes `fails(items)`. If `fails` is monotone (more items never make it false), no smaller subset of the result
+ * fails either. Calls `fails` O(n²) times at worst. Returns the best result so far once `isOver` is true.
  *
  * ```ts
  * ddmin([1, 2, 3, 4, 5, 6, 7, 8], (part) => part.includes(3) && part.includes(7)); // [3, 7]
@@ -27,7 +27,7 @@ export function ddmin<Item>(
   return current;
 }
 
-/** The first piece that fails, else the first complement of a piece that does; null: none. */
+/** The first failing piece, else the first failing complement of a piece, else null. */
 function smallerFailure<Item>(
   current: readonly Item[],
   size: number,

@@ -14,46 +14,49 @@ import { valuesOfRow } from './values-seen.ts';
 /** More orders of the same operations tell a reader nothing new. */
 const ordersMax = 10;
 
-/** An operation of an explanation, and what the model calls it: `read 3`. */
+/** An operation in an explanation, with the model's label for it, such as `read 3`. */
 export type ExplainedOperation = Operation &
   Readonly<{
     label: string;
-    /** `blamed`: cannot be left out; `origin`: made a value that another one saw. */
+    /** `blamed`: needed to show the violation. `origin`: produced a value that another operation read. */
     role: 'blamed' | 'origin';
   }>;
 
-/** Why a history is not linearizable, by a sub-history that a person takes in; JSON. */
+/** Explains why a history is not linearizable, using a sub-history small enough to read. JSON-serializable. */
 export type LinearizabilityExplanation = Readonly<{
   kind: 'linearizability';
   model: string;
   key: string | number | null;
   decider: string;
-  /** Of the decider, where it knows; a phrase. */
+  /** The decider's reason as a phrase, if it gave one. */
   why: string | null;
-  /** How many operations the key has in all. */
+  /** The total number of operations on the key. */
   partSize: number;
-  /** What is known of those that were left out (`MinimalPart`). */
+  /** The guarantee about the omitted operations (see `MinimalPart`). */
   proof: MinimalPart['proof'];
   isClosed: boolean;
   isMinimal: boolean;
-  /** Illegal alone; in the order of their invocations. */
+  /** Operations that are illegal by themselves, in invocation order. */
   operations: readonly ExplainedOperation[];
-  /** The operation at fault, by its place in `operations`: of those that contradict each other the last one that saw something. */
+  /** Index in `operations` of the operation at fault: the last of the conflicting operations that read something. */
   culprit: number;
-  /** The longest legal orders of the others, at whose end the one at fault does not fit. Operations go by their places. */
+  /**
+   * The longest legal orders of the other operations, after which the culprit does not fit. Operations are given by
+   * index.
+   */
   orders: readonly PartialOrder[];
 }>;
 
 export type ExplainOptions = Readonly<{
-  /** Milliseconds since any moment; never goes back. Default: the clock of the process. */
+  /** A monotonic clock in milliseconds. Default: the process clock. */
   now?: () => number;
-  /** After this time the best so far is explained. Default: 5000. */
+  /** After this time, the best result so far is used. Default: 5000. */
   timeLimitMs?: number;
 }>;
 
 /**
- * Explains one part that is not linearizable: finds few of its operations that are illegal alone, and the orders in which
- * these can be put at best.
+ * Explains one non-linearizable part: finds a few operations that are illegal by themselves, and their longest legal
+ * orders.
  *
  * ```ts
  * import { checkLinearizability, explainLinearizability, readTable } from 'ballotproof/checker';
@@ -65,7 +68,7 @@ export type ExplainOptions = Readonly<{
  *   console.log(operations.map(({ label }) => label), orders[0]?.trials);
  * }
  * ```
- * @throws ModelError when there is no such model, or an operation is not one of the model's
+ * @throws ModelError if the model is unknown or does not support one of the operations
  */
 export function explainLinearizability(
   table: OperationTable,
@@ -107,8 +110,8 @@ export function explainLinearizability(
 }
 
 /**
- * How likely an engineer is to call an operation wrong among those that contradict each other. A write only does what it is
- * asked; of those that saw something, the last to return is the one that saw an old state.
+ * How likely an engineer is to blame this operation out of a conflicting set. A write only does what it is asked. Among
+ * operations that read something, the last to return is the one that saw a stale state.
  */
 function suspicion(table: OperationTable, row: number | undefined, model: AnyModel): number {
   if (row === undefined) return -1;

@@ -9,32 +9,33 @@ import { ddmin } from './ddmin.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
 import { onlyRows } from './only-rows.ts';
 
-/** Few operations that a plain checker objects to, for a reason that the whole history gives it too; JSON. */
+/** A few operations that a plain checker rejects for a reason that also applies to the whole history. JSON-serializable. */
 export type PlainExplanation = Readonly<{
   kind: 'plain';
   model: string;
-  /** Of the whole history. */
+  /** The number of operations in the whole history. */
   operationCount: number;
-  /** In the order of their invocations. */
+  /** In invocation order. */
   operations: readonly Operation[];
-  /** There was time to try to leave out each of them. */
+  /** True if there was time to try removing each operation. */
   isMinimal: boolean;
   /** What is wrong with them, in sentences. */
   sentences: readonly string[];
 }>;
 
-/** What is asked of a plain checker. */
+/** The plain checker to run, and its parameters. */
 export type PlainQuestion = Readonly<{
   model: string;
   checker: PlainChecker;
   initial?: InitialState | undefined;
-  /** Whether the checker would be taken for such a part. */
+  /** Whether the same checker would be selected for this sub-history. */
   isMeant: (part: OperationTable) => boolean;
 }>;
 
 /**
- * Makes a history small that a plain checker found `invalid`, by delta debugging on the operations of the first key that
- * is wrong. Null: it is not wrong. O(n log n) for a few operations at fault, at worst O(n³), and never longer than the time.
+ * Shrinks a history that a plain checker found `invalid`, by delta debugging the operations of the first invalid key.
+ * Returns null if no key is invalid. O(n log n) if few operations are at fault, O(n³) at worst; stops at the time
+ * limit.
  */
 export function explainPlainly(
   table: OperationTable,
@@ -65,7 +66,7 @@ export function explainPlainly(
   };
 }
 
-/** Beside what is lost, a part has read elements whose makers are left out. */
+/** Adds a caveat: besides lost elements, a sub-history may report unexpected ones only because their writes were omitted. */
 function withCaution(sentences: readonly string[]): readonly string[] {
   const has = (name: string): boolean => sentences.some((sentence) => sentence.includes(`${name}: [`));
   if (!has('lost') || !has('unexpected')) return sentences;

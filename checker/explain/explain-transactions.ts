@@ -13,39 +13,39 @@ import { accessesOf, rowsAboutKeys, writersOf } from './transaction-accesses.ts'
 /** A transaction of an explanation. */
 export type ExplainedTransaction = Operation &
   Readonly<{
-    /** `T1` … in the order of a cycle, then the others. */
+    /** `T1`, `T2`, …: first the transactions of the cycle in order, then the others. */
     name: string;
     role: 'blamed' | 'origin';
   }>;
 
-/** One step of a cycle, by places in `transactions`, and why the one comes before the other. */
+/** One step of a cycle, as indices into `transactions`, and the reason `from` precedes `to`. */
 export type ExplainedStep = Readonly<{ from: number; to: number; type: string; reason: string }>;
 
-/** Why transactions break a model, by few of them; JSON. */
+/** Explains why transactions violate a model, using only a few of them. JSON-serializable. */
 export type TransactionsExplanation = Readonly<{
   kind: 'transactions';
   model: string;
-  /** False: positions tell no order between processes. */
+  /** If false, positions do not order events of different processes. */
   hasRealTime: boolean;
-  /** The anomaly that is explained, by its name. */
+  /** The name of the explained anomaly. */
   anomaly: string;
-  /** Of the whole history. */
+  /** The number of transactions in the whole history. */
   transactionCount: number;
-  /** Show the anomaly alone; in the order of their invocations. */
+  /** Transactions that show the anomaly by themselves, in invocation order. */
   transactions: readonly ExplainedTransaction[];
-  /** The cycle, where the anomaly is one; else empty. */
+  /** Empty if the anomaly is not a cycle. */
   cycle: readonly ExplainedStep[];
-  /** What was found, in sentences. */
+  /** The findings, in sentences. */
   sentences: readonly string[];
 }>;
 
-/** More transactions are not shown for the sake of the values that others saw. */
+/** Writers of observed values are added only until this many transactions are shown. */
 const shownMax = 12;
 
 /**
- * Explains the first anomaly of transactions that are `invalid`: finds few of them that show it alone. Whoever wrote what
- * they saw is shown as well. An anomaly of a part is one of the whole, since what orders two transactions of the part
- * orders them in the whole. Null: the verdict names no anomaly that can be shown in the time.
+ * Explains the first anomaly of an `invalid` verdict: finds a few transactions that show it by themselves, and adds the
+ * writers of the values they read. An anomaly in a subset is also one in the whole history, because any dependency
+ * within the subset also holds in the whole. Returns null if no anomaly can be shown within the time limit.
  *
  * ```ts
  * import { checkHistory, explainTransactions, tableOfTransactions } from 'ballotproof/checker';
@@ -63,7 +63,7 @@ const shownMax = 12;
  * const explanation = explainTransactions(table, checkHistory(table), question);
  * for (const sentence of explanation?.sentences ?? []) console.log(sentence);
  * ```
- * @throws TransactionError when the history is not one of such transactions
+ * @throws TransactionError if the history does not consist of such transactions
  */
 export function explainTransactions(
   table: OperationTable,
@@ -93,13 +93,13 @@ export function explainTransactions(
   return null;
 }
 
-/** The first of `candidates` that fits; the others are not made. Node 20 has no `find` for iterators. */
+/** The first candidate that fits; later ones are never generated. Node 20 has no `find` for iterators. */
 function firstOf<T>(candidates: Iterable<T>, fits: (candidate: T) => boolean): T | undefined {
   for (const candidate of candidates) if (fits(candidate)) return candidate;
   return undefined;
 }
 
-/** Where to look, the smallest first: what the case names, everything about its keys, everything. */
+/** Sets of rows to search, smallest first: those the example names, then those on its keys, then all. */
 function* universes(table: OperationTable, named: readonly number[], example: unknown): Generator<readonly number[]> {
   yield named;
   const ofKeys = rowsAboutKeys(table, named, example);
@@ -109,7 +109,7 @@ function* universes(table: OperationTable, named: readonly number[], example: un
   yield Array.from({ length: table.size }, (_, row) => row);
 }
 
-/** Those who read the most show the order of versions. */
+/** How many of the largest readers to add. They reveal the version order. */
 const proversMax = 32;
 
 function sizeOf(table: OperationTable, row: number): number {
@@ -164,8 +164,8 @@ function explanation(
 }
 
 /**
- * The rows of a cycle in its order, without the first one once more at the end. None where the initial state is part of
- * the cycle, which is no transaction.
+ * The rows of a cycle in order, without repeating the first at the end. Empty if the cycle includes the initial state,
+ * which is not a transaction.
  */
 function cycleOf(example: unknown): readonly number[] {
   const cycle = fieldOf(example, 'cycle');

@@ -10,9 +10,9 @@ import { explainTransactions } from './explain-transactions.ts';
 import type { Explanation } from './explanation.ts';
 import { headline } from './headline.ts';
 
-/** Parts that are explained; the others are named by the verdict. */
+/** The maximum number of parts to explain. The verdict only names the rest. */
 const explainedMax = 3;
-/** For all of them together, and what they get even where the check took all the time there was. */
+/** Bounds on the total time for all explanations. The minimum applies even if the check used up its time limit. */
 const limitMaxMs = 5_000;
 const limitMinMs = 500;
 
@@ -25,7 +25,7 @@ export function explanationLimits(
   return { now, timeLimitMs: Math.min(limitMaxMs, Math.max(limitMinMs, leftMs)) };
 }
 
-/** The explanations of a verdict of `checkLinearizability`; none unless it is `invalid`. @throws ModelError */
+/** Explains a verdict of `checkLinearizability`; empty unless it is `invalid`. @throws ModelError */
 export function explainResult(
   table: OperationTable,
   model: AnyModel | string,
@@ -38,7 +38,7 @@ export function explainResult(
     .map((violation) => explainLinearizability(table, model, violation, { now, timeLimitMs: deadlineMs - now() }));
 }
 
-/** The evidence of an `invalid` verdict, with what the explanations say in place of what the deciders came upon first. */
+/** The evidence for an `invalid` verdict, with the explanations' headlines replacing the deciders' first findings. */
 export function explainedEvidence(
   { evidence, violations }: LinearizabilityResult & Readonly<{ kind: 'invalid' }>,
   explanations: readonly Explanation[],

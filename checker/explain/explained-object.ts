@@ -7,41 +7,41 @@ import type { AnyModel } from '../models/model.ts';
 import { mutexModel } from '../models/mutex.ts';
 import { registerObject } from './register-object.ts';
 
-/** Which calls may be of use to some that are required, and what the object may be like before these begin. */
+/** The optional calls that may help a set of required calls, and the object's possible states before those begin. */
 export type Surroundings = Readonly<{
-  /** Optional calls, of which one may take effect only within its interval; crashed ones never end. */
+  /** Optional calls. Each may take effect only within its interval; the interval of a crashed call never ends. */
   helpers: readonly number[];
   /** States in which the object may be when the first required call is invoked. */
   starts: readonly number[];
 }>;
 
-/** One part of a history and its object, as explanations ask about them. Calls and states go by numbers. */
+/** One part of a history and its object, as the explanation search uses them. Calls and states are numbered. */
 export interface ExplainedObject {
   readonly calls: Calls;
-  /** The call leaves every state as it was in which it is legal. */
+  /** Whether the call never changes a state in which it is legal. */
   observes(call: number): boolean;
   /** The state after the call; `noState` when it is not legal. */
   step(state: number, call: number): number;
-  /** Whether there are few enough states to let helpers take effect again and again, which saves telling them apart. */
+  /** Whether there are few enough states to let helpers take effect repeatedly, which avoids tracking each one. */
   readonly hasFewStates: boolean;
-  /** No state more can be remembered: nothing may be concluded any more. */
+  /** True if there is no room for more states, so no further conclusions may be drawn. */
   isSpent(): boolean;
   /**
-   * What is left of the other calls when `required` are the ones that must take effect. Whoever leaves a call out has to
-   * know that no legal order needs it. `mayRepeat`: a helper may take effect any number of times, so that of equal crashed
-   * ones the first will do.
+   * The other calls that still matter when the `required` ones must take effect. An implementation may omit a call only
+   * if no legal order needs it. With `mayRepeat`, a helper may take effect any number of times, so only the first of
+   * several equal crashed calls is needed.
    */
   surroundings(required: readonly number[], mayRepeat: boolean): Surroundings;
-  /** A call that returned before `position` and left this state behind; null: the object may have been in it at first. */
+  /** A call that returned before `position` and produced this state; null if the state may be the initial one. */
   makerBefore(state: number, position: number): number | null;
 }
 
-/** Of the rows of one part: with registers by what they are, with any other model by asking it. @throws ModelError */
+/** The object for the rows of one part: specialized for registers, generic for any other model. @throws ModelError */
 export function explainedObject(table: OperationTable, rows: Int32Array, model: AnyModel): ExplainedObject {
   return registerObject(table, rows, model) ?? modelObject(table, rows, model);
 }
 
-/** Room for the states of a search for an explanation. */
+/** Memory limit for the states of an explanation search. */
 const memoryLimitBytes = 2 ** 27;
 
 function modelObject(table: OperationTable, rows: Int32Array, model: AnyModel): ExplainedObject {

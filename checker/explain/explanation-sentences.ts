@@ -3,11 +3,11 @@ import type { ExplainedOperation, LinearizabilityExplanation } from './explain-l
 
 const namedMax = 12;
 
-/** An explanation in words: what contradicts what and what is known of the rest; and the operations, one a line. */
+/** An explanation as text: sentences about the conflict and the omitted operations, and one line per operation. */
 export type ExplanationInWords = Readonly<{ sentences: readonly string[]; operations: readonly string[] }>;
 
 /**
- * For the terminal, and for the head of a page.
+ * Formats an explanation for the terminal and for the top of a page.
  *
  * ```ts
  * import { checkLinearizability, explainLinearizability, explanationSentences, readTable } from 'ballotproof/checker';

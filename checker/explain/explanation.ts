@@ -10,22 +10,22 @@ import { plainPage } from './plain-page.ts';
 import { timelineSvg } from './timeline-svg.ts';
 import { violationPage } from './violation-page.ts';
 
-/** Why a history is wrong, whatever it is of; JSON. */
+/** Explains why a history is invalid, for any kind of model. JSON-serializable. */
 export type Explanation = LinearizabilityExplanation | TransactionsExplanation | PlainExplanation;
 
-/** An explanation in all forms that people and programs want it in. */
+/** An explanation in every output format. */
 export type ExplanationForms = Readonly<{
   words: ExplanationInWords;
-  /** A page that needs nothing else. */
+  /** A self-contained page. */
   html: string;
-  /** The picture of the first one alone; null: there is none, since a plain checker looks at each thing alone. */
+  /** A diagram of the first explanation. Null for plain checkers, which look at each item separately. */
   svg: string | null;
-  /** Lines of a history that `check` reads, and that is illegal for the same reason. */
+  /** The lines of a history that `check` can read and that is invalid for the same reason. */
   minimal: readonly string[];
 }>;
 
 /**
- * The forms of the explanations of one history; null: there are none.
+ * Renders the explanations of one history in every format. Returns null if there are none.
  *
  * ```ts
  * import { writeFileSync } from 'node:fs';

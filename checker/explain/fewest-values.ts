@@ -9,7 +9,7 @@ import { ddmin } from './ddmin.ts';
 import { type ExplainLimits, isIllegal, type PartAtFault } from './part-at-fault.ts';
 import { valuesOfRow } from './values-seen.ts';
 
-/** Objects that stay legal when everything about one value is left out (docs/checker.md, «Why they are exact»). */
+/** Models whose histories stay legal when all operations on one value are removed (docs/checker.md, «Why they are exact»). */
 const dividedByValue: ReadonlySet<AnyModel> = new Set<AnyModel>([
   fifoQueueModel,
   stackModel,
@@ -19,10 +19,10 @@ const dividedByValue: ReadonlySet<AnyModel> = new Set<AnyModel>([
 ]);
 
 /**
- * Rows about the fewest values that leave the part illegal, where the model allows that: a value goes with all that is
- * about it, and what is about several values stays only with all of those. So nothing that is left out excuses what is
- * left. Calls that found nothing go one by one; crashed ones that may have been about any value stay. Null: the model is
- * not of this kind.
+ * The rows for the smallest set of values that keeps the part illegal. A value is removed together with all its
+ * operations, and an operation on several values is kept only if all of them are. So nothing that is removed could make
+ * the rest legal. Calls that found nothing are removed one by one; crashed calls that may involve any value are kept.
+ * Returns null if the model cannot be split by value.
  */
 export function fewestValues(fault: PartAtFault, limits: ExplainLimits): Int32Array | null {
   const { table, part, model, conflict } = fault;

@@ -2,27 +2,27 @@ import { neverReturned } from '../history/operation-table.ts';
 import type { Calls } from '../linearizability/decider.ts';
 
 /**
- * The events of some calls in their order, up to the last return of a required one. Calls go by their places in `chosen`,
- * where the required ones come first.
+ * The events of some calls in order, up to the last return of a required call. Calls are identified by their index in
+ * `chosen`, where the required ones come first.
  */
 export type GapLine = Readonly<{
   chosen: readonly number[];
   requiredCount: number;
-  /** A place: that call is invoked; -1 - place: it returns. */
+  /** `index` for the invocation of a call, `-1 - index` for its return. */
   events: Int32Array;
-  /** Of each event, in the history. */
+  /** The position of each event in the history. */
   positions: Int32Array;
-  /** Per call a number that no other call has which is open at the same time; -1: it is not told apart. */
+  /** Per call, a slot that no concurrent call shares; -1 if the call is not tracked. */
   slotOf: Int32Array;
   /** The calls that are open at event e, a return: `open[openFrom[e]]` to `open[openFrom[e + 1] - 1]`, required ones first. */
   openFrom: Int32Array;
   open: readonly number[];
 }>;
 
-/** Bits of a configuration. */
+/** The number of bits in a configuration. */
 const slotsMax = 30;
 
-/** Null: more calls are open at once, or at all returns together, than can be told apart. */
+/** Returns null if too many calls are open at the same time, or summed over all returns. */
 export function gapLine(
   calls: Calls,
   asked: Readonly<{ required: readonly number[]; helpers: readonly number[]; mayRepeat: boolean; opensMax: number }>,

@@ -4,8 +4,9 @@ import type { Operation } from '../history/operation.ts';
 type Line = Readonly<Record<string, unknown>>;
 
 /**
- * Operations as a history of their own, in lines that `check` reads: the events in the order that they had. What never
- * returned has no second line. `index` is the position in the whole history, which explanations name; readers ignore it.
+ * Formats operations as a standalone history that `check` can read, with the events in their original order. An
+ * operation that never returned has no completion line. `index` is the position in the full history, which explanations
+ * refer to; readers ignore it.
  *
  * ```ts
  * import { writeFileSync } from 'node:fs';
@@ -44,8 +45,8 @@ function linesOf(operation: Operation): readonly Readonly<{ position: number; li
 }
 
 /**
- * Transactions on registers as lines of sessions, `w(KEY,VALUE,SESSION,TRANSACTION)`: for histories that tell no real time,
- * so that none is made up. Keys and values are whole numbers there.
+ * Formats register transactions as session lines, `w(KEY,VALUE,SESSION,TRANSACTION)`. Used for histories without real
+ * time, so that no real-time order is invented. Keys and values are integers in this format.
  */
 export function minimalSessions(transactions: readonly Operation[]): readonly string[] {
   const sorted = transactions.toSorted(

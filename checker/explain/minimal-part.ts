@@ -8,29 +8,30 @@ import { type Core, coreAmong, helpersOf, refutingCore } from './refuting-core.t
 import { withOrigins } from './with-origins.ts';
 
 /**
- * Few operations of one part that have no legal order alone.
- * - `core`: those that are to blame, whatever the others did: none of them can be left out, and nothing that was left out
- *   excuses them (`refutingCore`). The others say where the values come from; `isClosed`: all of them do.
- * - `values`: everything about a value was left out together, which no legal order notices (`fewestValues`).
- * - `observers`: neither was found in the time, so that only operations were left out that merely look.
+ * A few operations of one part that have no legal order by themselves. `proof` is one of:
+ * - `core`: the operations in `core` conflict whatever the others did. All of them are needed, and no omitted operation
+ *   could make them legal (`refutingCore`). The other rows show where the values come from; `isClosed` is true if they
+ *   cover every value.
+ * - `values`: all operations on a value were removed together, which keeps a legal history legal (`fewestValues`).
+ * - `observers`: neither of the above was found in time, so only read-only operations were removed.
  */
 export type MinimalPart = Readonly<{
   rows: readonly number[];
   core: readonly number[];
   proof: 'core' | 'values' | 'observers';
   isClosed: boolean;
-  /** There was time to try to leave out each of them. */
+  /** True if there was time to try removing each operation. */
   isMinimal: boolean;
 }>;
 
-/** More operations than this are not shown for the sake of the others. */
+/** Supporting operations are added only until this many operations are shown. */
 const shownMax = 16;
-/** Of the time that is left, what the proof may take before something simpler has its turn. */
+/** The share of the remaining time that the core search may use before falling back to a simpler method. */
 const shareOfCore = 0.5;
 
 /**
- * Makes a part that has no legal order small. Seldom more than milliseconds, since it is not made small from above but
- * built from below.
+ * Minimizes a part that has no legal order. Usually takes milliseconds, because it builds the result bottom-up instead
+ * of shrinking the whole part.
  */
 export function minimalPart(fault: PartAtFault, limits: ExplainLimits): MinimalPart {
   const isOver = (): boolean => limits.now() > limits.deadlineMs;
@@ -43,7 +44,7 @@ export function minimalPart(fault: PartAtFault, limits: ExplainLimits): MinimalP
   return { ...withoutObservers(fault, limits), core: [], proof: 'observers', isClosed: true, isMinimal: !isOver() };
 }
 
-/** A core, and with it the operations that made the values that it saw. */
+/** A core, plus the operations that produced the values it read. */
 class CoreInPart {
   readonly #fault: PartAtFault;
   readonly #limits: ExplainLimits;
@@ -67,8 +68,9 @@ class CoreInPart {
   }
 
   /**
-   * What made a value may contradict the others just as well as the one that saw it: a write that had returned says as much
-   * as a read of its value. Then that read is not needed. Null: every operation of the core is.
+   * Looks for a better core. The producer of a value may conflict with the others just as its reader does: a completed
+   * write says as much as a read of its value, so the read is not needed. Returns null if every core operation is
+   * needed.
    */
   #better(part: MinimalPart): MinimalPart | null {
     const spare = this.#spare(part);
@@ -83,7 +85,7 @@ class CoreInPart {
     return null;
   }
 
-  /** Operations of the core without which the others are illegal all the same. */
+  /** Core operations that can be removed while the rest stays illegal. */
   #spare({ rows, core }: MinimalPart): readonly number[] {
     return core.filter((row) =>
       isIllegal(
@@ -106,8 +108,8 @@ class CoreInPart {
   }
 
   /**
-   * Adds the operations without which the others would be illegal even if one of the core were left out: where a value was
-   * made several times, its last maker alone may not do.
+   * Adds operations so that the rest becomes legal when any one core operation is removed. If a value was produced
+   * several times, its last producer alone may not be enough.
    */
   #withHelpers(rooted: readonly number[], core: readonly number[]): readonly number[] {
     let rows = rooted;
@@ -120,7 +122,7 @@ class CoreInPart {
         rows,
         helpers.map((call) => this.#object.calls.row[call] ?? 0),
       );
-      place = -1; // What was added has to fit in with the others too.
+      place = -1; // Start over: the added operations must also fit with the others.
     }
     return rows;
   }
@@ -131,7 +133,7 @@ class CoreInPart {
   }
 }
 
-/** Everything up to the misfit's return but what merely looked, where that is not needed for the verdict. */
+/** All operations up to the misfit's return, minus the read-only ones that the verdict does not need. */
 function withoutObservers(fault: PartAtFault, limits: ExplainLimits): Readonly<{ rows: readonly number[] }> {
   const { table, part, model, conflict } = fault;
   const end = table.ret[conflict[0] ?? -1] ?? neverReturned;
@@ -144,7 +146,7 @@ function withoutObservers(fault: PartAtFault, limits: ExplainLimits): Readonly<{
   return { rows: merged(acting, kept) };
 }
 
-/** False for what had no effect and told nothing. */
+/** False for an operation that had no effect and observed nothing. */
 function mayCount({ table, model }: PartAtFault, row: number): boolean {
   if (table.type[row] === endings.indexOf('ok')) return true;
   const attempt = attemptOf(table, row);

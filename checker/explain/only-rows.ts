@@ -1,6 +1,6 @@
 import type { OperationTable } from '../history/operation-table.ts';
 
-/** The operations of `rows` (ascending) as a history of their own, at the positions that they had. O(rows). */
+/** The operations in `rows` (ascending) as a standalone history, with their original positions. O(rows). */
 export function onlyRows(table: OperationTable, rows: readonly number[]): OperationTable {
   const ints = (column: Int32Array): Int32Array => Int32Array.from(rows, (row) => column[row] ?? -1);
   const bytes = (column: Uint8Array): Uint8Array => Uint8Array.from(rows, (row) => column[row] ?? 0);

@@ -7,22 +7,22 @@ import { type GapLine, gapLine } from './gap-line.ts';
 export type Taken = Readonly<{ call: number; at: number; state: number }>;
 
 /**
- * `order`: one order of the required calls, with what helped them. `none`: there is none, whatever else happened.
- * `unknown`: too much to try.
+ * `order`: an order of the required calls, including their helpers. `none`: no order exists, whatever else happened.
+ * `unknown`: the search hit a limit.
  */
 export type GapAnswer =
   | Readonly<{ kind: 'order'; start: number; taken: readonly Taken[] }>
   | Readonly<{ kind: 'none' | 'unknown' }>;
 
-/** Steps that one question may take, how many calls may be open at a return, summed over all returns, and the time. */
+/** Limits per query: search steps, open calls summed over all returns, and time. */
 export type GapLimits = Readonly<{ stepsMax: number; opensMax: number; isOver: () => boolean }>;
 
 /**
- * Whether `required` calls have a legal order when every other call may have taken effect within its interval, or not at
- * all. If they have none, the whole history has none, because each legal order of it would be such an order. So `none`
- * proves that the required calls alone are to blame, and that what is left out is no excuse. Depth first from return to
- * return, remembering configurations (Lowe 2017). With `mayRepeat` a helper may take effect several times, which makes
- * fewer configurations; `none` is as good a proof then.
+ * Whether the `required` calls have a legal order, given that every other call may have taken effect within its
+ * interval or not at all. If they have none, neither does the whole history, because each of its legal orders would be
+ * such an order. So `none` proves that the required calls alone are to blame, whatever was omitted. Searches
+ * depth-first from return to return and caches configurations (Lowe 2017). With `mayRepeat`, a helper may take effect
+ * several times, which reduces the number of configurations; `none` is still a proof.
  */
 export function orderDespiteGaps(
   object: ExplainedObject,
@@ -35,7 +35,7 @@ export function orderDespiteGaps(
   return line === null ? { kind: 'unknown' } : new GapSearch(object, line, limits).run(starts);
 }
 
-/** A configuration on the way: the next event, the state, a bit for each open call that took effect, and how it was reached. */
+/** A configuration on the search path: next event, state, a bit per open call that took effect, and how it was reached. */
 type Frame = {
   readonly event: number;
   readonly state: number;
@@ -45,7 +45,7 @@ type Frame = {
   at: number;
 };
 
-/** Number of states that fit into a key beside the event. */
+/** The number of states that fit in a key together with the event. */
 const statesMax = 2 ** 22;
 const stepsBetweenLooks = 256;
 
@@ -54,7 +54,7 @@ class GapSearch {
   readonly #line: GapLine;
   readonly #limits: GapLimits;
   readonly #seen = new Map<number, Set<number>>();
-  /** The way to the present configuration. */
+  /** The path to the current configuration. */
   readonly #frames: Frame[] = [];
   #steps = 0;
   #isSpent = false;
@@ -107,7 +107,7 @@ class GapSearch {
     this.#isSpent ||= this.#steps >= stepsMax || this.#object.isSpent() || isOver();
   }
 
-  /** Passes what leaves no choice and goes on from there, unless that is known to lead nowhere; true: this is the end. */
+  /** Skips events that offer no choice, then pushes the configuration unless it is a known dead end. True at the end. */
   #enter(event: number, state: number, done: number, took: number): boolean {
     const { events, positions, requiredCount, slotOf, chosen } = this.#line;
     let next = event;
@@ -132,7 +132,7 @@ class GapSearch {
     return next === events.length;
   }
 
-  /** What only observes is done as soon as it holds: that costs nothing. */
+  /** Marks read-only calls as done as soon as they are legal, which never rules out an order. */
   #withObservers(event: number, state: number, done: number): number {
     const { openFrom, open, requiredCount, slotOf, chosen } = this.#line;
     let now = done;

@@ -11,7 +11,7 @@ th,td{text-align:left;padding:.25rem .8rem .25rem 0;border-bottom:1px solid colo
 .wrong td{color:light-dark(#b3261e,#ff8a80)}code{white-space:pre-wrap;word-break:break-word}
 @media print{body{margin:0;max-width:none}fieldset{display:none}.scroll{overflow:visible}svg{max-width:100%;height:auto}}`;
 
-/** A page of its own: no script, no other file, and it follows the reader's choice of light or dark. `body` is HTML. */
+/** A self-contained page without scripts that follows the reader's light or dark theme. `body` is HTML. */
 export function htmlPage(title: string, moreStyle: string, body: string): string {
   return `<!doctype html>
 <html lang="en">

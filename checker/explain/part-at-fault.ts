@@ -8,11 +8,11 @@ export type PartAtFault = Readonly<{
   table: OperationTable;
   part: Int32Array;
   model: AnyModel;
-  /** Rows that the decider named, the one that fits nowhere first. */
+  /** The rows that the decider reported, starting with the misfit. */
   conflict: readonly number[];
 }>;
 
-/** The clock, and the moment on it at which the best so far has to do. */
+/** The clock, and the deadline at which the best result so far is used. */
 export type ExplainLimits = Readonly<{ now: () => number; deadlineMs: number }>;
 
 /** Whether these operations alone have no legal order, as far as can be found out in time. */

@@ -2,33 +2,33 @@ import { neverReturned, type OperationTable } from '../history/operation-table.t
 import { attemptOf } from '../linearizability/attempt-of.ts';
 import type { AnyModel } from '../models/model.ts';
 
-/** One operation of an order, by its place in the rows, with the states before and after it as the model's keys. */
+/** One step of an order: the operation's index in the rows, and the model's keys of the states before and after it. */
 export type OrderStep = Readonly<{ operation: number; before: string; after: string }>;
 
-/** Where an operation was tried in an order and was not legal: after so many steps, in that state. */
+/** A point in an order where an operation was tried and was illegal: the number of preceding steps, and the state. */
 export type Trial = Readonly<{ afterSteps: number; state: string }>;
 
-/** A legal order of some of the operations that no further one can join. */
+/** A legal order of some of the operations that cannot be extended. */
 export type PartialOrder = Readonly<{
   steps: readonly OrderStep[];
-  /** The operation that would have to come next, because it returns first of those that are left. */
+  /** The operation that would have to come next, because it is the first of the remaining ones to return. */
   misfit: number;
-  /** Every place of the order at which real time allows the misfit. */
+  /** Every point in the order at which real time allows the misfit. */
   trials: readonly Trial[];
 }>;
 
 type Act = Readonly<{ call: number; ret: number; input: unknown; output: unknown }>;
 
-/** Sets of operations with a state that are looked at. */
+/** The maximum number of configurations (a set of operations plus a state) to visit. */
 const configurationsMax = 20_000;
-/** Bits of a set of operations that are exact in one number. */
+/** The largest set of operations whose bits fit exactly in one number. */
 const operationsMax = 52;
 
 /**
- * The orders of the operations in `rows` that no further one can join, the longest first: the partial linearizations of
- * Porcupine. Depth first over sets of operations and states, each once. No orders for more than 52 operations, and not all
- * of them where there are too many to look at. `isClosed` false: the first operation needs a state that none of the others
- * makes; then that is where the orders begin.
+ * The maximal legal orders of the operations in `rows`, longest first (Porcupine's partial linearizations). Searches
+ * depth-first and visits each set of operations and state once. Returns no orders for more than 52 operations, and only
+ * some if there are too many to visit. If `isClosed` is false, the first operation needs a state that no other
+ * produces, and the orders start from that state.
  */
 export function partialOrders(
   table: OperationTable,
@@ -67,7 +67,7 @@ class OrderSearch {
     return this.#found.toSorted((one, other) => returned(other) - returned(one));
   }
 
-  /** As deep as there are operations. */
+  /** The recursion depth is at most the number of operations. */
   #extend(state: object): void {
     const key = this.#model.key(state);
     const configuration = `${this.#isDone.map(Number).join('')} ${key}`;
@@ -95,7 +95,7 @@ class OrderSearch {
     this.#found.push({ steps: [...this.#steps], misfit, trials: this.#trialsOf(misfit) });
   }
 
-  /** Between the last step that returned before the misfit was invoked, and the end. */
+  /** The trials from the last step that returned before the misfit was invoked to the end of the order. */
   #trialsOf(misfit: number): readonly Trial[] {
     const { call } = this.#act(misfit);
     const earliest = this.#steps.findLastIndex(({ operation }) => this.#act(operation).ret < call) + 1;
@@ -103,7 +103,7 @@ class OrderSearch {
     return states.slice(earliest).map((state, place) => ({ afterSteps: earliest + place, state }));
   }
 
-  /** The first return of what is left. */
+  /** The earliest return among the remaining operations. */
   #firstReturn(): number {
     return this.#acts.reduce(
       (first, { ret }, operation) => (this.#isDone[operation] === true ? first : Math.min(first, ret)),
@@ -116,7 +116,7 @@ class OrderSearch {
   }
 }
 
-/** The state that the first of the operations needs, as far as the model tells. */
+/** The state that the first operation needs, if the model can tell. */
 function stateBefore(acts: readonly Act[], model: AnyModel): object {
   const [first] = acts;
   return (first && model.outline?.(first.input, first.output).needs) ?? model.initial;

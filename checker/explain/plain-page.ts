@@ -3,7 +3,7 @@ import type { PlainExplanation } from './explain-plainly.ts';
 import { minimalHistory } from './minimal-history.ts';
 import { htmlPage } from './page.ts';
 
-/** What a plain checker objects to as one page that needs nothing else: the sentences, and the operations. */
+/** Renders a plain checker's findings as a self-contained page with the sentences and the operations. */
 export function plainPage({ model, operationCount, operations, sentences }: PlainExplanation): string {
   const rows = operations.map(({ process, f, key, input, output, type }) => {
     const words = [String(process), key === null ? '' : String(key), f, json(input), json(output), type];

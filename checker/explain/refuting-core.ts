@@ -3,41 +3,45 @@ import { ddmin } from './ddmin.ts';
 import type { ExplainedObject } from './explained-object.ts';
 import { type GapAnswer, orderDespiteGaps } from './order-despite-gaps.ts';
 
-/** Calls, ascending. `isMinimal`: there was time to try to leave out each of them. */
+/** Calls in ascending order. `isMinimal`: there was time to try removing each of them. */
 export type Core = Readonly<{ calls: readonly number[]; isMinimal: boolean }>;
 
 type Order = Extract<GapAnswer, { kind: 'order' }>;
 
-/** For a question while the part is growing, when most are asked in vain; and for one that ought to be answered. */
+/** Limits per query: `hasty` while growing the core, when most queries are futile; `thorough` when an answer is needed. */
 const effort = {
   hasty: { stepsMax: 2_048, opensMax: 200_000 },
   thorough: { stepsMax: 40_960, opensMax: 1_000_000 },
 } as const;
 
-/** How many calls are tried at once for the one that settles it, and how many may be put together. */
+/** How many candidate calls are tried per step, and the maximum size of a growing core. */
 const triedAtOnce = 16;
 const grownMax = 48;
-/** A part of up to so many calls is made small from above where building from below fails. */
+/** If the bottom-up search fails, a part of at most this many calls is shrunk top-down. */
 const wholeMax = 400;
 
 /**
- * Calls that are to blame alone: they have no legal order even if each other call may have taken effect within its
- * interval or not at all (`orderDespiteGaps`), and none of them can be left out. That is a monotone property, so that no
- * part of them has it either. They are found from below: as long as there is an order, the latest call that contradicts
- * it is taken in; what was taken in needlessly goes by delta debugging. Null: not found within the limits.
+ * Finds a minimal set of calls that are to blame: they have no legal order even if every other call may have taken
+ * effect within its interval or not at all (`orderDespiteGaps`), and none of them can be removed. The property is
+ * monotone, so no subset has it either. The search is bottom-up: while an order exists, it adds the latest call that
+ * contradicts the order. Delta debugging then removes unneeded calls. Returns null if no core is found within the
+ * limits.
  */
 export function refutingCore(object: ExplainedObject, conflict: readonly number[], isOver: () => boolean): Core | null {
   const calls = new CoreSearch(object, isOver).run(conflict);
   return calls && { calls, isMinimal: !isOver() };
 }
 
-/** The same among `calls` alone; every other call may still have taken effect. Null: they are not known to have no legal order. */
+/**
+ * Like `refutingCore`, but picks only from `calls`; every other call may still have taken effect. Returns null unless
+ * `calls` are shown to have no legal order.
+ */
 export function coreAmong(object: ExplainedObject, calls: readonly number[], isOver: () => boolean): Core | null {
   const found = new CoreSearch(object, isOver).among(calls);
   return found && { calls: found, isMinimal: !isOver() };
 }
 
-/** The other calls that one legal order of `calls` needs. Empty: there is none, or no order is known. */
+/** The other calls needed by one legal order of `calls`. Empty if it needs none, or if no order is known. */
 export function helpersOf(object: ExplainedObject, calls: readonly number[], isOver: () => boolean): readonly number[] {
   return new CoreSearch(object, isOver).helpersOf(calls);
 }
@@ -75,7 +79,7 @@ class CoreSearch {
     return ddmin(found, (part) => this.#refutes(part), this.#isOver).toSorted((one, other) => one - other);
   }
 
-  /** What the decider named, where that is enough. */
+  /** The calls that the decider reported, if they already have no legal order. */
   #known(conflict: readonly number[]): readonly number[] | null {
     const returned = conflict.filter((call) => this.#object.calls.ret[call] !== neverReturned);
     return returned.length > 1 && returned.length <= grownMax && this.#refutes(returned) ? returned : null;
@@ -97,7 +101,7 @@ class CoreSearch {
     return null;
   }
 
-  /** All of a short part. */
+  /** All returned calls of a short part, if they have no legal order. */
   #whole(): readonly number[] | null {
     const { size, ret } = this.#object.calls;
     const returned = Array.from({ length: size }, (_, call) => call).filter((call) => ret[call] !== neverReturned);
@@ -108,7 +112,7 @@ class CoreSearch {
     return this.#orderOf(required, 'thorough') === null;
   }
 
-  /** Null: there is no order. `unknown`: none was found in the time. */
+  /** Returns null if there is no order, and `unknown` if none was found in time. */
   #orderOf(required: readonly number[], how: keyof typeof effort): Order | 'unknown' | null {
     const limits = { ...effort[how], isOver: this.#isOver };
     const loose = this.#object.hasFewStates ? orderDespiteGaps(this.#object, required, true, limits) : null;
@@ -120,7 +124,7 @@ class CoreSearch {
     return loose?.kind === 'order' ? loose : 'unknown';
   }
 
-  /** Calls that did return and have no place in the order as it is, those invoked last first. */
+  /** Returned calls that do not fit into the given order, latest invocation first. */
   #contradicting(core: readonly number[], order: Order): readonly number[] {
     const { size, call, ret } = this.#object.calls;
     const end = core.reduce((last, each) => Math.max(last, ret[each] ?? 0), 0);
@@ -133,7 +137,7 @@ class CoreSearch {
     return found;
   }
 
-  /** Whether the call could take effect somewhere in its interval and leave everything as it is. */
+  /** Whether the call could take effect somewhere in its interval without changing the state. */
   #hasPlace(candidate: number, { start, taken }: Order): boolean {
     const { call, ret } = this.#object.calls;
     const from = call[candidate] ?? 0;

@@ -19,10 +19,10 @@ const rulesOf: ReadonlyMap<AnyModel, RegisterRules> = new Map<AnyModel, Register
 ]);
 
 /**
- * A register, whose states are its values. Of the calls that need not take effect only those are of use that make a value
- * which a required call needs, or which such a helping cas needs; and those that returned before the first required call
- * was invoked do no more than say what the register may hold then. So a question costs what happens between the first
- * and the last required call, not the length of the history. Null: the model is no register.
+ * A register, whose states are its values. An optional call is useful only if it produces a value needed by a required
+ * call or by a helping cas. Calls that returned before the first required call was invoked only determine the possible
+ * start values. So the cost of a query depends on the events between the first and the last required call, not on the
+ * length of the history. Returns null if the model is not a register.
  */
 export function registerObject(table: OperationTable, rows: Int32Array, model: AnyModel): ExplainedObject | null {
   const rules = rulesOf.get(model);
@@ -48,13 +48,13 @@ export function registerObject(table: OperationTable, rows: Int32Array, model: A
   };
 }
 
-/** Who makes which value, and when. */
+/** An index of the calls that produce each value. */
 class Makers {
   readonly #calls: Calls;
-  /** Per value its makers in the order of their invocations: those that returned, and those that crashed. */
+  /** The producers of each value in invocation order, split into returned and crashed calls. */
   readonly #returned: CallsByValue;
   readonly #crashed: CallsByValue;
-  /** The longest interval of a call that returned: who is further back than that has returned. */
+  /** The longest interval of any returned call. A call invoked longer ago than this has already returned. */
   readonly #longest: number;
 
   constructor(calls: Calls) {
@@ -73,13 +73,13 @@ class Makers {
     const isRequired = new Set(required);
     const from = required.reduce((first, each) => Math.min(first, call[each] ?? 0), neverReturned);
     const to = required.reduce((last, each) => Math.max(last, ret[each] ?? 0), 0);
-    // A failed cas is served by every value but one.
+    // Every value but one satisfies a failed cas.
     const isAnyOfUse = required.some((each) => kind[each] === registerKind.failedCas);
     const needed = new Set<number>(isAnyOfUse ? Array.from({ length: valueCount }, (_, value) => value) : []);
     for (const each of required) if (kind[each] !== registerKind.write) needed.add(a[each] ?? 0);
     const helpers: number[] = [];
     const starts = new Set<number>();
-    // A set can be walked while it grows: what a helping cas needs is needed too.
+    // The set grows during iteration: a value that a helping cas needs is needed too.
     for (const value of needed) {
       if (value === initial || this.#isLeftBefore(value, from)) starts.add(value);
       for (const maker of this.#within(value, from, to, mayRepeat)) {
@@ -88,11 +88,11 @@ class Makers {
         if (kind[maker] === registerKind.cas) needed.add(a[maker] ?? 0);
       }
     }
-    // With none of the values that anybody needs: one that stands for all others.
+    // The extra start state `valueCount` stands for all values that no call needs.
     return { helpers, starts: [...starts, valueCount] };
   }
 
-  /** The last one that was invoked; null: the value is the initial one, or nobody's. */
+  /** The last-invoked producer that returned before `position`; null if the value is the initial one or has none. */
   before(value: number, position: number): number | null {
     const { call, ret, initial, valueCount } = this.#calls;
     if (value === initial || value >= valueCount) return null;
@@ -122,7 +122,7 @@ class Makers {
     }
   }
 
-  /** Whether a maker returned before the position. Those that did not may take effect after it just as well. */
+  /** Whether a producer returned before `position`. The others can just as well take effect after it. */
   #isLeftBefore(value: number, position: number): boolean {
     const { call, ret } = this.#calls;
     for (const maker of callsOfValue(this.#returned, value)) {
@@ -132,7 +132,7 @@ class Makers {
     return false;
   }
 
-  /** The value that the call leaves; -1: it only looks. */
+  /** The value that the call writes; -1 if it is read-only. */
   #made(i: number): number {
     const { kind, a, b } = this.#calls;
     if (kind[i] === registerKind.write) return a[i] ?? -1;

@@ -1,9 +1,9 @@
 import type { ExplainedOperation, LinearizabilityExplanation } from './explain-linearizability.ts';
 import type { PartialOrder } from './partial-orders.ts';
 
-/** A box of the picture; lengths are in columns, one between each two neighbouring events. */
+/** A box in the diagram. Lengths are in columns, with one column between neighbouring events. */
 export type Box = Readonly<{
-  /** Place of the operation. */
+  /** The index of the operation. */
   operation: number;
   row: number;
   from: number;
@@ -11,18 +11,18 @@ export type Box = Readonly<{
   to: number | null;
 }>;
 
-/** Where everything is, before anybody says how large a column is. */
+/** The positions of all elements, independent of the column width. */
 export type TimelineLayout = Readonly<{
   processes: readonly string[];
   boxes: readonly Box[];
-  /** Per event, the first at column 0: when it was, for people. */
+  /** The time label of each event, starting at column 0. */
   moments: readonly string[];
 }>;
 
-/** Operations shown at most: the last ones, which are where it went wrong. */
+/** The maximum number of operations shown. The last ones are kept, because the violation is there. */
 export const boxesMax = 60;
 
-/** One row a process, in the order in which they begin; events are spread evenly, since only their order matters. */
+/** One row per process, in order of first appearance. Events are spaced evenly, since only their order matters. */
 export function timelineLayout({ operations }: LinearizabilityExplanation): TimelineLayout {
   const places = [...operations.keys()].slice(-boxesMax);
   const shown = places
@@ -54,8 +54,8 @@ export function timelineLayout({ operations }: LinearizabilityExplanation): Time
 }
 
 /**
- * Where the steps of an order are drawn: the column of each, rising, within the boxes of its operation. Several between the
- * same two events share that column evenly.
+ * The column of each step of an order: ascending, and within its operation's box. Steps between the same two events
+ * share that column evenly.
  */
 export function stepColumns({ steps }: PartialOrder, { boxes }: TimelineLayout): readonly number[] {
   const from = new Map(boxes.map((box) => [box.operation, box.from]));
@@ -68,7 +68,7 @@ export function stepColumns({ steps }: PartialOrder, { boxes }: TimelineLayout):
   });
 }
 
-/** As rows are called: the process, and the node that it called home. */
+/** The label of a row: the process and its home node. */
 export function processName({ process, node }: ExplainedOperation): string {
   return `${process < 0 ? `unnamed ${-process}` : `process ${process}`}${node === null ? '' : ` (${node})`}`;
 }

@@ -11,10 +11,10 @@ const characterPx = 7.2;
 const columnMinPx = 46;
 const columnMaxPx = 170;
 const openEndPx = 70;
-/** Of the state that is written beside a step. */
+/** The maximum length of the state shown beside a step. */
 const stateLengthMax = 16;
 
-/** Colours for light and dark, and for paper. Nothing is told by colour alone. */
+/** Colours for light mode, dark mode and print. No information is conveyed by colour alone. */
 export const timelineStyle = `
 .timeline{font:13px system-ui,sans-serif;--ink:#1b1f24;--faint:#8a929c;--line:#d4d9df;--box:#eef2f7;--edge:#6b7683;--path:#1f5fa8;--bad:#b3261e;--badbox:#fbe4e2;--paper:#fff}
 @media (prefers-color-scheme:dark){.timeline{--ink:#e6e9ed;--faint:#8f99a5;--line:#3a424c;--box:#2a3139;--edge:#8f99a5;--path:#7fb4f0;--bad:#ff8a80;--badbox:#4a2523;--paper:#14181d}}
@@ -28,8 +28,8 @@ export const timelineStyle = `
 .timeline .bad{fill:var(--bad);font-weight:600;font-size:12px}`;
 
 /**
- * The operations of an explanation over time, a row for each process, as a whole SVG document: in each box what was done,
- * as numbered points one of the longest legal orders, and in red the operation that fits nowhere.
+ * Draws the operations of an explanation over time as an SVG document, one row per process. Boxes show the operations,
+ * numbered points show one of the longest legal orders, and the misfit is red.
  *
  * ```ts
  * import { writeFile } from 'node:fs/promises';
@@ -51,7 +51,7 @@ export function timelineSvg(
   return `${drawing.open(`<style>${timelineStyle}\n.timeline{background:var(--paper)}</style>`)}\n${drawing.body()}\n${order ? drawing.order(order) : ''}</svg>\n`;
 }
 
-/** The same for a page: every order is a group of its own, `order-0`, `order-1` …, of which the page shows one. */
+/** The timeline for a page: each order is a separate group (`order-0`, `order-1`, …), and the page shows one at a time. */
 export function timelineWithOrders(explanation: LinearizabilityExplanation): string {
   const drawing = new Drawing(explanation);
   const groups = explanation.orders.map(
@@ -175,7 +175,7 @@ class Drawing {
     return this.#layout.boxes.find((box) => box.operation === operation);
   }
 
-  /** So that the texts below do not run into each other. */
+  /** Only every n-th tick gets a label, so that labels do not overlap. */
   get #tickEvery(): number {
     const longest = Math.max(1, ...this.#layout.moments.map((moment) => moment.length));
     return Math.max(1, Math.ceil((longest * 6.5 + 8) / this.#columnPx));
@@ -190,7 +190,7 @@ class Drawing {
   }
 }
 
-/** Everything that is known of an operation, a fact a line. */
+/** All details of an operation, one per line. */
 export function hoverText(operation: ExplainedOperation): string {
   const { label, process, node, key, invokeIndex, completeIndex, invokeNs, completeNs, type, error, role } = operation;
   const hasTimes = invokeNs !== invokeIndex;

@@ -1,11 +1,11 @@
 import { endings, type OperationTable } from '../history/operation-table.ts';
 
-/** What a micro-operation is about: its key, and what it saw there or wrote, as JSON. */
+/** A micro-operation's key and the values it read or wrote, as JSON. */
 export type Access = Readonly<{ key: string; seen: readonly string[]; written: string | null }>;
 
 const ok = endings.indexOf('ok');
 
-/** The accesses of the transaction at `row`; of a read that was not answered nothing was seen. */
+/** The accesses of the transaction at `row`. An unanswered read saw no values. */
 export function accessesOf(table: OperationTable, row: number): readonly Access[] {
   const isOk = table.type[row] === ok;
   const answer = table.output[row] ?? -1;
@@ -20,7 +20,7 @@ export function accessesOf(table: OperationTable, row: number): readonly Access[
   });
 }
 
-/** Rows of whoever wrote something that one of `rows` saw, failed ones too. O(n). */
+/** The rows of all transactions, including failed ones, that wrote a value read by one of `rows`. O(n). */
 export function writersOf(table: OperationTable, rows: readonly number[]): readonly number[] {
   const wanted = new Set(
     rows.flatMap((row) => accessesOf(table, row).flatMap(({ key, seen }) => seen.map((value) => `${key} ${value}`))),
@@ -30,7 +30,7 @@ export function writersOf(table: OperationTable, rows: readonly number[]): reado
   );
 }
 
-/** Rows that access a key that one of `rows` does, or that `example` names as its `key`. O(n). */
+/** The rows that share a key with one of `rows`, or access `example.key`. O(n). */
 export function rowsAboutKeys(table: OperationTable, rows: readonly number[], example: unknown): readonly number[] {
   const keys = new Set(rows.flatMap((row) => accessesOf(table, row).map(({ key }) => key)));
   if (typeof example === 'object' && example !== null && 'key' in example) keys.add(JSON.stringify(example.key) ?? '');

@@ -2,7 +2,7 @@ import { operationText } from '../linearizability/operation-text.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
 import { shortened } from './shortened.ts';
 
-/** Of what a transaction did. */
+/** The maximum length of the text of a transaction's micro-operations. */
 const contentLengthMax = 160;
 
 /** The first sentence about transactions that break their consistency model: the anomaly, and the transactions that show it. */

@@ -2,18 +2,18 @@ import type { OperationTable } from '../history/operation-table.ts';
 import { attemptOf } from '../linearizability/attempt-of.ts';
 import type { AnyModel } from '../models/model.ts';
 
-/** Values that an operation found in the object, and values that it put there, as JSON. */
+/** The values that an operation read from the object and the values it wrote, as JSON. */
 export type ValuesOfOperation = Readonly<{ seen: ReadonlySet<string>; made: ReadonlySet<string> }>;
 
-/** Fields of a model's inputs that say where or who, and not what. */
+/** Input fields that identify a function, location or process instead of holding a value. */
 const names = new Set(['f', 'key', 'register', 'process']);
-/** Fields of a model's inputs that tell what was found. */
+/** Input fields that hold an observed value. */
 const findings = new Set(['from']);
 
 /**
- * What an operation found and what it put there, for whatever model: an answer is found; what is asked for is put there,
- * unless it belongs to something that only looks, or is what a cas expects. Only values that tell something count: null,
- * true and false are everywhere. Meant for choosing what to show; no verdict depends on it.
+ * The values that an operation read and wrote, for any model. Outputs count as read. Inputs count as written, unless
+ * they belong to a read-only operation or are the expected value of a cas. Null, true and false are ignored because
+ * they appear everywhere. Used only to choose what to show; no verdict depends on it.
  */
 export function valuesOfRow(table: OperationTable, row: number, model: AnyModel): ValuesOfOperation {
   const { input, output } = model.parse(attemptOf(table, row));

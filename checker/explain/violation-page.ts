@@ -8,8 +8,8 @@ import { processName } from './timeline-layout.ts';
 import { timelineStyle, timelineWithOrders } from './timeline-svg.ts';
 
 /**
- * A violation as one page that needs nothing else, not even a script: the timeline, a choice of the longest legal orders
- * (radio buttons, so that the keyboard reaches them), and below it each order with its states and every operation.
+ * Renders a violation as a self-contained page without scripts: the timeline, a choice of the longest legal orders
+ * (radio buttons, for keyboard access), each order with its states, and every operation.
  *
  * ```ts
  * import { writeFile } from 'node:fs/promises';

@@ -4,30 +4,30 @@ import type { AnyModel } from '../models/model.ts';
 import { onlyRows } from './only-rows.ts';
 import { valuesOfRow } from './values-seen.ts';
 
-/** More operations than this nobody takes in at a glance; the rest of a chain of origins is left out. */
+/** More operations than this are hard to read at a glance, so the rest of a chain of origins is omitted. */
 const shownMax = 10;
-/** How many operations that made a value are tried, the latest first, and how far back they are looked for. */
+/** How many producers of a value are tried (latest first), and how many rows back to search for them. */
 const makersTried = 8;
 const rowsLookedAt = 300_000;
 
 const fail = endings.indexOf('fail');
 
-/** Rows of a sub-history in ascending order. `isClosed`: whatever one of them saw is made by one of them, or by nobody. */
+/** The rows of a sub-history, ascending. `isClosed`: every value they read is produced by one of them, or has no producer. */
 export type Rooted = Readonly<{ rows: readonly number[]; isClosed: boolean }>;
 
 type Context = Readonly<{ table: OperationTable; part: Int32Array; model: AnyModel; now: () => number }>;
 
 /**
- * The operations of `core`, and for each value that one of them saw the operation that made it, and so on back: without
- * these the sub-history would be illegal for the silly reason that nobody wrote what was read. Of several makers the latest
- * is taken with which everything before the misfit has an order.
+ * The operations of `core` plus, transitively, the producer of each value they read. Without the producers, the
+ * sub-history would be illegal for the trivial reason that a value was read but never written. Among several producers,
+ * picks the latest one that gives the operations before the misfit a legal order.
  */
 export function withOrigins(core: readonly number[], misfit: number, context: Context): Rooted {
   const { table, model } = context;
   const rows = new Set(core);
   const unmade = new Set<string>();
   for (;;) {
-    // A cas from 2 to 2 needs a 2 that something else made.
+    // A cas from 2 to 2 needs a 2 that another operation produced.
     const isMade = (value: string, seer: number): boolean =>
       [...rows].some((row) => row !== seer && valuesOfRow(table, row, model).made.has(value));
     const missing = [...rows]
@@ -57,7 +57,7 @@ function makerOf(
   return makers.find(fits) ?? makers[0] ?? null;
 }
 
-/** Those invoked before `row` returned, the latest first; if there is none, the first one after. */
+/** The producers of `value` invoked before `row` returned, latest first; if there are none, the first one after. */
 function makersAround(row: number, value: string, { table, part, model }: Context): readonly number[] {
   const end = table.ret[row] ?? neverReturned;
   const makes = (other: number): boolean =>

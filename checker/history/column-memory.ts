@@ -10,7 +10,7 @@ export class ColumnMemory {
     this.#limitBytes = limitBytes;
   }
 
-  /** To be called before an array is made. @throws HistoryError HISTORY_TOO_LARGE when there is no room for it */
+  /** Call this before allocating an array. @throws HistoryError HISTORY_TOO_LARGE if it would exceed the limit */
   take(bytes: number): void {
     this.#heldBytes += bytes;
     if (this.#heldBytes <= this.#limitBytes) return;
@@ -21,7 +21,7 @@ export class ColumnMemory {
     );
   }
 
-  /** To be called when an array is left to the garbage collector. */
+  /** Call this when an array is left to the garbage collector. */
   release(bytes: number): void {
     this.#heldBytes -= bytes;
   }

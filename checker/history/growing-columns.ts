@@ -1,11 +1,11 @@
 import { ColumnMemory } from './column-memory.ts';
 
-/** The next length of an array that must hold `length` entries: doubled, so that growing costs a constant an entry. */
+/** The next capacity for an array that must hold `length` entries. Doubling keeps the cost per entry constant. */
 function roomFor(length: number, present: number): number {
   return Math.max(length, 2 * present, 1024);
 }
 
-/** A typed array of whole numbers that grows at its end. */
+/** A growable typed array of integers. */
 export class Int32Column {
   readonly #memory: ColumnMemory;
   #entries: Int32Array = new Int32Array(0);
@@ -37,14 +37,14 @@ export class Int32Column {
     this.#entries[row] = entry;
   }
 
-  /** A copy without the room for more. @throws HistoryError HISTORY_TOO_LARGE */
+  /** A copy without spare capacity. @throws HistoryError HISTORY_TOO_LARGE */
   toArray(): Int32Array {
     this.#memory.take(this.length * Int32Array.BYTES_PER_ELEMENT);
     return this.#entries.slice(0, this.length);
   }
 }
 
-/** A typed array of numbers that grows at its end. */
+/** A growable typed array of doubles. */
 export class Float64Column {
   readonly #memory: ColumnMemory;
   #entries: Float64Array = new Float64Array(0);
@@ -72,7 +72,7 @@ export class Float64Column {
     this.#entries[row] = entry;
   }
 
-  /** A copy without the room for more. @throws HistoryError HISTORY_TOO_LARGE */
+  /** A copy without spare capacity. @throws HistoryError HISTORY_TOO_LARGE */
   toArray(): Float64Array {
     this.#memory.take(this.length * Float64Array.BYTES_PER_ELEMENT);
     return this.#entries.slice(0, this.length);

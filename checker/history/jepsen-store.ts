@@ -1,14 +1,14 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The files in which Jepsen keeps the history of a test. The first that is there counts. */
+/** The files in which Jepsen stores a test's history. The first one that exists is used. */
 const names = ['history.edn', 'history.edn.gz', 'history.txt', 'history.txt.gz', 'jepsen.log'];
-/** Links in Jepsen's folder `store` and in the folder of a test, from which the last run is found. */
+/** Links to the most recent run, in Jepsen's `store` folder and in the folder of a test. */
 const links = ['latest', 'current'];
 
 /**
- * The history of a Jepsen run in `directory`: the folder of the run, or one with a link `latest`, as `store`. Null: there is
- * none, or `directory` is no directory.
+ * Finds the history of a Jepsen run in `directory`: the run's folder, or a folder with a `latest` link, such as
+ * `store`. Returns null if there is none, or if `directory` is not a directory.
  */
 export function historyInStore(directory: string): string | null {
   const entries = entriesOf(directory);

@@ -1,8 +1,8 @@
 /**
  * One line of `history.jsonl`. `index` counts lines from 0 and is the only order that checkers use; `timeNs` is for
- * people (nanoseconds since the run began). Types as Jepsen's: `invoke` an op began, `ok` it took effect, `fail` it
- * certainly had no effect, `info` it may have had one, now or later, or never. A process is one logical client, with
- * one op outstanding; after `info` its number is never used again.
+ * display (nanoseconds since the run began). The types are Jepsen's: `invoke` an op began, `ok` it took effect, `fail`
+ * it certainly had no effect, `info` it may take effect now, later or never. A process is one logical client, with one
+ * op outstanding; after `info` its number is never reused.
  *
  * Workload `register`: `f` is `read` (value: null at invoke, the value read or null at `ok`), `write` (value: what is
  * written) or `cas` (value: `[from, to]`). `key` is the register.
@@ -26,7 +26,7 @@ export type Op = Readonly<{
   final?: boolean;
 }>;
 
-/** An event of a history that a program has in memory. The order of the events is their order in time. */
+/** An event of an in-memory history. Events are listed in time order. */
 export type HistoryEvent = Omit<Op, 'index' | 'timeNs'> & Readonly<{ index?: number; timeNs?: number }>;
 
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';

@@ -1,37 +1,37 @@
-/** The return of an operation that never returned, or of which nobody knows whether it had an effect. */
+/** The return position of an operation that never returned or whose outcome is unknown. */
 export const neverReturned: number = 2 ** 31 - 1;
 
-/** How an operation ended, as it stands in the column `type`. */
+/** The outcomes of an operation, as indexed by the `type` column. */
 export const endings = ['ok', 'fail', 'info'] as const;
 
 /**
- * Operations in columns: row i of each is the i-th operation, in the order of invocations. A million of them need some tens
- * of megabytes, where objects need some hundreds. Every distinct function, key and value is held once, in a list, and a
- * column holds its place there; -1: none.
+ * Operations in columnar form: row i is the i-th operation in invocation order. A million operations need tens of
+ * megabytes, compared with hundreds as objects. Each distinct function, key and value is stored once in a list, and
+ * columns hold indices into those lists (-1: none).
  */
 export type OperationTable = Readonly<{
   size: number;
   process: Int32Array;
-  /** Place in `functions`. */
+  /** Index into `functions`. */
   f: Uint8Array;
-  /** Place in `keys`; -1: the operation has no key. */
+  /** Index into `keys`; -1: the operation has no key. */
   key: Int32Array;
-  /** What was asked for: place in `values`. */
+  /** The request: an index into `values`. */
   input: Int32Array;
-  /** What was answered: place in `values`; -1: nothing. */
+  /** The response: an index into `values`; -1: none. */
   output: Int32Array;
-  /** Place in `endings`. */
+  /** Index into `endings`. */
   type: Uint8Array;
   /** Position of the invocation among all events. Positions are real-time order: no two events share one. */
   call: Int32Array;
-  /** Position of the completion; `neverReturned` for `info`, and where the history ends before. */
+  /** Position of the completion; `neverReturned` for `info`, or if the history ends first. */
   ret: Int32Array;
-  /** For people, nanoseconds since any moment; null: the source does not tell. */
+  /** Timestamps for display, in nanoseconds from an arbitrary origin. Null if the source has none. */
   times: Readonly<{ callNs: Float64Array; retNs: Float64Array }> | null;
-  /** For people, the node that each client called home: place in `nodes`; -1: untold. Null: the source tells no nodes. */
+  /** Each client's home node, for display: an index into `nodes`, or -1 if unknown. Null if the source has no nodes. */
   homes: Readonly<{ node: Int32Array; nodes: readonly string[] }> | null;
   functions: readonly string[];
   keys: readonly (string | number)[];
-  /** Parsed, as JSON knows values; equal ones have one place. */
+  /** Parsed JSON values. Equal values share one index. */
   values: readonly unknown[];
 }>;

@@ -6,12 +6,12 @@ export type Operation = Readonly<{
   process: number;
   f: string;
   key: number | string | null;
-  /** What the client asked for: the value of the `invoke` line. */
+  /** The request: the value of the `invoke` line. */
   input: unknown;
-  /** What the client was told: the value of the `ok` line; `undefined` when it was told nothing. */
+  /** The response: the value of the `ok` line; `undefined` if there was none. */
   output: unknown;
   type: 'ok' | 'fail' | 'info';
-  /** The line of the history at which it began, and at which it ended; null: the history ends before it did. */
+  /** The history lines of the invocation and the completion; null if the history ends before the completion. */
   invokeIndex: number;
   completeIndex: number | null;
   invokeNs: number;

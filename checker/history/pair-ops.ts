@@ -3,8 +3,8 @@ import type { Op } from './op.ts';
 import type { Operation } from './operation.ts';
 
 /**
- * Joins the lines of each process to operations, in the order in which these began. The order of the lines is the only
- * time that counts. Lines of the nemesis are left out; an operation still open at the end becomes `info`.
+ * Pairs the lines of each process into operations, in invocation order. Only the order of the lines counts as time.
+ * Nemesis lines are skipped; an operation still open at the end becomes `info`.
  *
  * ```ts
  * import { type Op, pairOps } from 'ballotproof/checker';
@@ -15,7 +15,7 @@ import type { Operation } from './operation.ts';
  * ];
  * console.log(pairOps(ops).map(({ f, input, type }) => `${f} ${input}: ${type}`)); // → [ 'write 7: ok' ]
  * ```
- * @throws HistoryError HISTORY_UNPAIRED when a process does not take turns: invoke, completion, invoke, …
+ * @throws HistoryError HISTORY_UNPAIRED if a process does not alternate between invocations and completions
  */
 export function pairOps(ops: readonly Op[]): readonly Operation[] {
   const operations: Operation[] = [];

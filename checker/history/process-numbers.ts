@@ -26,7 +26,7 @@ export class ProcessNumbers {
     return given;
   }
 
-  /** A new number for a process that goes on after an operation of unknown outcome. `event` counts from 0. */
+  /** Assigns a new number to a process that continues after an operation with unknown outcome. `event` counts from 0. */
   renew(process: ProcessName, event: number): number {
     const old = this.numberOf(process);
     const number = this.#give(process);
@@ -34,7 +34,7 @@ export class ProcessNumbers {
     return number;
   }
 
-  /** Whole sentences about processes that have another number than in the source. */
+  /** Sentences about the processes that were renumbered. */
   get notes(): readonly string[] {
     return [
       ...(this.#named.length === 0 ? [] : [`Processes were numbered: ${shown(this.#named)}.`]),

@@ -10,8 +10,8 @@ import type { Op, OpType } from './op.ts';
 export type History = Readonly<{ ops: readonly Op[]; tornTail: boolean }>;
 
 /**
- * Reads a `history.jsonl`, one line at a time. The recorder ends every line with a newline before the op goes on, so a
- * last line without one (or one that is not JSON) is an op that had not begun, or an answer that nobody relied on.
+ * Reads a `history.jsonl` line by line. The recorder ends every line with a newline before the op continues. So a last
+ * line that has no newline (or is not JSON) is an op that had not begun, or a response that nothing relied on.
  *
  * ```ts
  * import { pairOps, readHistory } from 'ballotproof/checker';
@@ -34,7 +34,7 @@ export async function readHistory(file: string): Promise<History> {
 
 type Place = Readonly<{ file: string; line: number; expectedIndex: number }>;
 
-/** One line as an op. @throws HistoryError HISTORY_MALFORMED */
+/** Parses one line into an op. @throws HistoryError HISTORY_MALFORMED */
 function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
   const expected = (what: string): HistoryError => malformed({ file, line, column: 1 }, what, text);
   const parsed = parsedExactly(text, expected);
@@ -65,7 +65,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
   };
 }
 
-/** Ops are written again as JSON, which has no whole numbers but those that a double holds. */
+/** Rejects numbers that a double cannot hold, because ops are written back as JSON. */
 function parsedExactly(text: string, expected: (what: string) => HistoryError): unknown {
   try {
     const parsed = parseExactJson(text);
@@ -80,7 +80,7 @@ function parsedExactly(text: string, expected: (what: string) => HistoryError): 
   }
 }
 
-/** The first number that JSON.stringify would not write as it was; null: there is none. */
+/** The first number that JSON.stringify would not reproduce exactly; null if there is none. */
 function lostNumber(value: unknown): bigint | InexactNumber | null {
   if (typeof value === 'bigint' || value instanceof InexactNumber) return value;
   if (typeof value !== 'object' || value === null) return null;
@@ -107,7 +107,7 @@ function isOpType(value: unknown): value is OpType {
   return value === 'invoke' || value === 'ok' || value === 'fail' || value === 'info';
 }
 
-/** Whether it is not cut, that is: it may be none that is read. */
+/** Whether the text is complete JSON, even if it is JSON that the reader rejects. */
 function isJson(text: string): boolean {
   try {
     parseExactJson(text);

@@ -15,33 +15,33 @@ import { canSplitByKey, splitByKey } from './split-by-key.ts';
 import { TableBuilder } from './table-builder.ts';
 
 export type ReadOptions = Readonly<{
-  /** Default: `auto`, judged by how the file begins. */
+  /** Default: `auto`, which detects the format from the start of the file. */
   format?: Format | 'auto';
   /**
-   * Whether values are pairs `[key value]`, as `jepsen.independent` writes them; then each operation gets its key.
-   * `auto`: where every value is such a pair. Default: false.
+   * Whether values are `[key value]` pairs, as `jepsen.independent` writes them; if so, each operation gets its key.
+   * `auto`: only if every value is such a pair. Default: false.
    */
   byKey?: boolean | 'auto';
-  /** For the columns of the table while it is made. Default: none. */
+  /** Limit for the table's columns while it is built. Default: none. */
   memoryLimitBytes?: number | undefined;
 }>;
 
 export type HistoryFile = Readonly<{
   table: OperationTable;
   format: Format;
-  /** Events in the file, those of the nemesis among them. */
+  /** The number of events in the file, including nemesis events. */
   events: number;
-  /** The end of the file is missing: the last event was cut, or may have been, and was left out. */
+  /** True if the last event was or may have been truncated, and was dropped. */
   tornTail: boolean;
-  /** False if the file tells no order between sessions; then nothing may be concluded from positions. */
+  /** False if the file does not order events across sessions; positions then carry no real-time information. */
   hasRealTime: boolean;
-  /** Whole sentences about what was read in another way than it is written, or left out. */
+  /** Sentences about input that was reinterpreted or skipped. */
   notes: readonly string[];
 }>;
 
 /**
- * Reads a history in any known form, plain or packed by gzip. `given` is a file or the directory of a Jepsen run. The file
- * is read piece by piece, so only the table is in memory. Numbers are never rounded.
+ * Reads a history in any supported format, plain or gzipped. `given` is a file or the directory of a Jepsen run. The
+ * file is streamed, so only the table is in memory. Numbers are never rounded.
  *
  * ```ts
  * import { readTable } from 'ballotproof/checker';
@@ -49,8 +49,8 @@ export type HistoryFile = Readonly<{
  * const { table, format } = await readTable('history.edn', { byKey: 'auto' });
  * console.log(format, table.size);
  * ```
- * @throws HistoryError with file, line, column and what was expected: unreadable, malformed, events that do not pair,
- * or more of them than fit into the memory
+ * @throws HistoryError with file, line, column and what was expected, if the history is unreadable or malformed, has
+ *   unpaired events, or does not fit in memory
  */
 export async function readTable(
   given: string,

@@ -5,9 +5,9 @@ import { ValueInterner } from './value-interner.ts';
 type Pair = readonly [key: string | number, value: unknown];
 
 /**
- * Whether the values are pairs `[key value]` of independent objects: no operation has a key, every input is a pair that
- * begins with a string or a number, and no cas would be left without its two values. Then every answer is a pair too, or
- * the operations are those of registers and read `[key nil]`, which only independent registers do.
+ * Whether the values are `[key value]` pairs of independent objects: no operation has a key, every input is a pair that
+ * begins with a string or a number, and every cas would keep its two values. In addition, either every response is a
+ * pair too, or these are register operations that read `[key nil]`, which only independent registers do.
  */
 export function canSplitByKey(table: OperationTable): boolean {
   const isPairAt = table.values.map(isPair);
@@ -28,8 +28,8 @@ export function canSplitByKey(table: OperationTable): boolean {
 }
 
 /**
- * The table with pairs taken apart: the first of a pair becomes the operation's key, the second its value.
- * @throws HistoryError HISTORY_MALFORMED, with the event, when a value is no pair, or the answer is about another key
+ * Splits each pair in the table: its first element becomes the operation's key, and its second the value.
+ * @throws HistoryError HISTORY_MALFORMED, naming the event, if a value is not a pair or a response has a different key
  */
 export function splitByKey(table: OperationTable, file: string): OperationTable {
   const keys = new Map<string | number, number>();
@@ -70,7 +70,7 @@ function isKeyAlone(value: unknown): boolean {
 const registerFunctions: ReadonlySet<string> = new Set(['read', 'write', 'cas']);
 const writes: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'enqueue', 'push']);
 
-/** Whether a write answers nothing, or only that it went well. */
+/** Whether this is a write whose response is null or just a success flag. */
 function isAcknowledgement({ functions, f, output, values }: OperationTable, row: number): boolean {
   const answer = values[output[row] ?? -1];
   return (answer === null || typeof answer === 'boolean') && writes.has(functions[f[row] ?? -1] ?? '');

@@ -8,42 +8,43 @@ import { isAnswerTo, isTransaction, withoutAnswers } from './transaction-answer.
 import { ValueHolder } from './value-holder.ts';
 import { ValueInterner } from './value-interner.ts';
 
-/** An operation begins. */
+/** The start of an operation. */
 export type Invocation = Readonly<{
-  /** A number or a name; null: the source names no processes. Then each operation is a process of its own. */
+  /** A number or a name. Null if the source names no processes; each operation then gets a separate process. */
   process: ProcessName | null;
   f: string;
   key?: string | number | null;
-  /** What is asked for; null: nothing. */
+  /** The request; null if there is none. */
   value: unknown;
   timeNs?: number | null;
   /** The home node of the client. */
   node?: string | null;
 }>;
 
-/** An operation ends. `f` and `key` may be left out; where they are given, they must be those of the invocation. */
+/** The end of an operation. `f` and `key` are optional; if given, they must match the invocation. */
 export type Completion = Readonly<{
   process: ProcessName | null;
   type: (typeof endings)[number];
   f?: string | undefined;
   key?: string | number | null;
-  /** What was answered; counts only for `ok`. */
+  /** The response; used only for `ok`. */
   value: unknown;
   timeNs?: number | null;
 }>;
 
 const info = endings.indexOf('info');
-/** In the column of endings, until a completion comes. */
+/** The placeholder in the `type` column until the completion arrives. */
 const running = endings.length;
 const functionsMax = 256;
 /** Functions whose answer repeats the written value or is null. Answers of other functions may be results. */
 const telling: ReadonlySet<string> = new Set(['write', 'add', 'enqueue', 'push']);
 
 /**
- * Makes an `OperationTable` from events, given in real-time order: each event takes the next position. Equal functions,
- * keys and values are held once. A process has one operation at a time. If it goes on after `info`, it is a new process from
- * there on, because the old operation may still take effect. An operation that is still running at the end is `info`.
- * Transactions may come as completions alone; then nothing is known of real time. Linear in the events.
+ * Builds an `OperationTable` from events in real-time order: each event takes the next position. Equal functions, keys
+ * and values are stored once. A process runs one operation at a time. If it continues after `info`, it becomes a new
+ * process, because the old operation may still take effect. An operation still running at the end is `info`.
+ * Transactions may come as completions only, in which case there is no real-time information. Linear in the number of
+ * events.
  *
  * ```ts
  * import { TableBuilder } from 'ballotproof/checker';
@@ -65,11 +66,11 @@ export class TableBuilder {
   readonly #ret: Int32Column;
   readonly #callNs: Float64Column;
   readonly #retNs: Float64Column;
-  /** Empty until a node is told. */
+  /** Empty until an event names a node. */
   readonly #node: Int32Column;
   readonly #nodes = new Map<string, number>();
   readonly #functions = new Map<string, number>();
-  /** By function. */
+  /** Per function, whether it is in `telling`. */
   readonly #isTelling: boolean[] = [];
   readonly #keys: ValueInterner<string | number>;
   readonly #values: ValueInterner;
@@ -78,19 +79,19 @@ export class TableBuilder {
   readonly #notes: string[] = [];
   /** The last operation of each process. */
   readonly #lastRow = new Map<number, number>();
-  /** Running operations of no named process, by function. */
+  /** Running operations without a process, by function. */
   readonly #unnamed = new Map<string, number[]>();
   #unnamedCount = 0;
   #position = 0;
   #hasTimes = false;
-  /** Whether transactions were completed that never began. */
+  /** Whether transactions were completed without an invocation. */
   #hasCompletionsAlone = false;
   readonly #refusesForeignAnswers: boolean;
 
   /**
-   * `memoryLimitBytes`: for the columns. Default: none. Values are in the heap, which a thread limits.
-   * `refusesForeignAnswers`: a transaction that is answered with other micro-operations is a mistake of the recorder and no history.
-   * False where the system itself may have given the answer. Default: true.
+   * `memoryLimitBytes`: the limit for the columns. Default: none. Values live on the heap, which the thread limits.
+   * `refusesForeignAnswers`: treats a transaction response with different micro-operations as a recorder bug and
+   * rejects the history. Set it to false if the system itself may have given that response. Default: true.
    */
   constructor({
     memoryLimitBytes,
@@ -118,17 +119,17 @@ export class TableBuilder {
     return this.#call.length;
   }
 
-  /** Events so far, skipped ones among them. */
+  /** The number of events so far, including skipped ones. */
   get events(): number {
     return this.#position;
   }
 
-  /** False if the history has completions alone: then nothing may be concluded from positions. */
+  /** False if the history has only completions; positions then carry no real-time information. */
   get hasRealTime(): boolean {
     return !this.#hasCompletionsAlone;
   }
 
-  /** Whole sentences about what was read in another way than it is written. */
+  /** Sentences about input that was reinterpreted. */
   get notes(): readonly string[] {
     return [...this.#notes, ...this.#processes.notes, ...this.#holder.notes];
   }
@@ -204,12 +205,12 @@ export class TableBuilder {
     }
   }
 
-  /** An event that is no operation of a client, for example a fault: it only takes a position. */
+  /** Skips an event that is not a client operation, such as a fault. It only uses up a position. */
   skip(): void {
     this.#position++;
   }
 
-  /** Whether a number or a text of the history is longer than `beginning` and begins with it. */
+  /** Whether the history has a number or string with `beginning` as a proper prefix. */
   hasLongerValue(beginning: string): boolean {
     return this.#values.values.some((value) => {
       const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
@@ -245,7 +246,7 @@ export class TableBuilder {
     };
   }
 
-  /** Whether the history begins with the completion of a transaction, or has had nothing else so far. */
+  /** Whether this is a transaction completion, and the history is empty or has only such completions so far. */
   #isAlone({ f, value }: Completion): boolean {
     if (!this.#hasCompletionsAlone && this.size > 0) return false;
     return (f === undefined || f === 'txn') && isTransaction(value);
@@ -262,7 +263,10 @@ export class TableBuilder {
     );
   }
 
-  /** An answer may be empty, or say whether it went well, where it cannot be mistaken for a value. */
+  /**
+   * Whether the response must repeat the written value. Null is exempt, and so is a flag that cannot be mistaken for a
+   * value.
+   */
   #mustRepeat(row: number, answer: unknown): boolean {
     if (answer === null) return false;
     if (typeof answer === 'boolean' && typeof this.#values.values[this.#input.at(row)] !== 'boolean') return false;
@@ -320,7 +324,7 @@ export class TableBuilder {
     throw unpaired(`process ${process} completes its ${this.#nameOf(last)} a second time`);
   }
 
-  /** Without processes an answer belongs to the one running operation with its function. */
+  /** Without processes, a completion belongs to the only running operation with the same function. */
   #takeUnnamed(f: string | undefined): number {
     const rows = f === undefined ? [...this.#unnamed.values()].flat() : (this.#unnamed.get(f) ?? []);
     const [row] = rows;

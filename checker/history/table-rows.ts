@@ -4,7 +4,7 @@ import { endings, neverReturned, type OperationTable } from './operation-table.t
 import { TableBuilder } from './table-builder.ts';
 
 /**
- * The operations of a history in columns; ops of the nemesis only take positions, so that a position is an op's index.
+ * Converts a history to a table. Nemesis ops only use up positions, so that a position equals an op's index.
  *
  * ```ts
  * import { type Op, tableOfOps } from 'ballotproof/checker';
@@ -15,7 +15,7 @@ import { TableBuilder } from './table-builder.ts';
  * ];
  * console.log(tableOfOps(ops).size); // → 1
  * ```
- * @throws HistoryError HISTORY_UNPAIRED when a process does not take turns: invoke, completion, invoke, …
+ * @throws HistoryError HISTORY_UNPAIRED if a process does not alternate between invocations and completions
  */
 export function tableOfOps(ops: readonly HistoryEvent[]): OperationTable {
   const builder = new TableBuilder();
@@ -33,7 +33,7 @@ export function asTable(history: OperationTable | readonly HistoryEvent[]): Oper
 }
 
 /**
- * One row as an object, for explanations. The table knows no errors, and nothing of the final reads.
+ * One row as an object, for explanations. The table does not store errors or the `final` flag.
  *
  * ```ts
  * import { operationOfRow, readTable } from 'ballotproof/checker';
@@ -67,8 +67,8 @@ export function operationOfRow(table: OperationTable, row: number): Operation {
 }
 
 /**
- * The events of a table in real-time order, as ops with indices from 0. Where the table has no times, a time is the
- * index. Operations without a completion have none here either.
+ * The events of a table in real-time order, as ops with indices from 0. If the table has no times, the index is used as
+ * the time. Operations that never completed yield no completion.
  *
  * ```ts
  * import { opsOfTable, readTable } from 'ballotproof/checker';
@@ -98,7 +98,7 @@ export function* opsOfTable(table: OperationTable): Generator<Op> {
   }
 }
 
-/** Row for an invocation, -row - 1 for a completion, ordered by position in linear time: each position has its cell. */
+/** Yields `row` for an invocation and `-row - 1` for a completion, sorted in linear time with one cell per position. */
 function* eventsInOrder({ size, call, ret }: OperationTable): Generator<number> {
   let positions = 0;
   for (let row = 0; row < size; row += 1) {

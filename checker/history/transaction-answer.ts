@@ -2,7 +2,7 @@ import { areEqual } from './value-interner.ts';
 
 type MicroOperation = readonly [f: string, ...rest: unknown[]];
 
-/** Micro-operations that repeat their value in the answer. Others answer what they read. */
+/** Micro-operations whose response repeats their value. The others return the value they read. */
 const writes: ReadonlySet<string> = new Set(['w', 'append', 'write']);
 const reads: ReadonlySet<string> = new Set(['r', 'read']);
 
@@ -12,8 +12,8 @@ export function isTransaction(value: unknown): value is readonly MicroOperation[
 }
 
 /**
- * Whether `answer` can be the answer to the transaction `asked`: the same micro-operations on the same keys, in the same
- * order, with the same written values. Values that are no transactions are not compared.
+ * Whether `answer` is a possible response to the transaction `asked`: the same micro-operations on the same keys, in
+ * the same order, with the same written values. Values that are not transactions are not compared.
  */
 export function isAnswerTo(asked: unknown, answer: unknown): boolean {
   if (!isTransaction(asked) || !Array.isArray(answer)) return true;
@@ -26,7 +26,7 @@ export function isAnswerTo(asked: unknown, answer: unknown): boolean {
   });
 }
 
-/** What a transaction asked for, by its answer: the values that it read are null. */
+/** Reconstructs a transaction's request from its response by setting the read values to null. */
 export function withoutAnswers(answer: unknown): unknown {
   if (!isTransaction(answer)) return answer;
   return answer.map((micro) => (reads.has(micro[0]) ? [micro[0], micro[1], null] : micro));

@@ -6,19 +6,19 @@ import { depthMax } from './value-interner.ts';
 const longInteger = /^-?\d{16,}$/;
 
 /**
- * Turns parsed values into JSON values. Whole numbers beyond 2^53 - 1 become their digits, because JSON numbers would
- * round them. So that a number and a text never count as equal, a history that has the same digits as both is refused.
+ * Converts parsed values to JSON values. Integers beyond 2^53 - 1 become strings of digits, because JSON numbers would
+ * round them. A history with the same digits as both a number and a string is rejected, so the two never compare equal.
  */
 export class ValueHolder {
   readonly #integers = new Set<string>();
   readonly #texts = new Set<string>();
 
-  /** A whole sentence if there are such numbers. */
+  /** One sentence if there were such numbers. */
   get notes(): readonly string[] {
     return this.#integers.size === 0 ? [] : ['Whole numbers beyond 2^53 - 1 are shown as texts.'];
   }
 
-  /** @throws HistoryError HISTORY_MALFORMED for a number that cannot be held, and for digits that are number and text */
+  /** @throws HistoryError HISTORY_MALFORMED for an inexact number, or for digits that occur as both number and string */
   hold(value: unknown, depth = 0): unknown {
     if (typeof value === 'string') return this.#text(value);
     if (typeof value === 'bigint') return this.#integer(String(value));
@@ -26,7 +26,7 @@ export class ValueHolder {
     if (value instanceof InexactNumber) {
       throw new HistoryError('HISTORY_MALFORMED', `expected a number that is exact, found ${value.text}`);
     }
-    if (depth > depthMax) return value; // which the table refuses
+    if (depth > depthMax) return value; // the table rejects it later
     return Array.isArray(value) ? this.#list(value, depth + 1) : this.#map(value, depth + 1);
   }
 

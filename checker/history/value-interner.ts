@@ -5,14 +5,14 @@ import { HistoryError } from './history-error.ts';
 export const depthMax = 100;
 
 /**
- * Stores equal JSON values once, and gives each a place in `values`, from 0 on. The order of fields does not matter. The index is
- * a hash table in typed arrays, whose memory is counted. A `Map` of millions of values may grow beyond the memory of the thread in
- * one step, which ends the whole process. Cost: the size of the value.
+ * Stores equal JSON values once and gives each an index in `values`, starting at 0. Field order does not matter. Lookup
+ * uses a hash table in typed arrays, whose memory is counted. A `Map` of millions of values could exceed the thread's
+ * memory in one step, which kills the whole process. Cost: the size of the value.
  */
 export class ValueInterner<Value = unknown> {
   readonly values: Value[] = [];
   readonly #memory: ColumnMemory;
-  /** Open addressing with linear probing: places of values (-1: free), and their hashes. */
+  /** Open addressing with linear probing: value indices (-1: free), and their hashes. */
   #slots: Int32Array = new Int32Array(1024).fill(-1);
   #hashes: Int32Array = new Int32Array(1024);
 
@@ -21,7 +21,7 @@ export class ValueInterner<Value = unknown> {
     this.#memory = memory;
   }
 
-  /** @throws HistoryError when the value is none of JSON's, cannot be held exactly, or finds no room */
+  /** @throws HistoryError if the value is not JSON, cannot be stored exactly, or exceeds the memory limit */
   place(value: Value): number {
     const hash = hashOf(value, 0);
     let slot = this.#slotFrom(hash);
@@ -72,7 +72,7 @@ function assertScalar(value: unknown): void {
 const float = new Float64Array(1);
 const floatBits = new Int32Array(float.buffer);
 
-/** Equal values have one hash. @throws HistoryError when the value is none of JSON's, or nested too deeply */
+/** Equal values have equal hashes. @throws HistoryError if the value is not JSON or is nested too deeply */
 function hashOf(value: unknown, depth: number): number {
   if (depth > depthMax) {
     throw new HistoryError('HISTORY_MALFORMED', `expected values nested at most ${depthMax} deep, found a deeper one`);
@@ -109,7 +109,7 @@ function mixed(a: number, b: number): number {
   return Math.imul(product ^ (product >>> 13), 0xc2b2ae35) ^ (product >>> 16);
 }
 
-/** Whether two of JSON's values are the same. Objects: whatever the order of their fields. */
+/** Whether two JSON values are equal, ignoring the order of object fields. */
 export function areEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -46,7 +46,7 @@ export function* ednLines(table: OperationTable): Generator<string> {
   }
   for (let row = 0; row < table.size; row += 1) {
     const { process, f, key, input, type, node } = operationOfRow(table, row);
-    // A completion without a process belongs to no certain operation.
+    // A completion without a process could not be matched to its operation.
     if (type !== 'info' || process < 0) continue;
     const timeNs = table.times?.retNs[row] ?? Number.NaN;
     const named = { ...(key === null ? {} : { key }), ...(node === null ? {} : { node }) };
@@ -56,8 +56,8 @@ export function* ednLines(table: OperationTable): Generator<string> {
 }
 
 /**
- * The lines of a minimal history (`explanationForms`) as EDN. Null: they are lines of sessions, and EDN would add a
- * real-time order that the history does not have.
+ * Converts the lines of a minimal history (`explanationForms`) to EDN. Returns null for session lines, because EDN
+ * would add a real-time order that the history does not have.
  */
 export function ednOfMinimal(lines: readonly string[]): readonly string[] | null {
   if (lines.some((line) => !line.startsWith('{'))) return null;
@@ -99,7 +99,7 @@ export async function writeTable(path: string, table: OperationTable): Promise<v
 
 const pieceLength = 2 ** 16;
 
-/** Joins lines, because a stream is slow if it gets each line alone. */
+/** Batches lines, because writing them to a stream one by one is slow. */
 function* inPieces(lines: Iterable<string>): Generator<string> {
   let piece = '';
   for (const line of lines) {

@@ -1,7 +1,7 @@
 import { endings, type OperationTable } from '../history/operation-table.ts';
 import type { Attempt } from '../models/model.ts';
 
-/** One row as a model is told of it. */
+/** One row in the form that models receive. */
 export function attemptOf(table: OperationTable, row: number): Attempt {
   return {
     process: table.process[row] ?? 0,

@@ -1,34 +1,34 @@
-/** What ran out. */
+/** The resource that ran out. */
 export type Limit = 'time' | 'memory' | 'steps';
 
-/** How far a check has come, for people who wait. */
+/** The progress of a check, for display. */
 export type Progress = Readonly<{
-  /** Operations decided, of all: those of finished parts, and the longest linearized prefix of the present one. */
+  /** Operations decided so far: those in finished parts, plus the longest linearized prefix of the current part. */
   done: number;
   total: number;
   operationsPerSecond: number;
-  /** At the present rate; null as long as there is none. */
+  /** Estimated from the current rate; null until there is a rate. */
   remainingMs: number | null;
 }>;
 
-/** The limits of a check. The clock is given, so that the checker depends on nothing but its arguments. */
+/** The limits of a check. The clock is injected, so that the checker depends only on its arguments. */
 export type BudgetOptions = Readonly<{
-  /** Milliseconds since any moment; never goes back. */
+  /** A monotonic clock in milliseconds. */
   now: () => number;
   timeLimitMs: number;
-  /** What deciders may hold in typed arrays at one time. */
+  /** The most memory that deciders may hold in typed arrays at any time. */
   memoryLimitBytes: number;
   /** Steps of one search; default: no limit. */
   stepsMax?: number;
-  /** Told at most once in `progressEveryMs`. */
+  /** Called at most once every `progressEveryMs`. */
   onProgress?: (progress: Progress) => void;
 }>;
 
 const progressEveryMs = 500;
 
 /**
- * What a check may still cost. Deciders ask `limitReached` every few thousand steps, and `reserve` room before they make
- * or grow an array, since nothing else bounds typed arrays: the limits of a worker thread do not count them.
+ * The remaining time and memory of a check. Deciders call `limitReached` every few thousand steps, and `reserve` before
+ * they allocate or grow an array. Nothing else bounds typed arrays: the limits of a worker thread do not count them.
  */
 export class Budget {
   readonly #now: () => number;
@@ -41,7 +41,7 @@ export class Budget {
   #total = 0;
   readonly deadlineMs: number;
   readonly memoryLimitBytes: number;
-  /** What one search may take; whoever shares the time between parts sets it for each. */
+  /** The step limit of one search. The code that divides time among parts sets it. */
   stepsMax: number;
 
   constructor({ now, timeLimitMs, memoryLimitBytes, stepsMax, onProgress }: BudgetOptions) {
@@ -70,7 +70,7 @@ export class Budget {
     return this.#peakBytes;
   }
 
-  /** Accounts for `bytes` more; false, and nothing accounted, when there is no room for them. */
+  /** Reserves `bytes`. Returns false and reserves nothing if they do not fit. */
   reserve(bytes: number): boolean {
     if (bytes > this.freeBytes) return false;
     this.#heldBytes += bytes;
@@ -78,12 +78,12 @@ export class Budget {
     return true;
   }
 
-  /** Gives back what was reserved. */
+  /** Releases reserved bytes. */
   release(bytes: number): void {
     this.#heldBytes -= bytes;
   }
 
-  /** Reads the clock; `done`: how many operations of the present part are in order at best. */
+  /** Reads the clock. `done` is the length of the longest linearized prefix of the current part. */
   limitReached(done: number): Limit | null {
     const nowMs = this.#now();
     if (this.#onProgress && nowMs - this.#toldMs >= progressEveryMs) {
@@ -93,12 +93,12 @@ export class Budget {
     return nowMs > this.deadlineMs ? 'time' : null;
   }
 
-  /** The number of operations that are to be decided in all. */
+  /** Sets the total number of operations to decide. */
   expect(total: number): void {
     this.#total = total;
   }
 
-  /** A part with `operations` operations is decided. */
+  /** Records that a part with `operations` operations has been decided. */
   finish(operations: number): void {
     this.#finished += operations;
   }

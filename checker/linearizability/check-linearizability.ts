@@ -14,27 +14,28 @@ import { modelCalls, modelCallsBytesPerRow } from './general/model-calls.ts';
 import { type DeciderUse, judgement, type LinearizabilityResult, type PartDecision } from './linearizability-result.ts';
 import { type Part, partitions, partsByModel } from './partitions.ts';
 
-/** What a check may cost, and who is told how far it is. */
+/** The limits of a check, and its progress callback. */
 export type CheckOptions = Readonly<{
   /** After this time the verdict is `unknown`. Default: 60 000. */
   timeLimitMs?: number;
-  /** What the table and all that deciders hold in typed arrays may take together. Default: 1 GiB. */
+  /** Limit for the table plus all typed arrays that deciders hold. Default: 1 GiB. */
   memoryLimitBytes?: number;
-  /** Told about twice a second. */
+  /** Called about twice a second. */
   onProgress?: (progress: Progress) => void;
-  /** Milliseconds since any moment; never goes back. Default: the clock of the process. */
+  /** A monotonic clock in milliseconds. Default: the process clock. */
   now?: () => number;
 }>;
 
-/** What the search of one part may take before the others have had their turn. */
+/** The steps that the search of one part may take before the other parts get a turn. */
 const stepsOfFirstRound = 100_000;
 
 /**
- * Whether there is one legal order of the operations that respects real time (by position, never by time): each takes
- * effect at one moment between its invocation and its completion; `fail` never, `info` at some moment or never. Parts
- * (keys) are judged one by one, each by the fastest decider that is exact for it; the result names them. `unknown` when
- * a limit is reached, or when no operation ended in `ok`. The history comes as events, or as a table, which holds a
- * million operations with ease. It is judged here and now; `checkInWorker` does it in a thread that can be stopped.
+ * Checks whether the operations have a legal order that respects real time (by position, never by timestamp). Each
+ * operation takes effect at one moment between its invocation and its completion; `fail` never does, and `info` may or
+ * may not. Parts (keys) are checked one by one, each by the fastest decider that is exact for it; the result names the
+ * deciders. The verdict is `unknown` if a limit is reached or no operation ended in `ok`. The history is a list of
+ * events or a table, which easily holds a million operations. This function is synchronous; `checkInWorker` runs the
+ * check in a thread that can be stopped.
  *
  * ```ts
  * import { checkLinearizability, type Op } from 'ballotproof/checker';
@@ -48,8 +49,8 @@ const stepsOfFirstRound = 100_000;
  * const result = checkLinearizability(history, 'register');
  * console.log(result.kind, result.kind === 'unknown' ? result.reasons : result.evidence); // invalid: the read is stale
  * ```
- * @throws ModelError when there is no such model, or it is not whole, or an operation is not one of the model's; HistoryError when a
- * process does not take turns
+ * @throws ModelError if the model is unknown, is incomplete or does not support an operation; HistoryError if a process
+ *   does not alternate between invocations and completions
  */
 export function checkLinearizability(
   history: OperationTable | readonly HistoryEvent[],
@@ -129,7 +130,7 @@ class TableCheck {
     return { part, use: { ...searchUse, declined }, decision: inRows(decision, known.calls.row) };
   }
 
-  /** What `make` makes, when there is room for it while it does; else null. */
+  /** Runs `make` with memory reserved for its duration. Returns null if the memory is not available. */
   #within<Made>({ rows }: Part, bytesPerRow: number, make: () => Made): Made | null {
     const bytes = bytesPerRow * rows.length;
     if (!this.#budget.reserve(bytes)) return null;
@@ -145,7 +146,7 @@ function exhausted(part: Part): PartDecision {
   return { part, use: searchUse, decision: { kind: 'exhausted', limit: 'memory', linearizedMax: 0 } };
 }
 
-/** The decision with rows of the table in place of numbers of calls. */
+/** The decision with call numbers replaced by table rows. */
 function inRows(decision: Decision, row: Int32Array): Decision {
   if (decision.kind !== 'not-linearizable') return decision;
   return { ...decision, conflict: (decision.conflict ?? []).map((each) => row[each] ?? 0) };

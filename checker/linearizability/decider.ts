@@ -1,37 +1,37 @@
 import type { Budget, Limit } from './budget.ts';
 
-/** No value: the column's entry is empty, or a write left nothing that anybody knows. */
+/** No value: the column's entry is empty, or a write left an unknown value. */
 export const noValue = -1;
 
 /**
- * The operations of one part of a history, all of one family of models (registers, sets, queues …), in columns and in
- * the order of their invocations. Operations that certainly had no effect and told nothing are left out. Values are
- * numbered from 0 for this part alone, equal ones have one number; the words of `kind` are the family's.
+ * The operations of one part of a history, for one family of models (registers, sets, queues …), in columns and in
+ * invocation order. Operations that certainly had no effect and observed nothing are omitted. Values are numbered from
+ * 0 within the part, and equal values share a number. The family defines the codes in `kind`.
  */
 export type Calls = Readonly<{
   size: number;
   kind: Uint8Array;
-  /** What the operation is about: a value from 0 to `valueCount` - 1, or `noValue`. */
+  /** The operation's value, from 0 to `valueCount` - 1, or `noValue`. */
   a: Int32Array;
   /** The second value, where the kind has one (the new value of a cas). */
   b: Int32Array;
   /** Positions of the invocation and of the completion in the whole history; `neverReturned`: outcome unknown. */
   call: Int32Array;
   ret: Int32Array;
-  /** The row in the table behind each call. */
+  /** The table row of each call. */
   row: Int32Array;
   valueCount: number;
-  /** What the object holds at first, where it holds one value; else `noValue`. */
+  /** The initial value, if the object holds a single value; otherwise `noValue`. */
   initial: number;
 }>;
 
 /**
- * What a decider found. Calls are named by their number in `Calls`.
- * - `linearizable`: with one legal order, where the decider has one at hand.
- * - `not-linearizable`: with the call that fits nowhere (up to its return the history is illegal already), then those that
- *   stand in its way, where the decider has them at hand; and why.
- * - `exhausted`: a limit came first; at best `linearizedMax` of the calls that must be linearized were.
- * - `declined`: the history does not meet the decider's condition; `why` is a phrase for a person.
+ * The result of a decider. Calls are identified by their number in `Calls`.
+ * - `linearizable`: includes one legal order, if the decider has one.
+ * - `not-linearizable`: includes the reason and, if the decider has them, the misfit (the history up to its return is
+ *   already illegal) followed by the calls that conflict with it.
+ * - `exhausted`: a limit was reached; at most `linearizedMax` of the required calls had been linearized.
+ * - `declined`: the history does not meet the decider's precondition; `why` is a human-readable phrase.
  */
 export type Decision =
   | Readonly<{ kind: 'linearizable'; order?: readonly number[] }>
@@ -39,9 +39,9 @@ export type Decision =
   | Readonly<{ kind: 'exhausted'; limit: Limit; linearizedMax: number }>
   | Readonly<{ kind: 'declined'; why: string }>;
 
-/** One way of deciding whether the calls of one part have a legal order. Exact wherever it does not decline. */
+/** An algorithm that decides whether the calls of one part have a legal order. It is exact unless it declines. */
 export interface Decider {
-  /** As it is shown to people: `zones`. */
+  /** The display name, such as `zones`. */
   readonly name: string;
   /** In the number of calls n: `O(n log n)`. */
   readonly complexity: string;

@@ -23,7 +23,7 @@ import { zones } from './register/zones.ts';
 import { setWord } from './sets/set-calls.ts';
 import { setElements } from './sets/set-elements.ts';
 
-/** Which models have deciders of their own. It goes by the model itself, not its name, which anybody may use. */
+/** The models that have specialized deciders. Keyed by the model object, because any custom model may reuse a name. */
 const families: ReadonlyMap<AnyModel, Family> = new Map<AnyModel, Family>([
   [registerModel, registerFamily({})],
   [etcdCasModel, registerFamily({ failedCas: 'saw another value' })],
@@ -36,7 +36,7 @@ const families: ReadonlyMap<AnyModel, Family> = new Map<AnyModel, Family>([
   [uniqueIdsModel, wordFamily([distinctIds], idWord)],
 ]);
 
-/** The deciders that fit `model`, in the order in which they are tried; null: only a search does. */
+/** The family of deciders for `model`; null if only the general search applies. */
 export function familyOf(model: AnyModel): Family | null {
   return families.get(model) ?? null;
 }

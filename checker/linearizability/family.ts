@@ -3,25 +3,25 @@ import type { AnyModel } from '../models/model.ts';
 import { type Calls, type Decider, noValue } from './decider.ts';
 import { type Action, modelCalls, modelCallsBytesPerRow } from './general/model-calls.ts';
 
-/** Models on whose histories some deciders are faster than a search: how calls are put for them, and who they are. */
+/** Models that have deciders faster than the general search: how to encode their calls, and which deciders to use. */
 export type Family = Readonly<{
   /** Tried in this order, until one does not decline. */
   deciders: readonly Decider[];
-  /** What reading a row takes: the columns of its call, and whatever objects are made on the way. */
+  /** Memory needed to read a row: the columns of its call, plus temporary objects. */
   bytesPerRow: number;
-  /** Reads the whole table once; what it returns gives the calls of some rows in the family's words. */
+  /** Reads the whole table once, and returns a function that encodes given rows as the family's calls. */
   reader(table: OperationTable, model: AnyModel): (rows: Int32Array) => Calls;
 }>;
 
-/** An action in the words of a family: what stands in `kind` and `a` of `Calls`. `about`: a value, or null for none. */
+/** An action in a family's encoding: the `kind` and `a` of `Calls`. `about` is a value, or null for none. */
 export type Word = Readonly<{ kind: number; about: unknown }>;
 
-/** The order of values in a family where it matters. */
+/** Compares values, for families in which their order matters. */
 export type ValueOrder = (one: unknown, other: unknown) => number;
 
 /**
- * A family whose calls follow from the model's actions, one by one. Equal values (as JSON) have one number; with an
- * `order` lesser values have lesser numbers.
+ * A family whose calls are encoded one by one from the model's actions. Values that are equal as JSON share a number.
+ * With an `order`, smaller values get smaller numbers.
  */
 export function wordFamily(
   deciders: readonly Decider[],
@@ -38,7 +38,7 @@ export function wordFamily(
   };
 }
 
-/** Calls whose `a` names a word, with `kind` and `a` as the word says. */
+/** Takes calls whose `a` indexes `words`, and sets their `kind` and `a` from that word. */
 function callsInWords(calls: Calls, words: readonly Word[], order: ValueOrder | null): Calls {
   const values = new Map(words.flatMap(({ about }) => (about === null ? [] : [[JSON.stringify(about), about]])));
   const texts = order

@@ -10,40 +10,40 @@ import { partName } from './part-name.ts';
 import type { Part } from './partitions.ts';
 import { type Window, widestWindow } from './widest-window.ts';
 
-/** A decider that judged parts of a history, and why others would not (`name: reason`). */
+/** A decider that decided parts of a history, and why others declined (`name: reason`). */
 export type DeciderUse = Readonly<Pick<Decider, 'name' | 'complexity' | 'source'>> &
   Readonly<{ declined: readonly string[] }>;
 
-/** What became of one part; the calls in `decision` are rows of the table. */
+/** The outcome for one part; the calls in `decision` are table rows. */
 export type PartDecision = Readonly<{ part: Part; use: DeciderUse; decision: Decision }>;
 
 /** A part that has no legal order. */
 export type PartViolation = Readonly<{
   key: string | number | null;
   decider: string;
-  /** Rows of the table: first the operation that fits nowhere, then those that stand in its way. */
+  /** Table rows: first the misfit, then the operations that conflict with it. */
   conflict: readonly number[];
-  /** What stands in these rows. */
+  /** The operations in those rows. */
   operations: readonly Operation[];
   why: string | null;
 }>;
 
-/** A part on which a limit came first. */
+/** A part that reached a limit before it was decided. */
 export type UndecidedPart = Readonly<{
   key: string | number | null;
   decider: string;
   limit: Limit;
-  /** Of the part's operations, how many returned in the longest prefix that was put in order. */
+  /** The number of operations that returned in the longest linearized prefix. */
   linearizedMax: number;
   operations: number;
   window: Window;
 }>;
 
-/** A verdict with everything that explanations are made of; JSON. */
+/** A verdict with all the data needed for explanations. JSON-serializable. */
 export type LinearizabilityResult = Verdict &
   Readonly<{
     model: string;
-    /** Who decided, on how many parts. */
+    /** The deciders used, and how many parts each decided. */
     deciders: readonly (DeciderUse & Readonly<{ parts: number }>)[];
     parts: number;
     operations: number;
@@ -61,10 +61,10 @@ type Context = Readonly<{
 }>;
 
 const violationsTold = 3;
-/** Operations told of those before the one that fits nowhere, of those beside it, and of those after it. */
+/** How many operations to list in each group: before the misfit, concurrent with it, and after it. */
 const neighboursTold = 4;
 
-/** Puts the decisions on all parts together; no decisions: there was nothing to judge. */
+/** Combines the decisions for all parts. An empty list means there was nothing to check. */
 export function judgement(decisions: readonly PartDecision[], context: Context): LinearizabilityResult {
   const { table, model, parts, budget } = context;
   const violations = decisions.flatMap((decision) => violationOf(decision, table));

@@ -1,4 +1,4 @@
-/** Numbers with a key each, of which the one with the least key leaves first. O(log n). */
+/** A min-heap of numbers, ordered by `keyOf[number]`. O(log n) per operation. */
 export class MinHeap {
   readonly #keyOf: Int32Array;
   readonly #items: number[] = [];
@@ -11,7 +11,7 @@ export class MinHeap {
     return this.#items.length;
   }
 
-  /** What leaves next; undefined when there is none. */
+  /** The item with the smallest key; undefined if the heap is empty. */
   get least(): number | undefined {
     return this.#items[0];
   }

@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 
 type Told = Pick<Operation, 'process' | 'node' | 'invokeIndex' | 'completeIndex' | 'invokeNs' | 'completeNs'>;
 
-/** Times since the beginning of a test, in nanoseconds. Others are numbered steps, or count from somewhere else. */
+/** The plausible range for nanoseconds since the start of a test. Other values are step numbers or use another origin. */
 const shownTimes = { min: 5e5, max: 1e15 } as const;
 
 /**

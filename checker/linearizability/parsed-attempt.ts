@@ -2,11 +2,11 @@ import { outsideJson } from '../models/json.ts';
 import { type AnyModel, type Attempt, ModelError } from '../models/model.ts';
 
 /**
- * `attempt` in the words of `model`, which have to be JSON: operations with equal words are one action.
- * @throws ModelError when they are not, or the model does not know the operation
+ * Parses `attempt` with `model`. The result must be JSON, because operations with equal JSON count as one action.
+ * @throws ModelError if the result is not JSON, or the model does not support the operation
  */
 export function parsedAttempt(model: AnyModel, attempt: Attempt): ReturnType<AnyModel['parse']> {
-  const words: unknown = model.parse(attempt); // the model may come from code that no compiler has seen
+  const words: unknown = model.parse(attempt); // the model may come from untyped code
   if (typeof words !== 'object' || words === null || !('input' in words)) {
     throw complaint(model, attempt, `is to give { input, output }; it gave ${JSON.stringify(words)}`);
   }

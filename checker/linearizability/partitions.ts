@@ -7,12 +7,12 @@ import { parsedAttempt } from './parsed-attempt.ts';
 export type Part = Readonly<{ key: string | number | null; rows: Int32Array }>;
 
 /**
- * The rows of `table` per key, those without a key together, in the order in which the keys are first met. What runs on
- * one key is an object of its own: a history is linearizable when each part is (Herlihy & Wing, theorem 1). O(n).
+ * Groups the rows of `table` by key, in order of first appearance; rows without a key form one group. Each key is an
+ * independent object: a history is linearizable if each part is (Herlihy & Wing, theorem 1). O(n).
  */
 export function partitions(table: OperationTable): readonly Part[] {
   const { size, key, keys } = table;
-  const ends = new Int32Array(keys.length + 1); // the place 0 is for rows without a key
+  const ends = new Int32Array(keys.length + 1); // index 0 is for rows without a key
   for (let row = 0; row < size; row++) {
     const place = at(key, row) + 1;
     ends[place] = at(ends, place) + 1;
@@ -39,7 +39,7 @@ export function partitions(table: OperationTable): readonly Part[] {
   }));
 }
 
-/** The rows of `table` as the model itself divides them; operations that it would not hear do not count. */
+/** Groups the rows of `table` by the model's `partition`, skipping failed operations that the model ignores. */
 export function partsByModel(table: OperationTable, model: AnyModel): readonly Part[] {
   const rowsOf = new Map<string, number[]>();
   for (let row = 0; row < table.size; row++) {

@@ -1,9 +1,9 @@
 import { endings, neverReturned, type OperationTable } from '../history/operation-table.ts';
 
-/** The stretch of a history in which most operations run at once, by positions; `crashed` of them have no outcome. */
+/** The range of positions with the most concurrent operations; `crashed` of them have no outcome. */
 export type Window = Readonly<{ width: number; crashed: number; from: number; to: number }>;
 
-/** Finds where a search has most to choose from among the operations of `rows`. O(n log n). */
+/** Finds the point where the search has the most choices among the operations of `rows`. O(n log n). */
 export function widestWindow({ call, ret, type }: OperationTable, rows: Int32Array): Window {
   const heard = rows.filter((row) => type[row] !== endings.indexOf('fail'));
   const returns = heard

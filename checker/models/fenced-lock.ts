@@ -6,8 +6,8 @@ export type FencedLockInput =
   | Readonly<{ f: 'write'; token: number }>;
 
 /**
- * The process that holds the lock (null: none), the highest fence so far, and the highest one with which somebody wrote (absent: nobody
- * wrote).
+ * The process that holds the lock (null: none), the highest fence so far, and the highest fence used in a write (absent
+ * if there was no write).
  */
 export type FencedLockState = Readonly<{ holder: number | null; fence: number; written?: number }>;
 

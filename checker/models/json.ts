@@ -6,7 +6,7 @@ export function isScalar(value: unknown): value is Scalar {
   return value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
 
-/** One text for equal JSON values, whatever the order of their fields; 1 and "1" differ. */
+/** A canonical string for a JSON value, independent of field order; 1 and "1" differ. */
 export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join()}]`;
   if (typeof value === 'object' && value !== null) {
@@ -36,7 +36,7 @@ function outsideJsonObject(value: object): string | null {
     return null;
   }
   const prototype: unknown = Object.getPrototypeOf(value);
-  // Plain objects of any realm end there. Objects of a class have one more prototype, and may have private fields.
+  // A plain object from any realm has at most one prototype. Class instances have more, and may have private fields.
   const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
   if (!isPlain) return `a ${value.constructor.name}`;
   for (const field of Object.values(value)) {

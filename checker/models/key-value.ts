@@ -5,7 +5,7 @@ export type KeyValueInput = Readonly<{ f: 'get' }> | Readonly<{ f: 'put' | 'appe
 
 export type KeyValueState = Readonly<{ text: string }>;
 
-/** A store of texts with `get`, `put`, and `append`, which adds to the end. Each key is empty at first. */
+/** A string store with `get`, `put` and `append`. Each key starts empty. */
 export const keyValueModel: Model<KeyValueState, KeyValueInput, string> = defineModel<
   KeyValueState,
   KeyValueInput,

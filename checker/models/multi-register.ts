@@ -2,16 +2,16 @@ import { defineModel } from './define-model.ts';
 import { isScalar, type Scalar } from './json.ts';
 import { type Attempt, type Model, refused } from './model.ts';
 
-/** A read (`value` undefined where nobody knows what it saw) or a write of one register. */
+/** A read (`value` is undefined if its result is unknown) or a write of one register. */
 export type RegisterAccess = Readonly<{ f: 'read' | 'write'; register: string; value?: Scalar }>;
 
-/** What every register holds that is not null. */
+/** The values of all non-null registers. */
 export type MultiRegisterState = Readonly<Record<string, Scalar>>;
 
 /**
- * Several registers, of which one operation reads and writes any number at once: its value is a list of
- * `["read", register, value]` and `["write", register, value]`, also spelt `r` and `w`. `initial` has the initial values; the
- * others are null. With `nilReads` `unknown`, a read of null is always legal, as in Knossos.
+ * Multiple registers, where one operation reads and writes any number of them atomically. Its value is a list of
+ * `["read", register, value]` and `["write", register, value]`, also spelt `r` and `w`. `initial` holds the initial
+ * values; other registers start as null. If `nilReads` is `unknown`, a read of null is always legal, as in Knossos.
  *
  * ```ts
  * import { checkLinearizability, multiRegisterModel, tableOfTransactions } from 'ballotproof/checker';

@@ -5,7 +5,7 @@ export type MutexInput = Readonly<{ f: 'acquire' | 'release' }>;
 
 export type MutexState = Readonly<{ isLocked: boolean }>;
 
-/** A lock that is free at first. Any process may release it. */
+/** A lock that starts unlocked. Any process may release it. */
 export const mutexModel: Model<MutexState, MutexInput, never> = defineModel<MutexState, MutexInput, never>({
   name: 'mutex',
   initial: { isLocked: false },

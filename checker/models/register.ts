@@ -3,7 +3,7 @@ import { areEqual } from '../history/value-interner.ts';
 import { canonicalJson, isScalar } from './json.ts';
 import { type Model, refused } from './model.ts';
 
-/** What a register holds: any JSON value; null until the first write. */
+/** The value of a register: any JSON value; null until the first write. */
 export type RegisterValue = unknown;
 
 export type RegisterInput =
@@ -11,10 +11,10 @@ export type RegisterInput =
   | Readonly<{ f: 'write'; key: string; value: RegisterValue }>
   | Readonly<{ f: 'cas'; key: string; from: RegisterValue; to: RegisterValue }>;
 
-/** An object of its own, since a bare null would be the model's word for «not legal». */
+/** The value is wrapped in an object, because a bare null from `step` means "not legal". */
 export type RegisterState = Readonly<{ value: RegisterValue }>;
 
-/** Registers with read, write and compare-and-set; one register per key, null at first. Answers count for reads only. */
+/** Registers with read, write and compare-and-set; one per key, initially null. Only the responses of reads are checked. */
 export const registerModel: Model<RegisterState, RegisterInput, RegisterValue> = {
   name: 'register',
   initial: { value: null },

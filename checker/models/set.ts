@@ -5,13 +5,16 @@ import { type Attempt, type Model, refused } from './model.ts';
 /** An operation on one element of a set, or a read of all elements. */
 export type SetInput = Readonly<{ f: 'add' | 'remove' | 'contains'; element: Scalar }> | Readonly<{ f: 'read' }>;
 
-/** The answer: of `add` and `remove` whether the set changed, of `contains` whether it has the element, of `read` all elements. */
+/**
+ * The response: whether the set changed (`add`, `remove`), whether it has the element (`contains`), or all elements
+ * (`read`).
+ */
 export type SetOutput = boolean | readonly Scalar[];
 
 /** The elements as sorted JSON texts. */
 export type SetState = Readonly<{ elements: readonly string[] }>;
 
-/** A set that is empty at first. The answer of an `add` or `remove` counts only if it is true or false. */
+/** An initially empty set. The response of an `add` or `remove` is checked only if it is a boolean. */
 export const setModel: Model<SetState, SetInput, SetOutput> = defineModel<SetState, SetInput, SetOutput>({
   name: 'set',
   initial: { elements: [] },

@@ -17,9 +17,10 @@ export type LongForkResult = PlainResult<{
 }>;
 
 /**
- * Transactions that write one key once (`[["w", k, v]]`) or read a group of keys (`[["r", k, v], …]`). Under snapshot isolation
- * the reads of a group are in one order, each seeing all that the one before saw; parallel snapshot isolation lets them fork
- * (Sovran et al., SOSP 2011). In a group sorted by how much they saw, each read is compared with the next: n log n.
+ * Checks transactions that write one key once (`[["w", k, v]]`) or read a group of keys (`[["r", k, v], …]`). Under
+ * snapshot isolation the reads of a group are totally ordered, each seeing everything the previous one saw; parallel
+ * snapshot isolation lets them fork (Sovran et al., SOSP 2011). Each group is sorted by the number of writes seen, and
+ * each read is compared with the next. O(n log n).
  *
  * ```ts
  * import { checkLongFork, tableOfTransactions } from 'ballotproof/checker';

@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { operationsOf, type PlainResult } from './plain-result.ts';
 
-/** An answer that is behind what the same process knew. `own`: it knew that from its own `increment`. */
+/** A response older than a value that the same process had already seen. `own`: that value came from its own `increment`. */
 export type SessionRegression = Readonly<{
   earlier: Operation;
   later: Operation;

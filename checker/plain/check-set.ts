@@ -16,8 +16,9 @@ export type SetResult = PlainResult<{
 }>;
 
 /**
- * Checks the last `read` of a set. It must contain every element whose `add` was ok (else the element is lost), and no element that
- * nobody tried to add (unexpected). Elements of crashed adds may be there (recovered). Unknown without a read. Linear.
+ * Checks the last `read` of a set. It must contain every element whose `add` was ok (else the element is lost), and no
+ * element without an attempted add (unexpected). Elements of crashed adds may be present (recovered). The verdict is
+ * `unknown` without a read. Linear.
  *
  * ```ts
  * import { checkSet, TableBuilder } from 'ballotproof/checker';

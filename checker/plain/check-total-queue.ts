@@ -19,11 +19,11 @@ export type TotalQueueResult = PlainResult<{
 }>;
 
 /**
- * Checks that every element that went into a queue came out, in any order. The operations are `enqueue`, `dequeue` and `drain`,
- * which returns a list. Two things are errors: an acknowledged element that never came out (lost), and an element that nobody
- * enqueued (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed (recovered) are only
- * reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict is `unknown`, as in Jepsen.
- * Linear.
+ * Checks that every element that went into a queue came out, in any order. The operations are `enqueue`, `dequeue` and
+ * `drain`, which returns a list. Two things are errors: an acknowledged element that never came out (lost), and an
+ * element that was never enqueued (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
+ * (recovered) are only reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict
+ * is `unknown`, as in Jepsen. Linear.
  *
  * ```ts
  * import { checkTotalQueue, TableBuilder } from 'ballotproof/checker';

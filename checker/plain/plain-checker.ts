@@ -16,7 +16,10 @@ export type PlainChecker = Readonly<{
   accuse: (whole: OperationTable, initial?: InitialState) => (part: OperationTable) => boolean;
 }>;
 
-/** A plain checker that judges by `judge`. `isAsWrong` compares two results that are `invalid`, and `sentenceOf` tells the first error of one. */
+/**
+ * Builds a plain checker from `judge`. `isAsWrong` compares two `invalid` results, and `sentenceOf` describes the first
+ * error of a result.
+ */
 export function plainChecker<Result extends PlainResult<object>>(
   judge: (table: OperationTable, initial?: InitialState) => Result,
   isAsWrong: (part: Result, whole: Result) => boolean,

@@ -3,11 +3,11 @@ import type { Operation } from '../history/operation.ts';
 import { pairOps } from '../history/pair-ops.ts';
 import { precedes } from './registers.ts';
 
-/** What an answered transaction did with one list. `isAlone`: it did nothing else with this list. */
+/** A successful transaction's access to one list. `isAlone`: it is the transaction's only access to that list. */
 export type ListRead = Readonly<{ transaction: Operation; list: readonly unknown[]; isAlone: boolean }>;
 export type ListAppend = Readonly<{ transaction: Operation; element: unknown; isAlone: boolean }>;
 
-/** One list of a history of transactions, as it was appended to and read; in the order in which transactions began. */
+/** The appends and reads of one list in a transaction history, in invocation order. */
 export type AppendedList = Readonly<{
   key: string | number;
   appends: readonly ListAppend[];
@@ -32,7 +32,7 @@ export function listsOf(ops: readonly Op[]): readonly AppendedList[] {
   return [...lists].map(([key, list]) => ({ key, ...list }));
 }
 
-/** The value of a transaction, with another list wherever it read `key`. */
+/** The value of a transaction, with `change` applied to every list it read from `key`. */
 export function withReads(
   value: unknown,
   key: string | number,
@@ -44,7 +44,7 @@ export function withReads(
   });
 }
 
-/** Whether the transaction of `one` was over before that of `other` began. */
+/** Whether the transaction of `one` completed before that of `other` began. */
 export function isBefore(one: ListAppend | ListRead, other: ListAppend | ListRead): boolean {
   return precedes(one.transaction, other.transaction);
 }

@@ -4,8 +4,8 @@ import type { Planting } from './plant-violation.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
 /**
- * A copy of a history of transactions over lists in which one read lacks its last element, though the append of that was
- * acknowledged before the read began. It is not strict-serializable; a checker that does not convict it is broken.
+ * Copies a list-append history and removes the last element from one read, although that element's append was
+ * acknowledged before the read began. The result is not strict-serializable; a checker that accepts it is broken.
  *
  * ```ts
  * import { checkTransactions, opsOfTable, plantStaleListRead, tableOfOps, tableOfTransactions } from 'ballotproof/checker';
@@ -33,8 +33,8 @@ export function plantStaleListRead(ops: readonly Op[], choose: Choice): Planting
 }
 
 /**
- * A copy of a history of transactions over lists in which an acknowledged append has no effect: no read shows it, not
- * even a longest one that began after the acknowledgement. It is not strict-serializable.
+ * Copies a list-append history and makes an acknowledged append vanish: no read shows it, not even a longest read that
+ * began after the acknowledgement. The result is not strict-serializable.
  *
  * ```ts
  * import { checkTransactions, opsOfTable, plantLostAppend, tableOfOps, tableOfTransactions } from 'ballotproof/checker';
@@ -68,8 +68,8 @@ export function plantLostAppend(ops: readonly Op[], choose: Choice): Planting {
 }
 
 /**
- * A copy of a history of transactions over lists in which one read shows its last two elements in the other order, while
- * another read shows them in theirs. No order of the transactions explains both.
+ * Copies a list-append history and swaps the last two elements of one read, while another read keeps their original
+ * order. No order of the transactions explains both.
  *
  * ```ts
  * import { checkTransactions, opsOfTable, plantSwappedAppends, tableOfOps, tableOfTransactions } from 'ballotproof/checker';

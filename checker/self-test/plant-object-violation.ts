@@ -3,8 +3,8 @@ import type { Planting } from './plant-violation.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
 /**
- * A copy of the history of a set in which an acknowledged element is missing from every read that began later. A checker that does not
- * convict it is broken.
+ * Copies a set history and removes an acknowledged element from every read that began later. A checker that accepts the
+ * result is broken.
  */
 export function plantLostElement(ops: readonly Op[], choose: Choice): Planting {
   const readBegan = beginnings(ops, 'read');
@@ -32,7 +32,7 @@ export function plantLostElement(ops: readonly Op[], choose: Choice): Planting {
 }
 
 /**
- * A copy of the history of a queue from which an acknowledged element never comes out. A checker that does not convict it is broken.
+ * Copies a queue history so that an acknowledged element never comes out. A checker that accepts the result is broken.
  */
 export function plantLostMessage(ops: readonly Op[], choose: Choice): Planting {
   const enqueued = ops.filter(({ f, type }) => f === 'enqueue' && type === 'ok');
@@ -59,7 +59,7 @@ export function plantLostMessage(ops: readonly Op[], choose: Choice): Planting {
   return { kind: 'no-place', reason: 'no acknowledged element came out' };
 }
 
-/** The same for queues of which a crashed `dequeue` may have taken any element. Those are left out. */
+/** Like `plantLostMessage`, but drops the queues with a crashed `dequeue`, which may have taken any element. */
 export function plantSkippedMessage(ops: readonly Op[], choose: Choice): Planting {
   const crashed = new Set(ops.filter(({ f, type }) => f === 'dequeue' && type === 'info').map(({ key }) => key));
   return plantLostMessage(
@@ -69,13 +69,13 @@ export function plantSkippedMessage(ops: readonly Op[], choose: Choice): Plantin
 }
 
 /**
- * A copy of the history of a lock without one release, so that two clients have the lock. A checker that does not convict it is
- * broken.
+ * Copies a lock history and removes one release, so that two clients hold the lock. A checker that accepts the result
+ * is broken.
  */
 export function plantSecondHolder(ops: readonly Op[], choose: Choice): Planting {
   const began = beginnings(ops, 'release');
   const released = ops.filter(({ f, type }) => f === 'release' && type === 'ok');
-  // A release of which nobody knows whether it happened could explain the next acquire.
+  // A release with an unknown outcome could explain the next acquire.
   const firstUnknown = ops.find(({ f, type }) => f === 'release' && type === 'info');
   const unknownFrom = firstUnknown === undefined ? Number.POSITIVE_INFINITY : beganBefore(ops, firstUnknown);
   for (const release of shuffled(released, choose)) {
@@ -93,7 +93,7 @@ export function plantSecondHolder(ops: readonly Op[], choose: Choice): Planting 
   return { kind: 'no-place', reason: 'no lock was acquired again after a release that surely happened' };
 }
 
-/** The index of the invocation, by the index of the completion. */
+/** Maps the index of each completion to the index of its invocation. */
 function beginnings(ops: readonly Op[], f: string): ReadonlyMap<number, number> {
   const open = new Map<unknown, number>();
   const begun = new Map<number, number>();

@@ -9,8 +9,8 @@ import { type Choice, shuffled } from './shuffled.ts';
 type Access = Readonly<{ transaction: Operation; f: string; value: unknown; isAlone: boolean }>;
 
 /**
- * A copy of a history of transactions over registers in which one read returns a value that was surely overwritten before the transaction
- * began. It is not strict-serializable; a checker that does not convict it is broken.
+ * Copies an rw-register history and makes one read return a value that was certainly overwritten before its transaction
+ * began. The result is not strict-serializable; a checker that accepts it is broken.
  */
 export function plantStaleRegisterRead(ops: readonly Op[], choose: Choice): Planting {
   const registers = accessesByKey(ops);
@@ -39,7 +39,7 @@ export function plantStaleRegisterRead(ops: readonly Op[], choose: Choice): Plan
   return { kind: 'no-place', reason: 'no register was read after two writes that came one after the other' };
 }
 
-/** What transactions that succeeded did with each register. `isAlone`: it did nothing else with it. */
+/** The accesses of successful transactions, by register. `isAlone`: the transaction's only access to that register. */
 function accessesByKey(ops: readonly Op[]): ReadonlyMap<unknown, readonly Access[]> {
   const registers = new Map<unknown, Access[]>();
   for (const transaction of pairOps(ops)) {

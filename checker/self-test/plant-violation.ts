@@ -3,7 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import { precedes, type Register, registersOf } from './registers.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
-/** A history with one violation planted, or why there is no place for one. */
+/** A history with one planted violation, or the reason that none could be planted. */
 export type Planting =
   | Readonly<{
       kind: 'planted';

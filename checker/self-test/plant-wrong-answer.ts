@@ -5,7 +5,7 @@ import type { Planting } from './plant-violation.ts';
 import { precedes } from './registers.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
-// Each function returns a copy of a history in which one operation has another answer. A checker that accepts it is broken.
+// Each function returns a copy of a history with one operation's response changed. A checker that accepts it is broken.
 
 /** A read of a counter misses an `add` that was acknowledged before the read began. */
 export function plantLostAdd(ops: readonly Op[], choose: Choice): Planting {
@@ -25,7 +25,7 @@ export function plantRepeatedAdd(ops: readonly Op[], choose: Choice): Planting {
   });
 }
 
-/** A read of a bank finds one more than there is. */
+/** A read of a bank returns a total that is one too high. */
 export function plantWrongTotal(ops: readonly Op[], choose: Choice): Planting {
   return plantAnswer(ops, choose, 'no bank was read', ({ f, output }) => {
     if (f !== 'read' || typeof output !== 'object' || output === null) return null;

@@ -76,7 +76,7 @@ function afterHeal(fault: TimeWindow, endNs: number): TimeWindow {
   return { name: `after ${fault.name}`, kind: fault.kind, startNs: fault.endNs, endNs };
 }
 
-/** Counts every success that completes in the window, also if the operation began earlier. */
+/** Counts every success that completes in the window, even if the operation began earlier. */
 function longestGapNs(operations: readonly Operation[], { startNs, endNs }: TimeWindow): number {
   const successes = operations.flatMap(({ type, completeNs }) =>
     type === 'ok' && completeNs !== null && completeNs >= startNs && completeNs <= endNs ? [completeNs] : [],

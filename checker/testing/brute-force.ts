@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 
-/** The slow and obvious check that the search is held against: tries every order of every operation. */
+/** A slow, obviously correct reference for the search: tries every order of the operations. */
 export function isLinearizableByBruteForce<State extends object, Input, Output>(
   operations: readonly Operation[],
   model: Model<State, Input, Output>,

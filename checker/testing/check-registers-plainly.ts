@@ -4,10 +4,7 @@ import { partitions } from '../linearizability/partitions.ts';
 import { registerCalls, registerColumns } from '../linearizability/register/register-calls.ts';
 import { plainReference } from './plain-reference.ts';
 
-/**
- * Judges registers key by key with nothing but the plain search of `plainReference`. Benchmarks show by it what the
- * other deciders are worth; nobody else should want it.
- */
+/** Checks registers key by key using only the `plainReference` search. Meant only as a baseline for benchmarks. */
 export function checkRegistersPlainly(table: OperationTable, options: BudgetOptions): 'valid' | 'invalid' | 'unknown' {
   const columns = registerColumns(table);
   const budget = new Budget(options);

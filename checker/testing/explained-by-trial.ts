@@ -8,7 +8,7 @@ import {
 } from '../transactions/transaction-table.ts';
 import { isSameValue } from '../transactions/versions.ts';
 
-/** What a history of transactions is tried for: how transactions are isolated, and which of them must keep their order. */
+/** The level to test by brute force: how transactions are isolated, and which order they must respect. */
 export type TrialLevel = Readonly<{
   isolation: 'serializable' | 'snapshot';
   order: 'none' | 'process' | 'realtime';
@@ -20,10 +20,10 @@ type State = ReadonlyMap<string | number, unknown>;
 type Begun = Readonly<{ t: number; writes: ReadonlyMap<string | number, unknown>; since: number }>;
 
 /**
- * Whether some course of things explains all reads, by trying every one: transactions that are ok take part in it, crashed
- * ones may. `serializable`: one after the other. `snapshot`: each begins, reads what was committed by then and its own
- * writes, and commits if nobody else has committed to the keys it wrote since (Berenson et al. 1995, section 4.2).
- * Exponential: for tests of tiny histories.
+ * Whether some execution explains all reads, by trying every one. It must include the ok transactions and may include
+ * crashed ones. `serializable`: transactions run one after the other. `snapshot`: each reads the state committed at its
+ * start plus its own writes, and commits if no other transaction has committed to its written keys since (Berenson et
+ * al. 1995, section 4.2). Exponential, so only for tests on tiny histories.
  */
 export function isExplainedByTrial(table: TransactionTable, { isolation, order }: TrialLevel): boolean {
   const { operations, size } = table;
@@ -36,7 +36,7 @@ export function isExplainedByTrial(table: TransactionTable, { isolation, order }
   const isDone = ({ length }: readonly unknown[], left: readonly number[]): boolean =>
     length === 0 && left.every((t) => operations.type[t] !== ok);
 
-  /** `lastCommit` has, of each key, how many commits there were when it was committed to last. */
+  /** `lastCommit` holds, per key, the commit count at the key's last commit. */
   const goOn = (
     left: readonly number[],
     begun: readonly Begun[],
@@ -56,7 +56,7 @@ export function isExplainedByTrial(table: TransactionTable, { isolation, order }
       const others = begun.filter((other) => other !== one);
       if (goOn(left, others, next, nextCommit, commits + 1)) return true;
     }
-    if (isolation === 'serializable' && begun.length > 0) return false; // it commits before anyone else begins
+    if (isolation === 'serializable' && begun.length > 0) return false; // it commits before any other transaction begins
     return left.some((t) => {
       const isTooEarly =
         left.some((other) => other !== t && precedes(other, t)) || begun.some((other) => precedes(other.t, t));
@@ -70,7 +70,7 @@ export function isExplainedByTrial(table: TransactionTable, { isolation, order }
   return goOn(all, [], new Map(), new Map(), 0);
 }
 
-/** What an append adds is committed on top of the list there is; nobody else appended since. */
+/** Appended elements are committed on top of the current list; no other transaction has appended since. */
 function written(state: State, key: string | number, value: unknown): unknown {
   return value instanceof Appended ? [...listIn(state, key), ...value.elements] : value;
 }
@@ -82,7 +82,7 @@ class Appended {
   }
 }
 
-/** What transaction `t` writes on top of `state`; null when it read something else. Reads of crashed ones are not known. */
+/** The writes of transaction `t` on `state`; null if its reads do not match. Reads of crashed transactions are unknown. */
 function execute(table: TransactionTable, t: number, state: State): Begun['writes'] | null {
   const writes = new Map<string | number, unknown>();
   for (const [at, microOperation] of microOperationsOf(table, t).entries()) {

@@ -11,18 +11,19 @@ import { objectShapes } from './object-shapes.ts';
 import { randomNumbers } from './random-numbers.ts';
 import { type ObjectShape, randomObjectHistory } from './random-object-history.ts';
 
-/** How often each family was judged, by verdict, and by which deciders. */
+/** The number of histories checked per family, by verdict and by decider. */
 export type FuzzCounts = Record<string, { valid: number; invalid: number; deciders: Record<string, number> }>;
 
-/** Two deciders that do not agree; `seed` gives the history again. */
+/** Two deciders disagree. The seed reproduces the history. */
 export class Disagreement extends Error {
   override readonly name = 'Disagreement';
 }
 
 /**
- * Judges `count` small random histories, one family after the other, with the decider that `checkLinearizability` chooses, with the
- * general search, and by trying every order. Every fourth is longer, and there only the first two are compared. An order
- * that the search finds must be legal. The history of one seed is the same whatever `count` is.
+ * Checks `count` small random histories, cycling through the families, in three ways: with the decider that
+ * `checkLinearizability` chooses, with the general search, and by trying every order. Every fourth history is longer
+ * and is compared only between the first two. Any order that the search finds must be legal. The history for a seed
+ * does not depend on `count`.
  * @throws Disagreement
  */
 export function fuzzDeciders(
@@ -43,7 +44,7 @@ type Case = Readonly<{ name: string; shape: ObjectShape; seed: number }>;
 
 function judgeOne({ name, shape, seed }: Case, counts: FuzzCounts): void {
   const random = randomNumbers(seed);
-  const isLong = random(4) === 0; // then only few crash: each one doubles what a search has to try
+  const isLong = random(4) === 0; // few crashes in long histories: each one doubles the search space
   const extent = {
     clients: 2 + random(3),
     operations: isLong ? 10 + random(16) : 2 + random(7),
@@ -78,7 +79,10 @@ function judgeOne({ name, shape, seed }: Case, counts: FuzzCounts): void {
 
 type Judged = Readonly<{ kind: 'valid' | 'invalid' | 'unknown'; order?: readonly number[] }>;
 
-/** What the general search says of the whole table as one part; its order in rows. Some long ones are beyond it. */
+/**
+ * Runs the general search on the whole table as one part. The order is given as rows. Some long histories exceed its
+ * limit.
+ */
 function searched(table: OperationTable, model: AnyModel): Judged {
   const { calls, actions } = modelCalls(
     table,
@@ -100,7 +104,7 @@ function triedInEveryOrder(table: OperationTable, model: AnyModel): 'valid' | 'i
   return isLinearizableByBruteForce(operations, model) ? 'valid' : 'invalid';
 }
 
-/** What is wrong with an order of rows; null: nothing. */
+/** Why an order of rows is illegal; null if it is legal. */
 function illegality(table: OperationTable, model: AnyModel, order: readonly number[]): string | null {
   let state = model.initial;
   let latestCall = -1;

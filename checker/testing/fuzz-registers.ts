@@ -9,30 +9,30 @@ import { zones } from '../linearizability/register/zones.ts';
 import { plainReference } from './plain-reference.ts';
 import { type RegisterShape, randomRegisterCalls } from './random-register-calls.ts';
 
-/** What a fuzz of the register deciders saw; `decided`: how many histories each of them did not decline. */
+/** The results of fuzzing the register deciders. `decided`: how many histories each decider did not decline. */
 export type RegisterFuzz = Readonly<{
   linearizable: number;
   notLinearizable: number;
   decided: Readonly<Record<string, number>>;
 }>;
 
-/** Small histories never come to the limits of `justInTime`; this one has hardly any patience. */
+/** Small histories never reach the limits of `justInTime`, so this variant has very low ones. */
 const impatient: Decider = {
   ...justInTimeWith({ patience: 1, share: 4, stepsPerEvent: 0.1 }),
   name: 'just-in-time, impatient',
 };
 
-/** The deciders of registers that are held against each other, and against trying every order. */
+/** The register deciders that are compared with each other and with brute force. */
 export const fuzzedDeciders: readonly Decider[] = [plainReference, zones, justInTime, impatient];
 
 const bruteForceCallsMax = 9;
 
 /**
- * Gives `count` small random histories of one register (crashes, failed cas, wrong answers), the first made from `seed`
- * and each further one from the next number, to every decider. All must say the same; up to the return of the call that
- * fits nowhere the history must be illegal, and so must be the conflicts of `zones` alone; the last
- * events of a legal one have an order.
- * @throws Error naming the seed and the history on which they do not
+ * Runs every decider on `count` small random histories of one register (with crashes, failed cas and wrong responses),
+ * using consecutive seeds from `seed`. All deciders must agree. The history must be illegal up to the misfit's return,
+ * and the conflicts that `zones` reports must be illegal by themselves. The last events of a legal history must have an
+ * order.
+ * @throws Error naming the seed and the history if any of this fails
  */
 export function fuzzRegisters(
   seed: number,
@@ -74,7 +74,7 @@ export function fuzzRegisters(
   return { linearizable, notLinearizable: count - linearizable, decided };
 }
 
-/** Every fourth history is longer than brute force can take; there the plain reference knows the answer. */
+/** Every fourth history is too long for brute force; the plain reference gives the expected verdict for those. */
 function shapeOf(seed: number): RegisterShape {
   return {
     seed,
@@ -150,7 +150,7 @@ function only(calls: Calls, chosen: readonly number[]): Calls {
   return selectCalls(calls, isChosen, new Set(chosen).size);
 }
 
-/** The calls as they were at the return of `last`: what returned later was open, and has not told what it saw. */
+/** The calls as of the return of `last`: calls that returned later are still open, with unknown results. */
 function upToReturn(calls: Calls, last: number): Calls {
   const { kind, call, ret } = calls;
   const moment = ret[last] ?? -1;

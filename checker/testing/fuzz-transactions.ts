@@ -8,7 +8,7 @@ import { randomNumbers } from './random-numbers.ts';
 import { randomTransactions } from './random-transactions.ts';
 import { tinyTransactions } from './tiny-transactions.ts';
 
-/** The models that can be tried, by the names they have. */
+/** The models that can be checked by brute force, by name. */
 const triedModels: Readonly<Record<string, TrialLevel>> = {
   serializable: { isolation: 'serializable', order: 'none' },
   'strong-session-serializable': { isolation: 'serializable', order: 'process' },
@@ -19,13 +19,14 @@ const triedModels: Readonly<Record<string, TrialLevel>> = {
 };
 const triedNames = Object.keys(triedModels);
 
-/** Of so many histories one is larger, from a store that does everything right, and is judged by itself. */
+/** One history in this many is larger, comes from a correct store, and is checked without brute force. */
 const largerOneIn = 16;
 
 /**
- * Judges `count` small random histories of transactions with `checkTransactions` and by trying every course of things. What
- * can be explained is not convicted, neither for the model nor for one that it implies; and of lists of which the order of all versions
- * is known, what cannot be explained is convicted. The history of one seed is the same whatever `count` is.
+ * Checks `count` small random transaction histories with `checkTransactions` and by trying every execution. A history
+ * that can be explained must not be reported invalid, for the model or for any model it implies. A list history whose
+ * version order is fully known must be reported invalid if it cannot be explained. The history for a seed does not
+ * depend on `count`.
  *
  * ```ts
  * import { fuzzTransactions } from 'ballotproof/checker/testing';
@@ -73,8 +74,9 @@ function judgeTiny(seed: number, workload: TransactionWorkload, random: Random, 
 }
 
 /**
- * Whether the last transaction, which reads all lists, tells in which order they were written. What it does not find was lost, and came
- * after all that it found; so one transaction may have appended that to a list, but of two nobody knows which came first.
+ * Whether the last transaction, which reads all lists, determines the order of appends. An element it does not find was
+ * lost, and comes after all those it found. So a list may have lost appends from one transaction, but with two their
+ * order is unknown.
  */
 function areListsOrdered(rows: readonly TransactionRow[]): boolean {
   const found = new Map(rows.at(-1)?.value.map(([, key, list]) => [key, new Set(Array.isArray(list) ? list : [])]));
@@ -90,7 +92,7 @@ function areListsOrdered(rows: readonly TransactionRow[]): boolean {
   return true;
 }
 
-/** What holds of registers that are strictly serializable may be believed of them. */
+/** Random assumptions that are safe at this level. All of them hold for strictly serializable registers. */
 function assumptionsOf({ isolation, order }: TrialLevel, random: Random) {
   const isStrict = isolation === 'serializable' && order === 'realtime';
   return {

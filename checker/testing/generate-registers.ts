@@ -2,7 +2,7 @@ import type { OperationTable } from '../history/operation-table.ts';
 import { TableBuilder } from '../history/table-builder.ts';
 import { randomNumbers } from './random-numbers.ts';
 
-/** What a generated history of registers is like. */
+/** The parameters of a generated register history. */
 export type GeneratedRegisters = Readonly<{
   seed: number;
   operations: number;
@@ -12,11 +12,11 @@ export type GeneratedRegisters = Readonly<{
   values: 'unique' | number;
   /** Percent of the operations that crash; half of these take effect, up to 50 mean latencies late. */
   crashPercent: number;
-  /** Whether one read, among the last hundredth, answers a value that had surely been overwritten before. */
+  /** Whether one read in the last 1% of the history returns a value that had certainly been overwritten. */
   hasStaleRead: boolean;
 }>;
 
-/** Percent of the operations: half of all read, the others write and cas in equal parts. */
+/** Percentages of operations: half are reads, and the rest is split evenly between write and cas. */
 const readPercent = 50;
 const writePercent = 25;
 /** Percent of cas that expect the present value; the others expect an older one. */
@@ -24,7 +24,7 @@ const casHitPercent = 70;
 /** In mean latencies. */
 const thinkTime = 0.1;
 const crashDelayMax = 50;
-/** Where the stale read goes, as a part of all operations. */
+/** The position of the stale read, as a fraction of all operations. */
 const staleFrom = 0.99;
 const rememberedMax = 64;
 
@@ -38,16 +38,17 @@ type Running = {
   readonly calledAt: number;
   isEffective: boolean;
   seen: number | null;
-  /** What a stale read might answer. */
+  /** The values that a stale read could return. */
   readonly stale: readonly number[];
 };
 type Moment = Readonly<{ at: number; act: () => void }>;
 type Register = { value: number | null; readonly past: number[]; lastAcknowledgedCall: number };
 
 /**
- * A history of registers in virtual time: clients run one operation after the other with exponentially distributed
- * latencies, and each takes effect halfway. It has a legal order, unless a stale read of unique values is planted.
- * `info` operations end the process of their client. One description, one history. For benchmarks and tests.
+ * Generates a register history in virtual time. Each client runs operations sequentially, with exponentially
+ * distributed latencies, and each operation takes effect halfway. The history has a legal order, unless a stale read of
+ * unique values is planted. An `info` operation ends its client's process. The same parameters give the same history.
+ * For benchmarks and tests.
  *
  * ```ts
  * import { checkHistory } from 'ballotproof/checker';
@@ -76,7 +77,7 @@ class Generator {
   readonly #registers: readonly Register[];
   readonly #processes: number[];
   readonly #acknowledgedAt = new Map<number, number>();
-  /** What happens next, latest first; as short as there are clients, so that insertion is cheap. */
+  /** Scheduled events, latest first. There is about one per client, so insertion is cheap. */
   readonly #agenda: Moment[] = [];
   #now = 0;
   #begun = 0;
@@ -137,7 +138,7 @@ class Generator {
     return { ...rest, f: from === null ? 'write' : 'cas', from, to: this.#newValue() };
   }
 
-  /** What a cas expects; null, and then it becomes a write, as long as nothing was written. */
+  /** The value that a cas expects. Null if nothing has been written yet, which turns the cas into a write. */
   #expected({ value, past }: Register): number | null {
     const { values } = this.#wanted;
     const isHit = this.#chance(casHitPercent);

@@ -2,12 +2,12 @@ import type { SessionLevel } from '../transactions/sessions/check-sessions.ts';
 import type { TransactionRow } from '../transactions/table-of-transactions.ts';
 import type { MicroOperation } from '../transactions/transaction-table.ts';
 
-/** A read from elsewhere: what it is of, by whom that was written (-1: it is the initial state), and where it stands. */
+/** An external read: its key, the transaction that wrote the value (-1: the initial state), and its position. */
 type Read = Readonly<{ by: number; key: unknown; from: number; at: number }>;
 
 /**
- * Whether tiny histories of registers keep a level, from the axioms as they are written (Biswas & Enea, OOPSLA 2019, figure 2): by
- * trying every order of commits, with and without each crashed transaction. For tests.
+ * Whether a tiny register history satisfies a level, directly from the axioms (Biswas & Enea, OOPSLA 2019, figure 2).
+ * Tries every commit order, with and without each crashed transaction. For tests.
  */
 export function isLevelKeptByTrial(rows: readonly TransactionRow[], level: SessionLevel): boolean {
   const sure = rows.flatMap(({ type }, t) => (type === 'ok' ? [t] : []));

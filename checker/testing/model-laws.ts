@@ -64,7 +64,7 @@ export function modelLaws<State extends object, Input, Output>(
   return [...broken];
 }
 
-/** Steps that two states with one key take differently. */
+/** The steps on which two states with the same key behave differently. */
 function differences<State extends object, Input, Output>(
   model: Model<State, Input, Output>,
   samples: readonly Sample<Input, Output>[],

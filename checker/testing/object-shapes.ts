@@ -16,7 +16,7 @@ import type { ObjectShape, Request } from './random-object-history.ts';
 const someone = [null, ...Array.from({ length: 31 }, (_, place) => place)];
 const registerKinds = ['read', 'read', 'write', 'cas'] as const;
 
-/** Objects of every family, by what is told of them: with distinct values, where the fast deciders answer, and without. */
+/** Object shapes for every family, both with distinct values (which the fast deciders handle) and with repeated ones. */
 export const objectShapes: Readonly<Record<string, ObjectShape>> = {
   'fifo-queue': container(fifoQueueModel, 'distinct'),
   'fifo-queue, repeated': container(fifoQueueModel, 'repeated'),
@@ -83,7 +83,7 @@ function container(model: AnyModel, values: Values): ObjectShape {
     request: (random, fresh) => {
       if (random(2) === 0) return { f: 'dequeue', value: null };
       if (values === 'repeated') return { f: 'enqueue', value: random(3) };
-      // Not in the order in which they are drawn, or a priority queue would be a queue.
+      // Permute the values, or a priority queue would behave like a FIFO queue.
       return { f: 'enqueue', value: ((fresh() + 1) * 7) % 31 };
     },
     answers: ({ f, value }) => (f === 'dequeue' ? someone.toReversed() : [value]),

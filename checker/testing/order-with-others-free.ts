@@ -7,7 +7,7 @@ type Situation = Readonly<{ state: object; done: readonly Operation[] }>;
 
 /**
  * Whether the operations in `required` have a legal order if every other one in `operations` may take effect during its
- * interval or never. Follows all possibilities at once, from event to event: slow and obvious, for tests.
+ * interval or never. Tracks all possibilities together, event by event. Slow and obviously correct, for tests.
  */
 export function hasOrderWithOthersFree(
   operations: readonly Operation[],
@@ -15,7 +15,7 @@ export function hasOrderWithOthersFree(
   modelName: string,
 ): boolean {
   const model = modelNamed(modelName);
-  // An operation that need not happen and only looks changes nothing, and a failed one had no effect.
+  // An optional read-only operation changes nothing, and a failed one had no effect.
   const possible = operations.filter(
     (each) => required.has(each) || (each.type !== 'fail' && model.observes?.(model.parse(each).input) !== true),
   );
@@ -51,14 +51,14 @@ class Situations {
     this.#required = required;
   }
 
-  /** Leaves out a situation if another one with the same state has used no operation that this one has not. */
+  /** Skips the situation if a known one has the same state and has used only operations that this one has used too. */
   add(situation: Situation): void {
     if (!this.all.some((known) => this.#isAsGood(known, situation))) this.all.push(situation);
   }
 
   /** Adds every situation that running operations lead to, one after the other. */
   addEffects(running: readonly Operation[]): void {
-    // The list grows while it is walked.
+    // The list grows during iteration.
     for (const { state, done } of this.all) {
       for (const operation of running) {
         if (done.includes(operation)) continue;
@@ -69,7 +69,7 @@ class Situations {
     }
   }
 
-  /** An operation that must happen has to be done in both or in neither; one that need not may still be unused. */
+  /** A required operation must be done in both or in neither; an optional one may still be unused in `known`. */
   #isAsGood(known: Situation, situation: Situation): boolean {
     return (
       this.#model.key(known.state) === this.#model.key(situation.state) &&

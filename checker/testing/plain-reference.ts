@@ -4,9 +4,9 @@ import type { Calls, Decider, Decision } from '../linearizability/decider.ts';
 import { registerKind } from '../linearizability/register/register-calls.ts';
 
 /**
- * The search that everybody knows, as plainly as it can be written: Wing & Gong's depth-first search over a linked list
- * of events with Lowe's memory of configurations (the set of linearized calls, and the state). It prunes nothing, and
- * its memory grows with the square of the number of calls. Benchmarks and fuzzing hold the other deciders against it.
+ * The textbook search in its simplest form: Wing & Gong's depth-first search over a linked list of events, with Lowe's
+ * cache of configurations (the set of linearized calls, and the state). It prunes nothing, and its memory grows
+ * quadratically with the number of calls. Benchmarks and fuzzing compare the other deciders against it.
  */
 export const plainReference: Decider = {
   name: 'plain-reference',
@@ -16,11 +16,11 @@ export const plainReference: Decider = {
 };
 
 const stepsBetweenLooks = 4_096;
-/** A set in a JavaScript map takes this many bytes beside its words, as far as can be told. */
+/** The estimated overhead of one set in a JavaScript map, in addition to its words. */
 const entryOverheadBytes = 160;
 
 type Configuration = Readonly<{ linearized: Uint32Array; state: number }>;
-/** A call (`match`: its return) or a return (`match`: null), between its neighbours. */
+/** A linked-list node: a call (`match` is its return) or a return (`match` is null). */
 type Event = { readonly id: number; match: Event | null; previous: Event | null; next: Event | null };
 type Step = Readonly<{ event: Event; stateBefore: number }>;
 
@@ -118,7 +118,7 @@ class PlainSearch {
   }
 }
 
-/** The calls and returns in real-time order, behind a head; crashed calls return at the end, one after the other. */
+/** The calls and returns in real-time order, after a head node. Crashed calls return at the end, one after the other. */
 function eventList({ size, call, ret }: Calls): Event {
   const events: { position: number; event: Event }[] = [];
   for (let id = 0; id < size; id++) {

@@ -10,13 +10,13 @@ export type PlantedTransaction = Readonly<{
   value: readonly MicroOperation[];
 }>;
 
-/** It begins or it ends. */
+/** The start or end of a planted transaction. */
 export type PlantedEvent = Readonly<{ script: PlantedTransaction; isEnd: boolean }>;
 
 /**
- * A transaction as text: what it does, in words like `a+1` (appends or writes 1), `a=1.2` (reads the list [1, 2]; a register
- * shows 2) and `a=` (reads the initial state). `from` and `to`: when it begins and ends, 0 to 9 when left out, so that
- * all of them overlap.
+ * A transaction as text. `does` has words like `a+1` (appends or writes 1), `a=1.2` (reads the list [1, 2]; a register
+ * shows 2) and `a=` (reads the initial state). `from` and `to` are its start and end; they default to 0 and 9, so that
+ * all transactions overlap.
  */
 type Line = Readonly<{ does: string; from?: number; to?: number; process?: number; type?: 'fail' }>;
 
@@ -24,7 +24,7 @@ type Scripts = Readonly<Record<string, readonly Line[]>>;
 
 const lines = (...does: readonly string[]): readonly Line[] => does.map((each) => ({ does: each }));
 
-/** What is planted in histories of both workloads. */
+/** The anomalies that can be planted in both workloads. */
 const shared: Scripts = {
   G1a: [{ does: 'a+1', type: 'fail' }, { does: 'a=1' }],
   G1b: lines('a+1 a+2', 'a=1'),
@@ -89,7 +89,7 @@ const ofLists: Scripts = {
   'future-read': lines('a=1 a+1'),
 };
 
-/** These need assumptions to be found: G0 that keys are linearizable, cyclic versions that writes follow reads. */
+/** Finding these requires assumptions: linearizable keys for G0, and writes-follow-reads for cyclic versions. */
 const ofRegisters: Scripts = {
   G0: [
     { does: 'a+1 b+2', from: 0, to: 9 },
@@ -113,7 +113,7 @@ export function plantableAnomalies(workload: TransactionWorkload): readonly stri
   return Object.keys(scriptsOf(workload));
 }
 
-/** The events of one planted anomaly, in order; its keys are called after `place`, and are used by nobody else. */
+/** The events of one planted anomaly, in order. Its keys are named after `place`, so nothing else uses them. */
 export function plantedScripts(workload: TransactionWorkload, anomaly: string, place: string): readonly PlantedEvent[] {
   const script = scriptsOf(workload)[anomaly];
   invariant(script !== undefined, 'only what can be planted is', { anomaly, workload });

@@ -1,7 +1,7 @@
 import type { Op } from '../history/op.ts';
 import { randomNumbers } from './random-numbers.ts';
 
-/** What a generated history is like. Percentages are of operations. */
+/** The parameters of a generated history. Percentages refer to operations. */
 export type HistoryShape = Readonly<{
   seed: number;
   clients: number;
@@ -15,9 +15,9 @@ export type HistoryShape = Readonly<{
 }>;
 
 /**
- * A history of registers: clients run one operation after the other against a real register, each operation takes
- * effect at a random moment between its two lines (a crashed one at any later moment, or never). Without wrong reads it
- * is linearizable by construction. One shape, one history. For tests and benchmarks.
+ * Generates a register history. Each client runs operations sequentially against a real register, and each operation
+ * takes effect at a random moment between its two lines (a crashed one at any later moment, or never). Without wrong
+ * reads it is linearizable by construction. The same shape gives the same history. For tests and benchmarks.
  */
 export function randomHistory(shape: HistoryShape): readonly Op[] {
   const random = randomNumbers(shape.seed);

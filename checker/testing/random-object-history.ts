@@ -1,25 +1,25 @@
 import type { Op } from '../history/op.ts';
 import type { AnyModel } from '../models/model.ts';
 
-/** What is asked of an object: the `f` and `value` of an `invoke`. */
+/** A request to an object: the `f` and `value` of an `invoke`. */
 export type Request = Readonly<{ f: string; value: unknown }>;
 
 /** An object under test, and what its clients do. `random(n)` draws from 0 to n - 1; `fresh()` a value not drawn before. */
 export type ObjectShape = Readonly<{
   model: AnyModel;
   request(random: (limit: number) => number, fresh: () => number): Request;
-  /** Answers that an `ok` may carry for the request, the right one among them. */
+  /** The responses that an `ok` may carry for the request, including the correct one. */
   answers(request: Request): readonly unknown[];
 }>;
 
-/** How much of it. Percentages are of operations. */
+/** The size and error rates of a history. Percentages refer to operations. */
 export type HistoryExtent = Readonly<{
   clients: number;
   operations: number;
   crashPercent: number;
-  /** Answers replaced by any other, and successes of what had no effect: the history may be wrong then. */
+  /** Responses replaced at random, and operations without effect reported as ok. The history may then be invalid. */
   wrongPercent: number;
-  /** Neighbouring events that change places, whatever they are, in each of several passes: it may be wrong then, subtly. */
+  /** The chance that two adjacent events are swapped, in each of several passes. The history may then be subtly invalid. */
   swapPercent: number;
 }>;
 
@@ -29,9 +29,9 @@ type Running = { request: Request; process: number; answer: unknown; isEffective
 const passes = 3;
 
 /**
- * A history of one object: each operation takes effect on the model at a random moment between its two lines (a crashed
- * one at any later moment, or never), or fails where it is not legal. Without wrong answers and swaps it is
- * linearizable by construction. One stream of numbers, one history.
+ * Generates a history of one object. Each operation takes effect on the model at a random moment between its two lines
+ * (a crashed one at any later moment, or never), or fails if it is illegal. Without wrong responses and swaps it is
+ * linearizable by construction. The same random numbers give the same history.
  */
 export function randomObjectHistory(
   { model, request, answers }: ObjectShape,

@@ -3,14 +3,14 @@ import { type Calls, noValue } from '../linearizability/decider.ts';
 import { registerKind } from '../linearizability/register/register-calls.ts';
 import { randomNumbers } from './random-numbers.ts';
 
-/** What a small random history of one register is like. Percentages are of calls. */
+/** The parameters of a small random history of one register. Percentages refer to calls. */
 export type RegisterShape = Readonly<{
   seed: number;
   clients: number;
   calls: number;
-  /** Written values: each a new one, or drawn from so many. */
+  /** Written values are all unique, or drawn from this many. */
   values: 'unique' | number;
-  /** The rest is read and write, two to one. */
+  /** The other calls are reads and writes in a ratio of two to one. */
   casPercent: number;
   crashPercent: number;
   /** Answers replaced by another value, so that the history may have no legal order. */
@@ -22,8 +22,8 @@ export type RegisterShape = Readonly<{
 type Running = { id: number; isDone: boolean; isLost: boolean };
 
 /**
- * Calls that clients might have made on a real register, some answers spoilt. A call takes effect somewhere between its
- * two events; a crashed one at any later moment, or never. One shape, one history.
+ * Generates calls that clients might have made on a real register, with some responses corrupted. A call takes effect
+ * between its two events; a crashed one at any later moment, or never. The same shape gives the same history.
  */
 export function randomRegisterCalls(shape: RegisterShape): Calls {
   const random = randomNumbers(shape.seed);
@@ -64,7 +64,7 @@ export function randomRegisterCalls(shape: RegisterShape): Calls {
     if (chance(shape.crashPercent)) {
       if (kind[id] === registerKind.read) isKept[id] = false;
       else if (!isDone && random(2) === 0) ghosts.push(id);
-      // Whoever waits in vain does not learn that the cas failed.
+      // A client that times out does not learn that the cas failed.
       if (kind[id] === registerKind.failedCas) kind[id] = registerKind.cas;
       return;
     }
@@ -114,7 +114,7 @@ export function randomRegisterCalls(shape: RegisterShape): Calls {
     };
   }
 
-  /** As `registerColumns` leaves it: a cas from a value to itself is a read, and when it crashed it is nothing. */
+  /** As in `registerColumns`: a cas from a value to itself is a read, and is dropped if it crashed. */
   function isTelling(id: number): boolean {
     if (kind[id] !== registerKind.cas || a[id] !== b[id]) return true;
     kind[id] = registerKind.read;

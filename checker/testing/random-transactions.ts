@@ -4,7 +4,7 @@ import type { MicroOperation, TransactionWorkload } from '../transactions/transa
 import { plantedScripts } from './planted-anomalies.ts';
 import { randomNumbers } from './random-numbers.ts';
 
-/** What a generated history of transactions is like. */
+/** The parameters of a generated transaction history. */
 export type TransactionShape = Readonly<{
   seed: number;
   workload: TransactionWorkload;
@@ -12,13 +12,13 @@ export type TransactionShape = Readonly<{
   processes: number;
   /** Micro-operations of a transaction: 1 to this many, half of them reads. */
   operationsMax: number;
-  /** How many keys are in use at a time, and after how many writes one is given up for a new one. */
+  /** How many keys are in use at a time, and after how many writes a key is replaced by a new one. */
   liveKeys: number;
   writesPerKey: number;
   /** Percent of transactions that fail without effect, and that crash, half of which take effect. */
   failPercent?: number;
   crashPercent?: number;
-  /** Anomalies to plant, each once, on keys of its own, spread over the history. */
+  /** Anomalies to plant, each once and on separate keys, spread over the history. */
   plant?: readonly string[];
 }>;
 
@@ -30,8 +30,9 @@ type Running = {
 type MutableRow = { -readonly [Field in keyof TransactionRow]: TransactionRow[Field] };
 
 /**
- * A history of transactions on a store that executes each at one moment between invocation and completion, so that it is
- * strictly serializable but for what is planted. One shape, one history. For tests and benchmarks.
+ * Generates a transaction history from a store that executes each transaction atomically between its invocation and
+ * completion. It is strictly serializable except for planted anomalies. The same shape gives the same history. For
+ * tests and benchmarks.
  *
  * ```ts
  * import { checkHistory } from 'ballotproof/checker';
@@ -105,7 +106,7 @@ export function randomTransactions(shape: TransactionShape): OperationTable {
   return tableOfTransactions(rows);
 }
 
-/** Lists or registers that are read and written at once. */
+/** Lists or registers that transactions read and write atomically. */
 class Store {
   readonly #isLists: boolean;
   readonly #lists = new Map<string | number, unknown[]>();

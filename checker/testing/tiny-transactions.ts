@@ -11,9 +11,9 @@ type Running = {
 };
 
 /**
- * A tiny history of a store that gets things wrong: some transactions take effect one micro-operation at a time, some read
- * an older state, some crash or are aborted, and of some of these a part is seen. With `isReadWhole`, a last transaction
- * reads all keys, so that of lists every order of versions is known.
+ * Generates a tiny history from a faulty store: some transactions take effect one micro-operation at a time, some read
+ * an older state, and some crash or abort, at times with partly visible effects. With `isReadWhole`, a final
+ * transaction reads all keys, so that the version order of every list is known.
  */
 export function tinyTransactions(
   random: (limit: number) => number,

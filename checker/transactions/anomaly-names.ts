@@ -71,7 +71,7 @@ export function reverse(edges: ReadonlyMap<string, readonly string[]>): Readonly
   return turned;
 }
 
-/** A cycle is also one in which process order is allowed, and process order is part of real time. */
+/** Every cycle is also a cycle when process order is allowed, and process order is part of real time. */
 function closeUnderSuffixes(): ReadonlyMap<string, readonly string[]> {
   const rows = new Map<string, readonly string[]>();
   for (const [name, weaker] of Object.entries(dataImplications)) {

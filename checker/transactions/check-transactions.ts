@@ -146,7 +146,7 @@ function registers(
   return { dependencies, unorderedKeyCount: countUnorderedKeys(table, external, order, effort) };
 }
 
-/** Real time counts only if a forbidden anomaly involves it. Else process order counts, on the same condition. As in Elle. */
+/** As in Elle, real time is used only if a forbidden anomaly involves it. Otherwise the same applies to process order. */
 function findCycles(
   table: TransactionTable,
   dependencies: Dependencies,

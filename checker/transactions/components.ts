@@ -38,8 +38,8 @@ export function components(
   let visited = 0;
   let found = 0;
   let stackSize = 0;
-  // Members come in the order of time, more or less. From the last to the first, so that the numbers follow it backwards as
-  // far as the edges allow; gates, which have no time, at the end.
+  // Members are roughly in time order. Visit them from last to first, so that component numbers follow reverse time as
+  // far as the edges allow. Gates have no time and come last.
   for (let turn = 2 * members.length - 1; turn >= 0; turn--) {
     const root = members[turn % members.length] ?? 0;
     if (order[2 * root] !== 0 || isGate(graph, root) !== turn < members.length) continue;
@@ -49,7 +49,8 @@ export function components(
     nextEdge[state] = start[root] ?? 0;
     stack[stackSize++] = state;
     path[0] = state;
-    // One turn of the loop looks at one edge, or leaves one state. All is in typed arrays: a graph has millions of edges.
+    // Each iteration follows one edge or leaves one state. Everything is in typed arrays: a graph has millions of
+    // edges.
     while (depth >= 0) {
       state = path[depth] ?? 0;
       const vertex = state >> 1;

@@ -90,8 +90,9 @@ const weaker: ReadonlyMap<string, readonly string[]> = new Map(
 const stronger = reverse(weaker);
 
 /**
- * The anomalies that each model forbids in addition to those of weaker models. Names with `cycle-exists` mean that there is a cycle
- * although none was shown. Every level forbids reads of values that nobody wrote, and repeated elements.
+ * The anomalies that each model forbids in addition to those of weaker models. Names with `cycle-exists` mean that
+ * there is a cycle although none was shown. Every level forbids repeated elements and reads of values that were never
+ * written.
  */
 const forbids: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
@@ -149,7 +150,7 @@ function namedLike(word: string): string | undefined {
 }
 
 /**
- * The friendly name of the model that is called `name`. @throws UnknownModelError when none is
+ * The friendly name of the model called `name`. @throws UnknownModelError if there is none
  *
  * ```ts
  * import { consistencyModel } from 'ballotproof/checker';

@@ -26,13 +26,13 @@ export type CycleFindings = Readonly<{
   unfinished: UnfinishedSearch[];
 }>;
 
-/** The order of transactions that counts besides their data. */
+/** The order of transactions that is used in addition to data dependencies. */
 type Order = '' | '-process' | '-realtime';
 
-/** One kind of cycle: in any component of the layer, or through an rw edge with the rest as `way` says. */
+/** One kind of cycle: anywhere in a component of the layer, or through an rw edge with a way back that follows `way`. */
 type CycleSearch = Readonly<{ name: string; way: 'anywhere' | WalkRule['rw'] }>;
 
-/** Walks among which there is a cycle exactly when a history does not satisfy a model; and the kinds of such cycles. */
+/** A class of walks that contains a cycle exactly when a history violates a model, and the kinds of such cycles. */
 type Layer = Readonly<{
   base: number;
   rw: WalkRule['rw'];
@@ -45,9 +45,9 @@ const orderBits: Readonly<Record<Order, number>> = { '': 0, '-process': process,
 const allOrders: readonly Order[] = ['', '-process', '-realtime'];
 
 /**
- * From the worst cycles to the mildest: after the ones before were looked for, a search can only find cycles of its own kind.
- * That a history satisfies snapshot isolation only without cycles in which no two rw edges are in a row is Cerone & Gotsman's
- * theorem ("Analysing Snapshot Isolation", 2016, theorem 10).
+ * Ordered from the most severe cycles to the mildest: once the earlier searches have run, a search can only find cycles
+ * of its own kind. Snapshot isolation forbids cycles without two adjacent rw edges (Cerone & Gotsman, "Analysing
+ * Snapshot Isolation", 2016, theorem 10).
  */
 const layers: readonly Layer[] = [
   {
@@ -87,10 +87,10 @@ const layers: readonly Layer[] = [
 const cyclesCompared = 16;
 
 /**
- * Looks for cycles in a dependency graph, each strongly connected component by itself, the shortest and worst first. What a
- * cycle that was found implies is not looked for in that component again. `edgesMax` bounds the edges looked at in one
- * component; each search may take half of what the ones before have left, and an unfinished one is told. What is found is
- * added to `found` at once, so that it is there when a limit ends the search.
+ * Searches each strongly connected component of a dependency graph for cycles, the shortest and most severe first.
+ * Anomalies implied by a cycle that was found are not searched for again in that component. `edgesMax` bounds the edges
+ * visited per component; each search may use half of the remaining budget, and an unfinished search is reported.
+ * Findings are added to `found` immediately, so they are kept if a limit ends the search.
  * @throws LimitReached
  */
 export function cycleAnomalies(
@@ -156,7 +156,7 @@ function searchPart(part: Part, { cycles, exists, unfinished }: CycleFindings): 
       }
       for (const { name, way } of due) {
         const type = `${name}${order}`;
-        if (settled.has(type)) continue; // by the search before
+        if (settled.has(type)) continue; // settled by the previous search
         const share: SearchBudget = { edgesLeft: Math.floor(budget.edgesLeft / 2) };
         budget.edgesLeft -= share.edgesLeft;
         const own: WalkRule = way === 'anywhere' ? rule : { ...rule, rw: way };
@@ -183,7 +183,7 @@ function searchPart(part: Part, { cycles, exists, unfinished }: CycleFindings): 
   for (const vertex of members) numberOf.fill(none, 2 * vertex, 2 * vertex + 2);
 }
 
-/** Cycles of whatever kind in a component of a rule, where no search came to an end. */
+/** Finds cycles of any kind in a rule's component. The fallback for when no search finished. */
 function anyCycle(
   { transactions, members, parts, numberOf, room }: Part,
   rule: WalkRule,

@@ -11,7 +11,7 @@ export type SearchSpace = Readonly<{
   graph: Digraph;
   rule: WalkRule;
   numberOf: Int32Array;
-  /** Numbers of the components of the rule itself, if `numberOf` has those of a wider rule: walks never lead up in them. */
+  /** The rule's own component numbers, if `numberOf` belongs to a wider rule. They never increase along a walk. */
   ranks?: Int32Array | null;
   room: SearchRoom;
   budget: SearchBudget;
@@ -37,9 +37,9 @@ export function cycleInComponent(space: SearchSpace, component: Int32Array): rea
 }
 
 /**
- * A cycle through each edge of `members` that is rw alone and has a way back by the rule, as long as the budget lasts. Only
- * edges inside of one component are tried; the components are those of the rule with its rw edges as `rwOfComponents` says.
- * The edges that lead back least in the numbers are tried first: theirs are the shortest ways.
+ * Yields a cycle through each rw-only edge of `members` that has a way back under the rule, while the budget lasts.
+ * Only edges within one component are tried; the components are those of the rule with `rw` set to `rwOfComponents`.
+ * Edges with the smallest backward span in the numbering are tried first, because they have the shortest ways back.
  */
 export function* cyclesThroughRw(
   space: SearchSpace,
@@ -69,7 +69,7 @@ export function* cyclesThroughRw(
   }
 }
 
-/** By how much an rw edge leads back in the numbers; -1 if it is not an rw edge, or no way leads from its end to its beginning. */
+/** How far back an rw edge leads in the numbering; -1 if it is not an rw edge, or there is no way back from its target. */
 function spanOf(
   { graph, rule, numberOf, ranks = null }: SearchSpace,
   from: number,
@@ -84,7 +84,7 @@ function spanOf(
   return ranks === null ? 0 : (ranks[2 * to] ?? 0) - (ranks[2 * from] ?? 0);
 }
 
-/** The places of whole numbers from 0, sorted by these numbers. Stable, and fast because it sorts numbers only. */
+/** The indices of `values` (non-negative integers), sorted by value. Stable, and fast because it sorts plain numbers. */
 function inAscendingOrder(values: readonly number[]): readonly number[] {
   const count = values.length;
   const keys = Float64Array.from(values, (value, place) => value * count + place).sort();
@@ -92,9 +92,9 @@ function inAscendingOrder(values: readonly number[]): readonly number[] {
 }
 
 /**
- * The vertices of a shortest walk of at least one edge from a state to a vertex that is then not reached by an rw edge where
- * the rule is `nonadjacent`; the goal is left out. Null: there is none, or the budget is used up. Breadth first, linear; what
- * has a lower rank than the goal does not lead there.
+ * The vertices of a shortest non-empty walk from a state to the vertex `goal`, excluding the goal. Under a
+ * `nonadjacent` rule, the last edge must not be rw. Returns null if there is none or the budget is used up.
+ * Breadth-first and linear; skips states ranked below the goal, which cannot reach it.
  */
 function shortestWalk(space: SearchSpace, from: number, goal: number): readonly number[] | null {
   const { graph, rule, numberOf, ranks = null, room, budget } = space;

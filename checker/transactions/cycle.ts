@@ -1,7 +1,7 @@
 import { type Digraph, edgeKindBetween, isGate } from './digraph.ts';
 import { edgeKinds } from './edge-list.ts';
 
-/** Why one transaction of a cycle comes before the next one: the surest reason if there are several. */
+/** Why one transaction of a cycle precedes the next: the most certain reason if there are several. */
 export type StepKind = keyof typeof edgeKinds;
 
 /** The order of transactions, as far as it is known. */
@@ -9,7 +9,7 @@ export type OrderedTransactions = Readonly<{
   graph: Digraph;
   /** The first `size` vertices of the graph are the transactions; the others are gates (see `Gates`) and moments. */
   size: number;
-  /** All kinds of steps, the surest first. If an edge has several reasons, the first of these is reported. */
+  /** All kinds of steps, the most certain first. If an edge has several reasons, the first of these is reported. */
   surest: readonly StepKind[];
   /** Whether one transaction completed before another one began; null: real time does not count. */
   precedes: ((from: number, to: number) => boolean) | null;
@@ -19,9 +19,9 @@ export type OrderedTransactions = Readonly<{
 export type Cycle = Readonly<{ transactions: readonly number[]; kinds: readonly StepKind[] }>;
 
 /**
- * The simple cycles in a closed walk through a dependency graph. A stretch through gates is one rw step. One through moments
- * is a step in real time, and so are several of them in a row, because real time is transitive. Where real time leads past
- * more than that, the shorter cycle is there as well.
+ * The simple cycles in a closed walk through a dependency graph. A path through gates is one rw step. A path through
+ * moments is one real-time step, and so are several in a row, because real time is transitive. If real time can skip
+ * further steps, the shorter cycle is returned as well.
  */
 export function cyclesOfWalk(transactions: OrderedTransactions, walk: readonly number[]): readonly Cycle[] {
   const { size } = transactions;
@@ -34,7 +34,7 @@ export function cyclesOfWalk(transactions: OrderedTransactions, walk: readonly n
   });
 }
 
-/** A cycle of these steps, each with the surest reason there is. */
+/** A cycle of these steps, each labelled with its most certain reason. */
 function named({ graph, surest }: OrderedTransactions, steps: readonly Step[]): readonly Cycle[] {
   if (steps.length < 2) return [];
   const kinds = steps.map(({ from, way }, place): StepKind => {
@@ -45,7 +45,7 @@ function named({ graph, surest }: OrderedTransactions, steps: readonly Step[]): 
   return [{ transactions: steps.map(({ from }) => from), kinds }];
 }
 
-/** The name of a cycle, as Adya and Elle have it: by its rw steps, whether two are in a row, and its weakest reason. */
+/** The name that Adya and Elle give a cycle, based on its rw steps, whether two are adjacent, and its weakest reason. */
 export function nameOfCycle({ kinds }: Cycle): string {
   const rwCount = kinds.filter((kind) => kind === 'rw').length;
   const isAdjacent = kinds.some((kind, place) => kind === 'rw' && kinds[(place + 1) % kinds.length] === 'rw');
@@ -63,12 +63,12 @@ type Step = Readonly<{ from: number; way: 'edge' | 'rw' | 'realtime' }>;
 function stepsOf({ graph, size }: OrderedTransactions, round: readonly number[]): readonly Step[] {
   return round.flatMap((from, place): readonly Step[] => {
     if (from >= size) return [];
-    const next = round[place + 1] ?? 0; // behind the last comes the first, a transaction
+    const next = round[place + 1] ?? 0; // the round wraps to its first vertex, a transaction
     return [{ from, way: next < size ? 'edge' : isGate(graph, next) ? 'rw' : 'realtime' }];
   });
 }
 
-/** A walk that passes a vertex twice is cut there into two rounds, until each passes its vertices once. */
+/** Splits a walk at each repeated vertex, until every round visits its vertices once. */
 function simpleRounds(walk: readonly number[]): readonly (readonly number[])[] {
   const rounds: (readonly number[])[] = [];
   const open: number[] = [];
@@ -86,14 +86,14 @@ function simpleRounds(walk: readonly number[]): readonly (readonly number[])[] {
   return [...rounds, open].filter((round) => round.length > 1);
 }
 
-/** A transaction between two steps in real time is left out: what they say together holds without it. */
+/** Drops a transaction between two real-time steps, because real time is transitive. */
 function withoutDetours(steps: readonly Step[]): readonly Step[] {
   return steps.filter(({ way }, place) => way !== 'realtime' || steps.at(place - 1)?.way !== 'realtime');
 }
 
 /**
- * The same cycle with one step in real time for each stretch that real time covers. Stretches lie between rw steps; in a cycle
- * without any, between the steps that go back in time.
+ * The same cycle with a single real-time step for each segment that real time covers. Segments lie between rw steps or,
+ * in a cycle without any, between the steps that go back in time.
  */
 function withShortcuts({ graph, precedes }: OrderedTransactions, steps: readonly Step[]): readonly Step[] {
   if (precedes === null) return steps;

@@ -18,7 +18,7 @@ export function digraph(edges: EdgeList, vertexCount: number, effort?: Effort): 
   const rows = inRows(edges, vertexCount);
   const { start, to, kind } = rows;
   const mergedStart = new Int32Array(vertexCount + 1);
-  const placeOf = new Int32Array(vertexCount).fill(-1); // where the edge to a vertex stands, if in the present row
+  const placeOf = new Int32Array(vertexCount).fill(-1); // the index of the edge to each vertex, if it is in the current row
   let size = 0;
   for (let vertex = 0; vertex < vertexCount; vertex++) {
     const rowStart = size;
@@ -53,7 +53,7 @@ export function isGate({ start, kind }: Digraph, vertex: number): boolean {
   return first < (start[vertex + 1] ?? 0) && kind[first] === throughGate;
 }
 
-/** Sorted by source, by counting. */
+/** Groups the edges by source with a counting sort. */
 function inRows(edges: EdgeList, vertexCount: number): Digraph {
   const { size } = edges;
   const start = new Int32Array(vertexCount + 1);

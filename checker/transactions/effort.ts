@@ -14,7 +14,7 @@ export class LimitReached extends Error {
   }
 }
 
-/** Steps between two readings of the clock. A step takes some ten nanoseconds. */
+/** Steps between two clock reads. A step takes tens of nanoseconds. */
 const stepsPerLook = 65_536;
 
 /** The stages of a check, in order. Each counts as an equal share of the progress. */

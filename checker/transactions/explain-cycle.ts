@@ -5,7 +5,8 @@ import { type AnomalyCase, shownTransaction } from './findings.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
 /**
- * A cycle as a case: its transactions, the first once more at the end; what proves each step; and the same in sentences.
+ * Describes a cycle as an anomaly case: its transactions (the first repeated at the end), the evidence for each step,
+ * and an explanation in sentences.
  */
 export function explainCycle(
   table: TransactionTable,

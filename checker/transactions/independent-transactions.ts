@@ -5,8 +5,9 @@ import { info, ok } from './transaction-table.ts';
 const emptyGraph = 'empty-transaction-graph';
 
 /**
- * `found`, but valid if it was unknown only because no transaction depends on another, although the outcome of each is known and
- * some committed: then every order is legal. Where transactions crashed or none committed, nothing was shown.
+ * Turns an `unknown` result into `valid` if the only reason was that no transaction depends on another, all outcomes
+ * are known and some committed: every order is then legal. If any crashed or none committed, the result stays
+ * `unknown`.
  */
 export function withoutEmptyGraph({ type }: OperationTable, found: TransactionsResult): TransactionsResult {
   const isEmptyAlone = found.kind === 'unknown' && found.stopped === null && found.anomalyTypes.join() === emptyGraph;

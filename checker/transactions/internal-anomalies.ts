@@ -6,7 +6,7 @@ import { isSameValue } from './versions.ts';
 /** Stands for the elements of a list that the transaction did not read or append. */
 const unknownBeginning = '...';
 
-/** What a transaction knows about a key from its own operations. `before`: the last list that it read; null if there is none. */
+/** A transaction's knowledge of a key from its own operations. `before`: the last list it read, or null. */
 type Known = { before: readonly unknown[] | null; appended: unknown[]; reads: MicroOperation[] };
 
 /**

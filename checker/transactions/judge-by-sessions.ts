@@ -12,9 +12,9 @@ const serializableMax = 2048;
 const clockEntriesMax = 2 ** 22;
 
 /**
- * Checks registers with real time for the order of sessions too, if the model implies that. The search for cycles needs an order of
- * versions, which registers hardly show; the axioms of sessions do not. A session is a process, and a crash ends it. Nothing is
- * checked if the search for cycles already found a violation.
+ * Also checks real-time register histories for session order, if the model implies it. The cycle search needs a version
+ * order, which registers barely reveal; the session axioms do not. A session is a process, and a crash ends it. Nothing
+ * is checked if the cycle search already found a violation.
  *
  * A cycle of commits rules out the weakest model of the lattice that implies the broken axiom, and all stronger ones.
  */

@@ -36,8 +36,8 @@ export type KeyAssumptions = Readonly<{
 }>;
 
 /**
- * Checks transactions against a consistency model, with the method that is exact for it as far as there is one: the search for
- * cycles of `checkTransactions`, the axioms of `checkSessions`, or both.
+ * Checks transactions against a consistency model, using an exact method if there is one: the cycle search of
+ * `checkTransactions`, the axioms of `checkSessions`, or both.
  *
  * Without real time, a history consists of sessions, and their order counts. `checkSessions` decides read committed, read
  * atomic and causal consistency, and what stronger models imply of them. With real time, the models are those of Elle's
@@ -93,19 +93,19 @@ export function judgeTransactions(
   if (workload !== 'rw-register' || !ordersVersionsInRealTime(model)) return transactionVerdict(withSessions(check()));
   const ordered = check(realTimeOrder);
   if (ordered.not.length === 0) return transactionVerdict(withSessions(ordered));
-  // What is found without this order rules out weaker models.
+  // Anomalies found without this order also rule out weaker models.
   const unordered = withSessions(check());
   const isFoundByOrder = ordered.kind === 'invalid' && unordered.kind !== 'invalid';
   return transactionVerdict(isFoundByOrder ? namedInRealTime(ordered) : unordered);
 }
 
-/** The flags of the command line have these names. */
+/** The names of the command-line flags. */
 export const assumptionNames = 'linearizable-keys, sequential-keys and wfr-keys';
 
 /** Names of models that order all transactions in real time. Those of sessions only order each process. */
 const needsRealTime = /^(?:strict-|strong-(?!session-))/;
 
-/** The level of sessions that decides about `model`, or has to be kept beside it; null: none. */
+/** The session level that decides `model`, or that must also be satisfied; null if there is none. */
 function levelOf(model: string, hasRealTime: boolean): SessionLevel | null {
   const named = sessionLevels.find((level) => level === model);
   if (hasRealTime) return named === 'causal-cerone' ? named : null;

@@ -64,7 +64,7 @@ export function findListAnomalies(
 type Flaw = Readonly<{ at: number; version: number }>;
 type Flaws = Readonly<{ aborted: readonly Flaw[]; garbage: readonly Flaw[]; firstDuplicateAt: number }>;
 
-/** The places of wrong elements in a list, ascending. */
+/** The indices of wrong elements in a list, ascending. */
 function flawsOf(table: TransactionTable, key: number, list: readonly unknown[]): Flaws {
   const aborted: Flaw[] = [];
   const garbage: Flaw[] = [];
@@ -103,7 +103,7 @@ function lastAppends(table: TransactionTable): Readonly<{ isOverwritten: (versio
   return { isOverwritten: (version) => overwritten[version] === 1 };
 }
 
-/** The transaction that appended the last element of a read, also if it was aborted. */
+/** The transaction that appended the last element of a read, even if it was aborted. */
 function writerOfSeen(table: TransactionTable, { seen }: ListOrders, place: number): number {
   const version = seen[place] ?? none;
   const committed = table.writer[version] ?? none;
@@ -140,7 +140,7 @@ function findDirtyUpdates(table: TransactionTable, { orderOf }: ListOrders, find
     for (const version of order) {
       const place = table.writer[version] ?? none;
       const failed = table.failedWriter[version] ?? none;
-      if (place === none && failed === none) continue; // nobody wrote it
+      if (place === none && failed === none) continue; // it was never written
       const t = transaction[place === none ? failed : place] ?? 0;
       if (operations.type[t] === fail) {
         aborted ??= t;

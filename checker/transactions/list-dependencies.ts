@@ -10,9 +10,10 @@ import { fail, initialOf, microOperationKinds, none, type TransactionTable } fro
 const init = 'init';
 
 /**
- * The order of transactions over lists (Kingsbury & Alvaro, "Elle", VLDB 2020, section 4.3). The version before an append is
- * the previous element of its list. An append that nobody read comes after the longest list that was read. A transaction precedes
- * an append if it wrote (ww) or read (rw) the version before it. It precedes a read if it wrote the version that was read (wr).
+ * The order of transactions over lists (Kingsbury & Alvaro, "Elle", VLDB 2020, section 4.3). The version before an
+ * append is the previous element of its list. An append that was never read comes after the longest list that was read.
+ * A transaction precedes an append if it wrote (ww) or read (rw) the version before it. It precedes a read if it wrote
+ * the version that was read (wr).
  */
 export function listDependencies(table: TransactionTable, orders: ListOrders, effort?: Effort): Dependencies {
   const { kind, key, version, versions, transaction, keys, operations, start } = table;
@@ -31,7 +32,7 @@ export function listDependencies(table: TransactionTable, orders: ListOrders, ef
     return place === none ? none : (transaction[place] ?? none);
   };
 
-  const previous = new Int32Array(kind.length).fill(none); // of each append: the version before it
+  const previous = new Int32Array(kind.length).fill(none); // per append: the version before it
   for (let place = 0; place < kind.length; place++) {
     const t = transaction[place] ?? 0;
     effort?.spend(4);

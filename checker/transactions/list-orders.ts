@@ -8,7 +8,7 @@ export type ListOrders = Readonly<{
   longest: readonly (readonly unknown[])[];
   /** The versions in `longest[key]` in order, each once. Without reads, the append of a key that has only one. */
   orderOf: readonly Int32Array[];
-  /** Place of a version in the order of its key; `none` if no read shows it. Includes versions that nobody wrote. */
+  /** A version's index in the order of its key; `none` if no read shows it. Includes versions that were never written. */
   position: Int32Array;
   /** The version that each read with a known answer saw, possibly the initial one; `none` for other operations. */
   seen: Int32Array;
@@ -89,8 +89,8 @@ function seenVersions(
 }
 
 /**
- * Of each read, a number for the whole list that it returned. `seen` only identifies the last element, which two different
- * lists can share if they contradict each other or repeat an element.
+ * Per read, a number that identifies the whole list it returned. `seen` identifies only the last element, which two
+ * different lists can share if they contradict each other or repeat an element.
  */
 export function listsRead(
   table: TransactionTable,

@@ -13,8 +13,8 @@ export function findLostUpdates(
   const { size, start, kind, key, keys, operations } = table;
   const firstUpdater = new Int32Array(versionCount).fill(none); // the read of the first transaction that updated a version
   const updaters = new Map<number, number[]>();
-  const readBy = new Int32Array(keys.length).fill(none); // of each key: its first read in the current transaction
-  const isWritten = new Int32Array(keys.length).fill(none); // of each key: the last transaction that wrote it
+  const readBy = new Int32Array(keys.length).fill(none); // per key: its first read in the current transaction
+  const isWritten = new Int32Array(keys.length).fill(none); // per key: the last transaction that wrote it
   for (let t = 0; t < size; t++) {
     if (operations.type[t] !== ok) continue;
     const first = start[t] ?? 0;

@@ -3,9 +3,10 @@ import type { ExternalOperations } from './register-versions.ts';
 import { none, ok, type TransactionTable } from './transaction-table.ts';
 
 /**
- * The external operations without reads that show that the history lacks a write. A value that nobody wrote is the initial state
- * if it was read before any write of its key had completed. If it was only read later, an unrecorded transaction wrote it. That
- * transaction may also have written known values again, so such reads say nothing about the order of versions.
+ * The external operations, minus the reads that reveal a write missing from the history. A value with no recorded write
+ * is the initial state if it was read before any write of its key had completed. If it was only read later, an
+ * unrecorded transaction wrote it. That transaction may also have rewritten known values, so such reads say nothing
+ * about the version order.
  */
 export function withoutMissingWrites(table: TransactionTable, external: ExternalOperations): ExternalOperations {
   const { key, keys, transaction, version, versions, writer, failedWriter, operations } = table;

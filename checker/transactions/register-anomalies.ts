@@ -2,14 +2,16 @@ import { type Findings, shownTransaction } from './findings.ts';
 import { microOperationAt, microOperationKinds, none, type TransactionTable } from './transaction-table.ts';
 
 /**
- * How to treat reads of values that nobody wrote. `initial-state`: one such value for each key may be its initial one, unless the
- * key was found empty; others are anomalies. `garbage-read`: all are anomalies. `ignored`: none is, as in Elle.
+ * How to treat reads of values that were never written. `initial-state`: one such value per key may be its initial
+ * value, unless the key was read as empty; others are anomalies. `garbage-read`: all are anomalies. `ignored`: none is,
+ * as in Elle.
  */
 export type UnwrittenReads = 'initial-state' | 'garbage-read' | 'ignored';
 
 /**
- * Finds the anomalies of registers that need no cycle: reads of aborted (G1a) and intermediate versions (G1b), and of values
- * that nobody wrote. `possible-initial-read` is not an anomaly: it shows which value was taken for the initial state.
+ * Finds the register anomalies that need no cycle: reads of aborted (G1a) and intermediate versions (G1b), and of
+ * values that were never written. `possible-initial-read` is not an anomaly: it shows which value was assumed to be the
+ * initial state.
  */
 export function findRegisterAnomalies(
   table: TransactionTable,

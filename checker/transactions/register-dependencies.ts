@@ -22,7 +22,7 @@ export function registerDependencies(
   const edges = new EdgeList(effort);
   const writerOf = new Int32Array(vertexCount).fill(none);
   for (const write of external.writes) writerOf[version[write] ?? 0] = transaction[write] ?? 0;
-  const seen = new Int32Array(table.kind.length).fill(none); // by external reads alone
+  const seen = new Int32Array(table.kind.length).fill(none); // set for external reads only
   for (const read of external.reads) seen[read] = external.seen[read] ?? none;
   const readers = rowsOf(seen, vertexCount);
 

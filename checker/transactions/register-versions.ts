@@ -9,7 +9,7 @@ export type ExternalOperations = Readonly<{
   reads: Int32Array;
   /** Micro-operations of transactions that are ok or may have taken effect. */
   writes: Int32Array;
-  /** Of each micro-operation that reads: the version it saw; `none` for others. */
+  /** Per micro-operation: the version that a read saw; `none` for others. */
   seen: Int32Array;
 }>;
 

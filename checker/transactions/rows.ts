@@ -1,7 +1,7 @@
-/** Lists of places by value, in one array: those of `value` are `rows[start[value]]` to `rows[start[value + 1] - 1]`, ascending. */
+/** Indices grouped by value in one array, ascending: `value` has `rows[start[value]]` to `rows[start[value + 1] - 1]`. */
 export type Rows = Readonly<{ start: Int32Array; rows: Int32Array }>;
 
-/** The places of each value from 0 to `values` - 1 in a column. Other values are ignored. Linear (counting sort). */
+/** The indices of each value from 0 to `values` - 1 in a column. Other values are ignored. Linear (counting sort). */
 export function rowsOf(column: Int32Array, values: number): Rows {
   const start = new Int32Array(values + 1);
   for (const value of column) if (value >= 0 && value < values) start[value + 1] = (start[value + 1] ?? 0) + 1;

@@ -13,7 +13,7 @@ export type TransactionRow = Readonly<{
 }>;
 
 /**
- * Transactions as an operation table, in the given order, each with a value of its own.
+ * Transactions as an operation table, in the given order, each with a separate entry in `values`.
  *
  * ```ts
  * import { tableOfTransactions } from 'ballotproof/checker';

@@ -10,7 +10,7 @@ export type TransactionWorkload = 'list-append' | 'rw-register';
 /** A micro-operation as in a history: `["append", key, element]`, `["w", key, value]` or `["r", key, value read]`. */
 export type MicroOperation = readonly [f: string, key: string | number, value: unknown];
 
-/** Places in `endings`. */
+/** Indices into `endings`. */
 export const ok: number = endings.indexOf('ok');
 export const fail: number = endings.indexOf('fail');
 export const info: number = endings.indexOf('info');
@@ -32,18 +32,18 @@ export type TransactionTable = Readonly<{
   size: number;
   operations: OperationTable;
   start: Int32Array;
-  /** Of each micro-operation. */
+  /** The transaction of each micro-operation. */
   transaction: Int32Array;
   kind: Uint8Array;
-  /** Place in `keys`. */
+  /** Index into `keys`. */
   key: Int32Array;
   /** The version written, or for registers read; `none` for reads of lists, unknown reads and reads of the initial state. */
   version: Int32Array;
   keys: readonly (string | number)[];
   versions: Versions;
   /**
-   * Of each version that existed when the table was made: the micro-operation that wrote it. `writer` is for transactions that
-   * may have taken effect, `failedWriter` for failed ones.
+   * Per version that existed when the table was built: the micro-operation that wrote it. `writer` is for transactions
+   * that may have taken effect, `failedWriter` for failed ones.
    */
   writer: Int32Array;
   failedWriter: Int32Array;

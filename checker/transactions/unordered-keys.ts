@@ -18,7 +18,7 @@ export function countUnorderedKeys(
   const bytes = bytesPerVersion * vertexCount;
   effort.reserve(bytes);
   effort.spend(vertexCount + order.to.length);
-  const keyOf = new Int32Array(vertexCount).fill(-1); // of versions that certainly took effect
+  const keyOf = new Int32Array(vertexCount).fill(-1); // set for versions that certainly took effect
   for (const [k] of keys.entries()) keyOf[initialOf(table, k)] = k;
   for (const place of external.writes)
     if (operations.type[transaction[place] ?? 0] === ok) keyOf[version[place] ?? 0] = key[place] ?? 0;

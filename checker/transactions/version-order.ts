@@ -110,7 +110,7 @@ function addWritesFollowReads(
   const { transaction, key, keys, version } = table;
   const readOf = new Int32Array(keys.length).fill(none);
   let next = 0;
-  // Both lists are in the order of transactions, so that they are walked together.
+  // Both lists are in transaction order, so they can be traversed together.
   for (const write of writes) {
     const t = transaction[write] ?? 0;
     for (; next < reads.length && (transaction[reads[next] ?? 0] ?? 0) <= t; next++) {

@@ -3,12 +3,12 @@ import { type EdgeList, edgeKinds } from './edge-list.ts';
 import type { ExternalOperations } from './register-versions.ts';
 import { none, ok, type TransactionTable } from './transaction-table.ts';
 
-/** What one transaction did with one key: the first version it showed, and the last one. */
+/** One transaction's access to one key: the first and the last version that it read or wrote. */
 type Visit = { readonly t: number; first: number; last: number; isWrite: boolean };
 
 /**
- * Versions of each key in the order in which each process met them: the last version of one transaction before the first
- * of the next that has to do with the key.
+ * Orders the versions of each key by process: the last version of one transaction precedes the first version of the
+ * process's next transaction on that key.
  */
 export function keySessionOrder(table: TransactionTable, external: ExternalOperations, edges: EdgeList): void {
   const { process, type } = table.operations;
@@ -24,9 +24,9 @@ export function keySessionOrder(table: TransactionTable, external: ExternalOpera
 }
 
 /**
- * Versions of each key in real time: the last version of a transaction before the first one of each that was invoked after it
- * was ok, as far as this does not follow from others. A sweep keeps the frontier, those that are ok and not yet followed by
- * another that is: at most as many as there are clients.
+ * Orders the versions of each key by real time: the last version of a transaction precedes the first version of each
+ * one invoked after it was ok, omitting edges that others imply. A sweep maintains the frontier: the ok transactions
+ * not yet followed by another ok one, at most one per client.
  */
 export function keyRealTimeOrder(table: TransactionTable, external: ExternalOperations, edges: EdgeList): void {
   const { call, ret, type } = table.operations;

@@ -41,8 +41,8 @@ export function namedInRealTime(result: TransactionsResult): TransactionsResult 
 }
 
 /**
- * The order of versions may follow from reads. So a cycle of writes alone shows no more than one with a read: the read that the
- * order follows from, or the cycle itself, is wrong.
+ * The version order may have been derived from reads. So a cycle of only writes proves no more than a cycle with a
+ * read: either the read behind the order or the cycle itself is wrong.
  */
 function nameInRealTime(type: string): string {
   if (type === 'cyclic-versions') return 'cyclic-versions-realtime';

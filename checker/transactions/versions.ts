@@ -1,6 +1,6 @@
 /**
- * The versions of all keys, numbered from 0. A version is a key with a value: of a register what was written, of a list the
- * element that was appended last. The initial version of every key is separate: see `TransactionTable.initialOf`.
+ * The versions of all keys, numbered from 0. A version is a key with a value: the written value for a register, the
+ * last appended element for a list. The initial version of each key is separate: see `TransactionTable.initialOf`.
  */
 export class Versions {
   readonly #ids: Map<unknown, number>[] = [];

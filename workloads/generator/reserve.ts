@@ -1,6 +1,6 @@
 import type { Generator, GeneratorContext } from '#ports';
 
-/** Runs all of `sources` at once. `sourceOf` returns the place of the source that a process belongs to. Ends when all have ended. */
+/** Runs all `sources` concurrently. `sourceOf` gives the index of a process's source. Ends when all have ended. */
 export function reserve(sources: readonly Generator[], sourceOf: (process: number) => number): Generator {
   const ownContext = (context: GeneratorContext, place: number): GeneratorContext => ({
     ...context,

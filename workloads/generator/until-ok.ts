@@ -3,8 +3,8 @@ import type { Generator } from '#ports';
 import { type Intent, opFor } from './each.ts';
 
 /**
- * Repeats each intent until it ends in `ok`, at most `attemptsMax` times. Failed ones go to the end of the queue. `isLast`: whether an
- * `ok` is the last one that is wanted (default: the first).
+ * Repeats each intent until it ends in `ok`, at most `attemptsMax` times. Failed ones go to the end of the queue.
+ * `isLast` decides whether an `ok` finishes the intent (default: the first `ok` does).
  */
 export function untilOk(
   attemptsMax: number,

@@ -6,16 +6,16 @@ import { isTransaction } from '../transaction-answer.ts';
 import { atPlace, malformed, type Place } from './place.ts';
 import { printed } from './printed.ts';
 
-/** The fields of an event that count, as JSON and EDN name them. */
+/** The relevant fields of an event, by their JSON and EDN names. */
 type Fields = Readonly<
   Partial<Record<'process' | 'type' | 'f' | 'key' | 'value' | 'time' | 'timeNs' | 'node', unknown>>
 >;
 
 /**
- * Adds one event as Jepsen writes it: `{process, type, f, value}` with an optional `key`, `time` (or `timeNs`) in
- * nanoseconds, and `node`. Events of the nemesis take a position and nothing else. A missing value is null. `f` may be
- * missing or null in a completion, and in an invocation of micro-operations, which is a `txn`.
- * @throws HistoryError with the place of the event
+ * Adds one event in Jepsen's format: `{process, type, f, value}` with optional `key`, `time` (or `timeNs`) in
+ * nanoseconds, and `node`. Nemesis events only use up a position. A missing value is null. `f` may be missing or null
+ * in a completion, and in an invocation of micro-operations, which is a `txn`.
+ * @throws HistoryError with the location of the event
  */
 export function addEvent(builder: TableBuilder, event: unknown, place: Place): void {
   if (!isObject(event)) throw malformed(place, 'an event with "process", "type", "f" and "value"', printed(event));
@@ -64,7 +64,7 @@ function keyOf({ key }: Fields, place: Place): string | number | null {
   throw malformed(place, '"key": a string or a whole number', printed(key));
 }
 
-/** Times are only for people: the order of the events is what counts. Jepsen writes -1 where it has no time. */
+/** Times are for display only; checkers use the order of events. Jepsen writes -1 if it has no time. */
 function timeOf({ time: told, timeNs = told }: Fields): number | null {
   if (typeof timeNs === 'bigint') return Number(timeNs);
   if (typeof timeNs === 'number') return timeNs >= 0 ? timeNs : null;
@@ -72,7 +72,7 @@ function timeOf({ time: told, timeNs = told }: Fields): number | null {
   return time === null ? null : Number(time / 1000n);
 }
 
-/** Only for people: an unknown value is not worth an error. */
+/** The node is for display only, so an unrecognized value is not an error. */
 function nodeOf({ node }: Fields): string | null {
   return typeof node === 'string' ? node : null;
 }

@@ -1,15 +1,15 @@
 import { HistoryError } from '../history-error.ts';
 import { fence, plainLayout, type TextLayout } from './text-layout.ts';
 
-/** Colours and other marks of a terminal, and the beginning of one at the end of a piece. */
+/** Terminal escape sequences such as colours, and a partial sequence at the end of a chunk. */
 // oxlint-disable-next-line eslint/no-control-regex -- this is what is looked for
 const terminalMark = /\u001b\[[\d;?]*[A-Za-z]/g;
 // oxlint-disable-next-line eslint/no-control-regex -- this is what is looked for
 const cutMark = /\u001b(?:\[[\d;?]*)?$/;
 
 /**
- * The pieces of a text without the marks of terminals and without the text around the history. The lines before the history
- * become empty, so that places in the file stay right.
+ * Strips terminal escape sequences and the text around the history from a stream of chunks. Lines before the history
+ * become empty, so that line numbers stay correct.
  */
 export async function* cleanText(
   pieces: AsyncGenerator<string>,

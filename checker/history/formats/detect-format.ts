@@ -3,12 +3,12 @@ export const formats = ['jsonl', 'json', 'edn', 'jepsen-log', 'call-log', 'polyl
 export type Format = (typeof formats)[number];
 
 /**
- * A line as Jepsen prints an operation: process, type, function and value. It stands in no map, but there may be a brace
- * before it: logback writes `{GMT}` behind the time.
+ * An operation line as Jepsen prints it: process, type, function and value. It is not inside a map, but a brace may
+ * precede it, because logback writes `{GMT}` after the time.
  */
 const jepsenLine = /^(?:(?!\{[:"\s])[^\n])*?(?:^|\s)[^\s{]+\s+:(?:invoke|ok|fail|info)\s+(?:[:"]\S+|nil)\s/;
 
-/** The beginning of each format, after space and comments. The first match counts. */
+/** How each format begins, after whitespace and comments. The first match wins. */
 const beginnings: readonly (readonly [Format, RegExp])[] = [
   ['call-log', /^\[\d+\] (?:call|return)/],
   ['json', /^\[\s*(?:\{\s*["}]|\]\s*$)/],
@@ -26,8 +26,8 @@ const beginnings: readonly (readonly [Format, RegExp])[] = [
 const ignored = /^(?:\s+|;[^\n]*(?:\n|$)|#(?=[ \t@])[^\n]*(?:\n|$))+/;
 
 /**
- * Detects the format of a history by the beginning of its text. Some thousand characters are enough. Null: the format is
- * unknown.
+ * Detects the format of a history from the start of its text. A few thousand characters are enough. Returns null if the
+ * format is unknown.
  */
 export function detectFormat(beginning: string): Format | null {
   const text = beginning.replace(ignored, '');

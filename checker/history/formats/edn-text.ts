@@ -1,5 +1,5 @@
 export type EdnOptions = Readonly<{
-  /** A string becomes a keyword, where keywords can be written so. */
+  /** Writes a string as a keyword, if it is a valid keyword name. */
   keyword?: boolean;
   /** The value is a list of micro-operations, whose first words are keywords: `[[:append 3 1]]`. */
   keywordsFirst?: boolean;
@@ -7,7 +7,7 @@ export type EdnOptions = Readonly<{
 
 const keywordName = /^[A-Za-z*!_?<>=-][\w*!?<>=.-]*$/;
 
-/** One of JSON's values as EDN. Lists are vectors, objects are maps whose keys are strings. `parseEdn` reads it back. */
+/** Formats a JSON value as EDN: arrays become vectors, objects become maps with string keys. `parseEdn` reads it back. */
 export function edn(value: unknown, { keyword = false, keywordsFirst = false }: EdnOptions = {}): string {
   if (value === null || value === undefined) return 'nil';
   if (typeof value === 'string') return keyword && keywordName.test(value) ? `:${value}` : quoted(value);
@@ -27,7 +27,7 @@ function microOperation([f, ...rest]: readonly unknown[]): string {
   return `[${[edn(f, { keyword: true }), ...rest.map((element) => edn(element))].join(' ')}]`;
 }
 
-/** JSON's strings are EDN's, but for the escape of a slash, which JSON.stringify does not write. */
+/** JSON strings are valid EDN, except for the escaped slash, which JSON.stringify never writes. */
 function quoted(text: string): string {
   return JSON.stringify(text);
 }

@@ -11,14 +11,15 @@ const requestTypes: ReadonlySet<unknown> = new Set([
   'compact',
 ]);
 
-/** Whether the input of an operation is a request of etcd's robustness tests. Names of fields are without capitals. */
+/** Whether an operation's input is a request from etcd's robustness tests. Field names are lowercase. */
 export function isEtcdRequest(request: Fields): boolean {
   return requestTypes.has(request['type']);
 }
 
 /**
- * A request of etcd's robustness tests as a read or a write of one key. A deleted key holds null. Conditions, ranges of keys,
- * several operations at once and leases need a model of all of etcd, so they are refused by name.
+ * Converts a request from etcd's robustness tests to a read or a write of one key. A deleted key holds null.
+ * Conditions, key ranges, multi-operation requests and leases need a full model of etcd, so they are rejected with an
+ * error that names them.
  * @throws HistoryError HISTORY_MALFORMED
  */
 export function etcdOperation(input: unknown, output: unknown, place: Place): Told {
@@ -58,13 +59,13 @@ function readOf(range: Fields, answer: unknown, type: Told['type'], refused: (wh
   return { f: 'read', key, input: null, output: value, type: type === 'info' ? 'fail' : type };
 }
 
-/** A persisted request whose response was lost is `info`, because nothing is known of its end. */
+/** A persisted request whose response was lost is `info`, because its end time is unknown. */
 function outcomeOf({ error = '', persisted = false, clienterror = '' }: Fields): Told['type'] {
   if (clienterror !== '') return 'fail';
   return error === '' && persisted === false ? 'ok' : 'info';
 }
 
-/** `{Value: "1"}`; the tests keep the hash of a long text. */
+/** Reads `{Value: "1"}`. For a long value, the tests store only its hash. */
 function textOf(value: unknown): string {
   const fields = plainFields(value);
   if (fields === null) return typeof value === 'string' ? value : '';

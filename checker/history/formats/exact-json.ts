@@ -2,16 +2,16 @@ import { InexactNumber } from '../inexact-number.ts';
 import { exactNumber } from './exact-number.ts';
 import { MalformedForm } from './form-scanner.ts';
 
-/** Digits that a double may not hold, or an exponent; a cheap test that lets nearly every text take the fast way. */
+/** Matches digits that a double may not hold, or an exponent. This cheap test lets nearly all texts take the fast path. */
 const suspect = /[\d.]{16}|\d[eE]/;
 
-/** Numbers that Python writes into JSON, although JSON has none for them. */
+/** Numbers that Python writes into JSON, although they are not valid JSON. */
 const notJson = /\b(?:NaN|Infinity)\b/;
 const stringOrNotJson = /"(?:[^"\\]|\\.)*"|-?\b(?:NaN|Infinity)\b/g;
-/** Begins no string of a history. */
+/** A prefix that no string in a history has. */
 const mark = '\u0000inexact ';
 
-/** Deeper values would exhaust the stack of whoever walks them, and JSON.parse the memory: it counts no limit. */
+/** Deeper nesting would overflow the stack of code that walks the value, and JSON.parse ignores memory limits. */
 const depthMax = 100;
 
 /**
@@ -47,8 +47,9 @@ function parseWithNotANumber(text: string): unknown {
 }
 
 /**
- * Where the list or object that begins at `start` ends, by counting brackets outside of strings; -1: the text ends before.
- * @throws MalformedForm where it is nested too deeply
+ * The end of the array or object that begins at `start`, found by counting brackets outside strings; -1 if the text
+ * ends first.
+ * @throws MalformedForm if it is nested too deeply
  */
 export function endOfJson(text: string, start: number): number {
   let depth = 0;

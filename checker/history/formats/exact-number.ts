@@ -1,6 +1,6 @@
 /**
- * The number that a decimal text such as `-12.5e3` says, when a double holds it as it stands: whole numbers up to
- * 2^53 - 1, and fractions with the digits that are printed back. Larger whole numbers as bigint; null: it would be rounded.
+ * Parses a decimal such as `-12.5e3` if a double holds it exactly: integers up to 2^53 - 1, and fractions that print
+ * back with the same digits. Larger integers become bigint. Returns null if the number would be rounded.
  */
 export function exactNumber(text: string): number | bigint | null {
   const value = Number(text);
@@ -14,7 +14,7 @@ function isWhole(text: string): boolean {
   return /^[+-]?\d+$/.test(text);
 }
 
-/** The digits that count: of the mantissa, without zeros at its ends. */
+/** The significant digits: the mantissa without leading and trailing zeros. */
 function digitsOf(text: string): string {
   const [mantissa = ''] = text.split(/[eE]/);
   return mantissa.replaceAll(/[^\d]/g, '').replaceAll(/^0+|0+$/g, '');

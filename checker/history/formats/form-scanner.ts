@@ -28,7 +28,7 @@ export class FormScanner {
     this.#chunks = textChunks(file, { ...options, mayBeCut: true });
   }
 
-  /** Closes the file, also when its end was not reached. */
+  /** Closes the file, even if it was not read to the end. */
   async close(): Promise<void> {
     await this.#chunks.return(undefined);
   }
@@ -53,7 +53,7 @@ export class FormScanner {
     }
   }
 
-  /** The error about a text that cannot become a form, with its place in the file. */
+  /** Converts a `MalformedForm` to an error with its location in the file. */
   malformed({ at, expected, found }: MalformedForm): HistoryError {
     return malformed(this.#placeOf(at), expected, found);
   }
@@ -62,7 +62,7 @@ export class FormScanner {
     return { file: this.file, line: this.#line, column: this.#column };
   }
 
-  /** Reads on. @throws HistoryError when the form that is not complete yet is too long */
+  /** Reads more text. @throws HistoryError if the incomplete form is too long */
   async more(): Promise<void> {
     const held = this.#text.slice(this.#at);
     if (held.length > formLengthMax) {
@@ -93,7 +93,7 @@ export class FormScanner {
     let line = this.#line;
     let column = this.#column;
     let from = this.#at;
-    // Not by indexOf: without a newline in sight that would search all of the window, for each form again.
+    // Avoid indexOf: with no newline nearby, it would scan the whole window again for every form.
     for (let index = from; index < at; index += 1) {
       if (this.#text.charCodeAt(index) !== newline) continue;
       line += 1;
@@ -111,7 +111,7 @@ export type Parsed<Form> = Readonly<{ form: Form; start: number; end: number }>;
 /** A form, and where it begins in the file. */
 export type Placed<Form> = Readonly<{ form: Form; place: Place }>;
 
-/** What a parser throws when the text cannot become a form, whatever follows. */
+/** A parser throws this if the text cannot become a valid form, whatever follows. */
 export class MalformedForm extends Error {
   readonly at: number;
   readonly expected: string;
@@ -125,7 +125,7 @@ export class MalformedForm extends Error {
   }
 }
 
-/** A form that the end of the file cuts. */
+/** A form that is truncated by the end of the file. */
 export class EndOfFile extends MalformedForm {
   constructor(at: number, expected: string) {
     super(at, expected, 'the end of the file');
@@ -136,8 +136,8 @@ export class EndOfFile extends MalformedForm {
 const oncePerEvent = /:type\b|"(?:type|action|[Cc]all)"/g;
 
 /**
- * Whether the text from `at` on is at most one event. If a bracket is missing in the middle of a file, the events behind it
- * seem to be part of one long form; such a file was not cut, it is broken.
+ * Whether the text from `at` on holds at most one event. If a bracket is missing in the middle of a file, the following
+ * events look like part of one long form; such a file is malformed, not truncated.
  */
 function isCutEvent(text: string, at: number): boolean {
   oncePerEvent.lastIndex = at;

@@ -53,10 +53,10 @@ function toldBy(fields: Fields, place: Place): Told {
   return plainOperation({ ...fields, ...answer, output: answer === null ? output : answer['value'] }, request, place);
 }
 
-/** How programs number their operations: on one register, and on a store of texts by key. */
+/** Common numberings of operations: for a single register, and for a key-value store of strings. */
 const registerFunctions = ['read', 'write'] as const;
 const storeFunctions = ['get', 'put', 'append'] as const;
-/** Operations that answer a value and ask for none. */
+/** Operations that return a value and take no argument. */
 const asking: ReadonlySet<string> = new Set(['read', 'get', 'pop', 'dequeue', 'generate']);
 const renamed: Readonly<Record<string, string>> = { enq: 'enqueue', deq: 'dequeue' };
 
@@ -89,7 +89,7 @@ function functionOf(request: Fields, place: Place): string {
   throw malformed(place, `an operation by name, or by number: ${functions.join(', ')} from 0`, printed(name));
 }
 
-/** In doubt `info`: a wrong `info` costs time, a wrong `fail` accuses a correct system. */
+/** When in doubt, returns `info`: a wrong `info` costs time, but a wrong `fail` blames a correct system. */
 function outcomeOf(outcome: Fields, f: string): TimedOperation['type'] {
   for (const told of [outcome['type'], outcome['status']]) {
     if (told === 'ok' || told === 'fail' || told === 'info') return told;
@@ -111,7 +111,7 @@ function firstOf(fields: Fields, names: readonly string[]): unknown {
   return name === undefined ? undefined : fields[name];
 }
 
-/** As many as a date has in `dateTimePs`. */
+/** The same number of decimals as `dateTimePs` uses. */
 const decimals = 12;
 
 /** Decimal numbers of any length, and dates with a time, without rounding. */

@@ -6,11 +6,11 @@ import { printed } from './printed.ts';
 const depthMax = 100;
 
 /**
- * The first form of EDN at or after `from`, in JSON's words: nil is null, keywords, symbols and characters are strings
- * without their marks, vectors, lists and sets are lists, maps are objects whose keys are strings (a key that is no
- * text is printed), tags are left out. Whole numbers beyond 2^53 - 1 are bigint; numbers that would be rounded, ratios and
- * objects without a text form are `InexactNumber`. This is what Clojure prints in histories. Packages for EDN round numbers
- * and tell no places.
+ * Parses the first EDN form at or after `from` into JSON values. nil becomes null. Keywords, symbols and characters
+ * become strings without their prefixes. Vectors, lists and sets become arrays. Maps become objects with string keys
+ * (other keys are printed). Tags are dropped. Integers beyond 2^53 - 1 become bigint; numbers that would be rounded,
+ * ratios and unreadable objects become `InexactNumber`. This covers what Clojure prints in histories. Existing EDN
+ * packages round numbers and do not report locations.
  * @throws TextEnds when the text ends inside the form and more may come, MalformedForm when it is not EDN
  */
 export function parseEdn(text: string, from: number, isComplete: boolean): Parsed<unknown> {
@@ -20,7 +20,7 @@ export function parseEdn(text: string, from: number, isComplete: boolean): Parse
   return { form: parser.form(), start, end: parser.at };
 }
 
-/** Where the first form at or after `from` begins, past space, comments and discarded forms; -1: the text ends before. */
+/** The start of the first form at or after `from`, skipping whitespace, comments and discarded forms; -1 if there is none. */
 export function startOfForm(text: string, from: number, isComplete: boolean): number {
   const parser = new EdnParser(text, from, isComplete);
   parser.skipSpace();
@@ -31,10 +31,10 @@ const closers: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}'
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f', '"': '"', '\\': '\\' };
 const namedCharacters: Readonly<Record<string, string>> = { newline: '\n', space: ' ', tab: '\t', return: '\r' };
 const beginsNumber = /^[+-]?\d/;
-/** Whole numbers that are surely exact, which is what most numbers are. */
+/** Integers short enough to be exact, which is the common case. */
 const shortInteger = /^-?(?:0|[1-9]\d{0,14})$/;
 const hexadecimal = /^[+-]?0[xX][\da-fA-F]+N?$/;
-/** A leading zero would be octal to some readers, and is none of EDN. */
+/** A leading zero is not valid EDN, and some readers would take it as octal. */
 const number = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?$/;
 
 class EdnParser {
@@ -51,12 +51,12 @@ class EdnParser {
   form(): unknown {
     this.#depth += 1;
     if (this.#depth > depthMax) throw new MalformedForm(this.at, `at most ${depthMax} levels of nesting`, 'one more');
-    this.skipSpace(); // counted, because a discarded form is a form within the space
+    this.skipSpace(); // counts towards the depth, because it may parse a discarded form
     const form = this.#bareForm();
     this.#depth -= 1;
     return form;
   }
-  /** Forms that are begun and not ended, those that are discarded among them. */
+  /** The number of open forms, including discarded ones. */
   #depth = 0;
 
   #bareForm(): unknown {
@@ -100,7 +100,7 @@ class EdnParser {
     this.at = end < 0 ? this.#text.length : end + 1;
   }
 
-  /** `#_ form`: the form is there to be left out. */
+  /** Skips a discarded form, `#_ form`. */
   #discard(): void {
     this.at += 2;
     this.form();
@@ -111,7 +111,7 @@ class EdnParser {
     const elements: unknown[] = [];
     this.at += 1;
     while (!this.#closes(closer)) elements.push(this.form());
-    return elements.slice(); // an array that grew has room for 17, which for a million pairs is twice the memory
+    return elements.slice(); // a grown array has capacity 17, which doubles the memory for a million pairs
   }
 
   #map(): Record<string, unknown> {
@@ -130,7 +130,7 @@ class EdnParser {
     return map;
   }
 
-  /** Passes the closing bracket, if that is what comes next. */
+  /** Consumes the closing bracket if it comes next. */
   #closes(closer: string): boolean {
     this.skipSpace();
     const character = this.#text[this.at];
@@ -226,7 +226,7 @@ class EdnParser {
     return detached(word.slice(1));
   }
 
-  /** What stands before the next space or bracket. */
+  /** Reads up to the next whitespace or bracket. */
   #word(): string {
     let end = this.at;
     while (end < this.#text.length && !endsWord(this.#text.charCodeAt(end))) end += 1;
@@ -250,7 +250,7 @@ class EdnParser {
 function numberOf(word: string): number | bigint | InexactNumber {
   if (shortInteger.test(word)) return Number(word);
   if (hexadecimal.test(word)) return fromHexadecimal(word);
-  const digits = /[NM]$/.test(word) ? word.slice(0, -1) : word; // arbitrary precision, asked for
+  const digits = /[NM]$/.test(word) ? word.slice(0, -1) : word; // the suffixes for arbitrary precision
   return (number.test(digits) ? exactNumber(digits) : null) ?? new InexactNumber(word);
 }
 
@@ -263,7 +263,7 @@ const comma = 0x2c;
 const semicolon = 0x3b;
 const hash = 0x23;
 
-/** These two are asked for every character, so they compare codes; beyond ASCII the language knows what is space. */
+/** These two functions run for every character, so they compare codes. Non-ASCII whitespace is left to `\s`. */
 function isSpace(code: number): boolean {
   return code <= 0x7f
     ? code === 0x20 || code === comma || (code >= 0x09 && code <= 0x0d)
@@ -278,8 +278,8 @@ const endsWordInAscii: Uint8Array = Uint8Array.from({ length: 0x80 }, (_, code) 
 );
 
 /**
- * A copy. A piece cut from a long text would keep all of that text in memory for as long as it lives; V8 copies pieces
- * of up to 12 characters anyway.
+ * Copies a substring, which would otherwise keep the whole source text in memory. V8 copies substrings of up to 12
+ * characters anyway.
  */
 function detached(piece: string): string {
   return piece.length <= 12 ? piece : Buffer.from(piece, 'utf16le').toString('utf16le');

@@ -1,9 +1,9 @@
 import { HistoryError } from '../history-error.ts';
 
-/** A place in a file. Lines and columns count from 1. */
+/** A location in a file. Lines and columns count from 1. */
 export type Place = Readonly<{ file: string; line: number; column: number }>;
 
-/** An error in one line: the place, the expected text and the text that was found. */
+/** A one-line error with the location, the expected text and the text that was found. */
 export function malformed(place: Place, expected: string, found: string): HistoryError {
   const { file, line, column } = place;
   return new HistoryError(
@@ -15,7 +15,7 @@ export function malformed(place: Place, expected: string, found: string): Histor
   );
 }
 
-/** Adds the place of an event to an error that has none. Other errors stay as they are. */
+/** Adds an event's location to an error that has none. Other errors are returned unchanged. */
 export function atPlace(place: Place, error: unknown): unknown {
   if (!(error instanceof HistoryError) || error.line !== null) return error;
   const { file, line, column } = place;

@@ -1,12 +1,12 @@
 import type { TimedOperation } from './timed-operations.ts';
 
-/** The fields of a record, with names in small letters. */
+/** The fields of a record, with lowercase names. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** An operation without its process and times. */
 export type Told = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output' | 'type'>;
 
-/** Names without capitals, hyphens and underscores, because each language has its own: `ClientId`, `client_id`. */
+/** Lowercases field names and strips hyphens and underscores, because conventions differ: `ClientId`, `client_id`. */
 export function plainFields(record: unknown): Fields | null {
   if (typeof record !== 'object' || record === null || Array.isArray(record)) return null;
   return Object.fromEntries(

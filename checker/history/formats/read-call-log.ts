@@ -10,7 +10,7 @@ const answer = /^\s*\[(\d+)\] return(?:\s+(\S+))?\s*$/;
 
 type Operation = Readonly<{ f: string; kind: 'insert' | 'remove' }>;
 
-/** The names that queues and stacks have for what they do, and ours. */
+/** Maps common names of queue and stack operations to ours. */
 const operations: Readonly<Record<string, Operation>> = {
   push: { f: 'push', kind: 'insert' },
   pop: { f: 'pop', kind: 'remove' },
@@ -22,16 +22,16 @@ const operations: Readonly<Record<string, Operation>> = {
   dequeue: { f: 'dequeue', kind: 'remove' },
 };
 
-/** What a thread runs at present. `argument` of a remove: what it is known to give, null: nothing is known. */
+/** A thread's current operation. For a remove, `argument` is the value it is known to return, or null if unknown. */
 type Running = Operation & Readonly<{ argument: Value }>;
 
 type Value = string | number | bigint | null;
 
 /**
- * Reads the calls and returns of queues and stacks, one a line, as LiMo and Violin print them. The number in brackets
- * is the process; the order of the lines is time. A remove that found nothing answers null; one that is written with
- * an argument gives that value. Comments begin with `#`. Many such files end without a newline, so a last line without one is
- * taken as it stands.
+ * Reads queue and stack calls and returns, one per line, as LiMo and Violin print them. The number in brackets is the
+ * process, and the lines are in time order. A remove that found nothing returns null; a remove written with an argument
+ * returns that value. Comments begin with `#`. Many such files have no final newline, so an unterminated last line is
+ * accepted.
  * @throws HistoryError with line and column
  */
 export async function readCallLog(file: string, builder: TableBuilder, options?: TextOptions): Promise<void> {
@@ -94,7 +94,7 @@ function processOf(digits: string): number | bigint {
   return exactNumber(digits) ?? BigInt(digits);
 }
 
-/** Whole numbers are numbers, other words are themselves; `empty` and nothing are null. */
+/** Integers become numbers and other words stay strings; `empty` and the empty string become null. */
 function valueOf(word: string): Value {
   if (word === '' || word === 'empty') return null;
   return /^-?\d+$/.test(word) ? exactNumber(word) : word;

@@ -17,8 +17,8 @@ const edn: Notation = { startOf: startOfForm, parse: parseEdn, brackets: { '[': 
 const json: Notation = { startOf: startOfToken, parse: parseJsonObject, brackets: { '[': ']' }, separator: ',' };
 
 /**
- * Reads a history in EDN: maps or tagged records one after the other, or all in one vector or list. Only one event is
- * in memory at a time. A last event that is cut is left out.
+ * Reads an EDN history: a sequence of maps or tagged records, optionally inside one vector or list. Only one event is
+ * in memory at a time. A truncated last event is dropped.
  * @returns whether the file ends inside an event or inside the list
  * @throws HistoryError with line and column
  */
@@ -72,7 +72,7 @@ type State = Readonly<{
   isComplete: boolean;
   notation: Notation;
   closer: string | null;
-  /** In a list with separators one must come before the next event, and an event must follow one; after a list, nothing. */
+  /** The token required next: in a list with separators, events and separators alternate; nothing may follow the list. */
   needs: 'separator' | 'event' | 'end' | null;
 }>;
 

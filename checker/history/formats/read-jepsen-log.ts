@@ -7,16 +7,16 @@ import { malformed, type Place } from './place.ts';
 import { type Line, readLines } from './read-lines.ts';
 import type { TextOptions } from './text-chunks.ts';
 
-/** Process, type, function and value between tabs or spaces, behind whatever the logger writes. More may follow. */
+/** Process, type, function and value, separated by tabs or spaces, after any logger prefix. More text may follow. */
 const operation = /(?:^|\s)([^\s{]+)\s+:(invoke|ok|fail|info)\s+(:\S+|nil|"[^"]*")\s+(?=\S)/;
-/** What only an operation has, whatever follows it. */
+/** A prefix that only operation lines have. */
 const beginning = /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)(?!\S)/;
 const example = 'a line of Jepsen\'s log or history.txt such as "4\\t:invoke\\t:write\\t3"';
 
 /**
- * Reads the operations that Jepsen prints: `history.txt`, `jepsen.log` and the output on the console, in every layout of the
- * logger. Other lines of a log are left out; `history.txt` has none. The order of the lines is time. A last line without
- * a newline is left out if it may have been longer.
+ * Reads the operations that Jepsen prints to `history.txt`, `jepsen.log` or the console, with any logger layout. Other
+ * log lines are skipped; `history.txt` has none. The lines are in time order. A last line without a newline is dropped
+ * if it may be truncated.
  * @returns whether the last line was torn
  * @throws HistoryError with line and column, also when a log has no operations
  */

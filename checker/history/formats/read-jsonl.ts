@@ -8,9 +8,9 @@ import { positionOf } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
 /**
- * Reads one JSON object a line: the `history.jsonl` of a run (its lines have `index` and `timeNs`), or shorter events in
- * Jepsen's words. The order of the lines is time. A recorder that was killed may leave half a line at the end, which is left
- * out. An object that is complete counts, with a newline or without.
+ * Reads one JSON object per line: the `history.jsonl` of a run (its lines have `index` and `timeNs`), or shorter events
+ * with Jepsen's field names. The lines are in time order. A killed recorder may leave a partial last line, which is
+ * dropped. A complete object counts with or without a newline.
  * @returns whether the last line was torn
  * @throws HistoryError with line and column
  */

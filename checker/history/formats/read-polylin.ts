@@ -9,7 +9,7 @@ const operation = /^(?:(\d+) )?([a-z_]+) (-?\d+) (\d+) (\d+)$/;
 /** PolyLin's methods that our models know. */
 const methods: Readonly<Record<string, string>> = { push: 'push', pop: 'pop', enq: 'enqueue', deq: 'dequeue' };
 const taking: ReadonlySet<string> = new Set(['pop', 'dequeue']);
-/** What a pop or deq returns if there is nothing. */
+/** The value that pop or deq returns for an empty container. */
 const nothing = -1;
 
 /**

@@ -8,10 +8,10 @@ type Value = number | bigint;
 type MicroOperation = readonly ['r' | 'w', Value, Value | null];
 
 /**
- * Reads transactions on registers, grouped by sessions: `w KEY VALUE` and `r KEY VALUE` a line, `-----` between
- * transactions and `=====` between sessions (AWDIT's form for tests). A session is a process. Such a file tells nothing
- * of real time: positions keep the order of each session and mean nothing between sessions. Most such files end without a
- * newline, so a last line without one is taken as it stands.
+ * Reads register transactions grouped by session (AWDIT's test format): one `w KEY VALUE` or `r KEY VALUE` per line,
+ * `-----` between transactions and `=====` between sessions. A session is a process. The file has no real-time
+ * information: positions preserve the order within a session and mean nothing across sessions. Most such files have no
+ * final newline, so an unterminated last line is accepted.
  * @throws HistoryError with line and column
  */
 export async function readSessions(file: string, builder: TableBuilder, options?: TextOptions): Promise<void> {
@@ -41,14 +41,14 @@ export async function readSessions(file: string, builder: TableBuilder, options?
   endTransaction();
 }
 
-/** The number of no transaction: what it writes was aborted. */
+/** The transaction id that marks aborted writes. */
 const aborted = '-1';
 
 /**
- * Reads transactions on registers as `w(KEY,VALUE,SESSION,TRANSACTION)` and `r(…)`, one a line (the text form of Plume,
- * PolySI, AWDIT and IsoVista). The lines of a transaction stand together. Transaction -1 stands for all that were aborted.
- * Registers hold 0 at first: a read of 0 that nobody wrote is null. Nothing is told of real time, as in `readSessions`. The
- * bracket ends a line, so that a torn one is refused.
+ * Reads register transactions with one `w(KEY,VALUE,SESSION,TRANSACTION)` or `r(…)` per line (the text format of Plume,
+ * PolySI, AWDIT and IsoVista). The lines of a transaction are adjacent. Transaction -1 stands for all aborted ones.
+ * Registers start at 0, so a read of a 0 that was never written becomes null. As in `readSessions`, there is no
+ * real-time information. Every line ends with a bracket, so a torn line is rejected.
  * @throws HistoryError with line and column
  */
 export async function readPlume(file: string, builder: TableBuilder, options?: TextOptions): Promise<void> {

@@ -12,7 +12,7 @@ import { isTipocketEvent, TipocketEvents } from './tipocket-events.ts';
 /** How the records of a file are read. */
 type Kind = Readonly<{ add: (record: unknown, place: Place) => void; end: () => void }>;
 
-/** Adds the records of a file in JSON or EDN to a table. The first record shows who wrote them. */
+/** Adds the records of a JSON or EDN file to a table. The first record determines which tool's format is used. */
 export class RecordReader {
   readonly #builder: TableBuilder;
   #kind: Kind | null = null;
@@ -25,7 +25,7 @@ export class RecordReader {
     return this.#kind === null;
   }
 
-  /** @throws HistoryError with the place of the record */
+  /** @throws HistoryError with the location of the record */
   add(record: unknown, place: Place): void {
     this.#kind ??= this.#kindOf(record);
     this.#kind.add(record, place);
@@ -68,7 +68,7 @@ export class RecordReader {
   }
 }
 
-/** `{"Input":{"Op":1,"Value":15}}`: a register of a program in Go, which starts with a value of its own, often 0. */
+/** `{"Input":{"Op":1,"Value":15}}`: a register in a Go program, which has its own initial value, often 0. */
 function isNumberedRegister(record: unknown): boolean {
   const { op, key } = requestOf(record);
   return typeof op === 'number' && key === undefined;

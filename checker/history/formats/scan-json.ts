@@ -3,7 +3,7 @@ import { EndOfFile, MalformedForm, type Parsed, TextEnds } from './form-scanner.
 
 const space = /[\s]/;
 
-/** Where the first token at or after `from` begins; -1: the text ends before. */
+/** The start of the first token at or after `from`; -1 if there is none. */
 export function startOfToken(text: string, from: number): number {
   let at = from;
   while (at < text.length && space.test(text[at] ?? '')) at += 1;
@@ -12,7 +12,8 @@ export function startOfToken(text: string, from: number): number {
 
 /**
  * The JSON object at or after `from`. Its end is found first, by counting brackets outside of strings.
- * @throws TextEnds when the text ends inside the object and more may come, MalformedForm when it is not JSON, or none that is read
+ * @throws TextEnds if the text ends inside the object and more may come, MalformedForm if it is invalid or unsupported
+ *   JSON
  */
 export function parseJsonObject(text: string, from: number, isComplete: boolean): Parsed<unknown> {
   const start = Math.max(from, startOfToken(text, from));
@@ -29,7 +30,7 @@ export function parseJsonObject(text: string, from: number, isComplete: boolean)
   }
 }
 
-/** Where in `source` a SyntaxError of JSON.parse points to; its end when it names no place. */
+/** The position in `source` that a SyntaxError from JSON.parse reports; the end of `source` if it reports none. */
 export function positionOf(error: unknown, source: string): number {
   const [, position] = (error instanceof Error && /at position (\d+)/.exec(error.message)) || [];
   return position === undefined ? source.length : Number(position);

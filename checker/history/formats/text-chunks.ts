@@ -12,15 +12,15 @@ const chunkBytes = 2 ** 18;
 export type TextOptions = Readonly<{
   /** Whether the file may end inside a character, as when its writer was killed: it is read as U+FFFD. Default: false. */
   mayBeCut?: boolean;
-  /** What surrounds the history. Default: nothing. */
+  /** The text around the history. Default: none. */
   layout?: TextLayout;
 }>;
 
 /**
- * The text of a file, piece by piece, in UTF-8 or UTF-16, unpacked if gzip packed it, and without the marks of terminals. A
- * piece may end anywhere but inside a character. Pipes and devices are refused: a history is read more than once, and they
- * may never end.
- * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with line and column where the bytes are no text
+ * Yields the text of a UTF-8 or UTF-16 file in chunks, decompressing gzip and stripping terminal escape sequences. A
+ * chunk may end anywhere except inside a character. Pipes and devices are rejected, because a history is read more than
+ * once and they may never end.
+ * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with the line and column of undecodable bytes
  */
 export function textChunks(file: string, { mayBeCut = false, layout }: TextOptions = {}): AsyncGenerator<string> {
   return cleanText(decodedChunks(file, mayBeCut), layout);
@@ -77,7 +77,7 @@ function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
   return first === 0 && second !== 0 && third === 0 && fourth !== 0 ? 'utf-16be' : 'utf-8';
 }
 
-/** Decodes text strictly: bytes that are not in its encoding are an error with a place. */
+/** Decodes text strictly: invalid bytes cause an error with their location. */
 class StrictDecoder {
   #encoding: Encoding = 'utf-8';
   #decoder: InstanceType<typeof TextDecoder> | null = null;

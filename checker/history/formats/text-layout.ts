@@ -1,6 +1,6 @@
 import { detectFormat, type Format } from './detect-format.ts';
 
-/** What surrounds the history in a file. */
+/** Describes the text around the history in a file. */
 export type TextLayout = Readonly<{
   /** Lines before the history: a title, or text up to the fence ``` of Markdown. */
   titleLines: number;
@@ -12,7 +12,7 @@ export const plainLayout: TextLayout = { titleLines: 0, isFenced: false };
 
 /** The first line of a code block in Markdown: ``` or ~~~, and the name of a language. */
 export const fence: RegExp = /^\s*(?:```|~~~)[ \t]*[\w-]*[ \t]*\r?$/;
-/** Marks of events. A line with one of them may be an event that was cut, or one in a form that is not known. */
+/** Signs of an event. A matching line may be a truncated event, or an event in an unknown format. */
 const eventLike = /[{}\t]|":|^\s*[[(]|:(?:invoke|ok|fail|info)\b|\b(?:call|return)\b/;
 const titleLinesMax = 5;
 

@@ -3,7 +3,7 @@ import type { TableBuilder } from '../table-builder.ts';
 import { atPlace, malformed, type Place } from './place.ts';
 import { printed } from './printed.ts';
 
-/** An operation that a source tells in one piece, with the times at which it began and ended. */
+/** An operation that the source records as a single entry with start and end times. */
 export type TimedOperation = Readonly<{
   /** Null: the source names no processes. */
   process: ProcessName | null;
@@ -22,14 +22,14 @@ export type TimedOperation = Readonly<{
 type Event = Readonly<{ operation: TimedOperation; time: bigint; isStart: boolean }>;
 
 /**
- * Puts operations with start and end into the order of time. Operations that touch, one ending when the other begins, are
- * concurrent, as in Porcupine. All operations are in memory until the end of the file.
+ * Sorts operations with start and end times into time order. If one ends exactly when another begins, they are
+ * concurrent, as in Porcupine. All operations stay in memory until the end of the file.
  */
 export class TimedOperations {
   readonly #events: Event[] = [];
   readonly #hasOwnStart: boolean;
 
-  /** `hasOwnStart`: registers may hold a value that is not recorded, before anybody writes. */
+  /** `hasOwnStart`: registers may have an unrecorded initial value. */
   constructor({ hasOwnStart }: Readonly<{ hasOwnStart: boolean }>) {
     this.#hasOwnStart = hasOwnStart;
   }
@@ -43,7 +43,7 @@ export class TimedOperations {
     this.#events.push({ operation, time: end, isStart: false });
   }
 
-  /** @throws HistoryError with the place of the operation */
+  /** @throws HistoryError with the location of the operation */
   addTo(builder: TableBuilder): void {
     if (this.#hasOwnStart) this.#writeInitialValues(builder);
     const lanes = new Lanes();
@@ -60,8 +60,8 @@ export class TimedOperations {
   }
 
   /**
-   * Programs in Go start a register with a value of their own, often 0, and do not record it. If the reads of a register
-   * return exactly one value that nobody wrote, it must be that one, so a write of it comes first.
+   * Go programs give a register an initial value, often 0, and do not record it. If the reads of a register return
+   * exactly one value that was never written, it must be the initial value, so a write of it is inserted first.
    */
   #writeInitialValues(builder: TableBuilder): void {
     const written = new Set<string>();
@@ -94,7 +94,7 @@ function inTime(one: Event, other: Event): number {
   return Number(other.isStart) - Number(one.isStart);
 }
 
-/** A process for each operation that runs: the one that the source names, or another if that one is busy. */
+/** Assigns a process to each running operation: the one that the source names, or another if that one is busy. */
 class Lanes {
   readonly #busy = new Map<ProcessName | null, (TimedOperation | undefined)[]>();
 

@@ -11,7 +11,7 @@ export function isTipocketEvent(record: unknown): boolean {
 
 type Begun = Readonly<{ request: Fields; start: bigint; place: Place }>;
 
-/** Pairs the events of TiPocket's recorder. The order of the events is time. A `dump` of the state is left out. */
+/** Pairs the events of TiPocket's recorder, which are in time order. State `dump` events are skipped. */
 export class TipocketEvents {
   readonly #operations: TimedOperations;
   readonly #running = new Map<TimedOperation['process'], Begun>();
@@ -21,7 +21,7 @@ export class TipocketEvents {
     this.#operations = operations;
   }
 
-  /** @throws HistoryError with the place of the event */
+  /** @throws HistoryError with the location of the event */
   add(record: unknown, place: Place): void {
     const { action, proc, data } = plainFields(record) ?? {};
     if (action === 'dump') return;

@@ -3,8 +3,8 @@ import type { ContainerValues } from './container-calls.ts';
 import type { Contradiction } from './container-decider.ts';
 
 /**
- * A call that found the container empty although some value or other was certainly in it from the call's invocation to
- * its return; null: there is none. O(n log n).
+ * Finds a call that saw an empty container although at least one value was certainly present throughout the call.
+ * Returns null if there is none. O(n log n).
  */
 export function emptyBesideValues(values: ContainerValues, { call, ret }: Calls): Contradiction {
   if (values.empties.length === 0) return null;
@@ -15,9 +15,9 @@ export function emptyBesideValues(values: ContainerValues, { call, ret }: Calls)
     : { conflict: [wrong], why: 'it found nothing, and all the while some value was there' };
 }
 
-/** The stretches of time in which some value is certainly in the container. */
+/** The time intervals during which some value is certainly in the container. */
 type CertainStays = Readonly<{
-  /** Whether the stretch from `from` to `to` has no moment at which the container may be empty. O(log n). */
+  /** Whether the container is certainly non-empty throughout the interval from `from` to `to`. O(log n). */
   cover(from: number, to: number): boolean;
 }>;
 
@@ -41,7 +41,7 @@ function certainStays({ count, putRet, takeCall }: ContainerValues): CertainStay
   }
   return {
     cover(from, to) {
-      let low = 0; // stretches below it begin before `from`
+      let low = 0; // the intervals below this index begin before `from`
       let high = starts.length;
       while (low < high) {
         const middle = (low + high) >>> 1;

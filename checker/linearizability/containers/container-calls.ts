@@ -3,13 +3,13 @@ import type { Calls } from '../decider.ts';
 import type { Word } from '../family.ts';
 import type { Action } from '../general/model-calls.ts';
 
-/** What stands in `kind` of the calls on a queue, a stack or a priority queue; `a` is the value. */
+/** The `kind` codes for calls on a queue, a stack or a priority queue; `a` is the value. */
 export const containerKind: Readonly<{ put: 0; take: 1; takeNothing: 2; takeUnknown: 3 }> = {
   put: 0,
   take: 1,
   /** It found the container empty. */
   takeNothing: 2,
-  /** Nobody knows what it took, if anything. */
+  /** It is unknown what it took, if anything. */
   takeUnknown: 3,
 };
 
@@ -27,31 +27,31 @@ function isPut(input: unknown): input is Readonly<{ f: 'put'; value: unknown }> 
 }
 
 /**
- * The values of a history in which each is put once, by their numbers from 0: when the calls that put it and took it
- * began and returned, and which calls they are. Values that a crashed call may have put and nobody took are left out: it
- * need not have happened, and nobody would miss them.
+ * The values of a history in which each value is put once, numbered from 0: the calls that put and took each value, and
+ * when they began and returned. A value that a crashed call may have put and that was never taken is omitted, because
+ * the put need not have happened.
  */
 export type ContainerValues = Readonly<{
   count: number;
   putCall: Int32Array;
   putRet: Int32Array;
-  /** `neverReturned` for what nobody took. */
+  /** `neverReturned` if the value was never taken. */
   takeCall: Int32Array;
   takeRet: Int32Array;
   putBy: Int32Array;
-  /** -1: nobody. */
+  /** -1 if the value was never taken. */
   takenBy: Int32Array;
   /** The number of the value in `Calls`. */
   value: Int32Array;
-  /** Calls that found nothing, and those of which nobody knows what they took. */
+  /** Calls that found nothing, and takes whose result is unknown. */
   empties: readonly number[];
   unknowns: readonly number[];
 }>;
 
-/** Why no order can be legal, whatever the container: calls, and a phrase. */
+/** A conflict that is illegal in every kind of container: the calls, and the reason as a phrase. */
 export type Impossible = Readonly<{ kind: 'impossible'; conflict: readonly number[]; why: string }>;
 
-/** The values of `calls`; a phrase where one is put twice; or what is impossible in every container. O(n). */
+/** The values of `calls`, or a reason to decline if one is put twice, or a conflict that no container allows. O(n). */
 export function containerValues(calls: Calls): ContainerValues | Impossible | string {
   const { size, kind, a, call, ret, valueCount } = calls;
   const putBy = new Int32Array(valueCount).fill(-1);

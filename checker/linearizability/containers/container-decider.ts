@@ -9,13 +9,13 @@ export type Contradiction = Readonly<{ conflict: readonly number[]; why: string 
 /** Calls whose positions are counted from 0 without gaps; all are below `end`. */
 export type Timeline = Readonly<{ calls: Calls; end: number }>;
 
-/** Of one value and of one call: columns of `ContainerValues`, the sorted ones, and the trees over them. */
+/** Per value and per call: the columns of `ContainerValues`, their sorted copies, and the trees over them. */
 const bytesPerCall = 200;
 
 /**
- * A decider of containers in which every value is put once, around `judge`, which is told of all that is certain. Takes
- * of which nobody knows what they took (they crashed) can only have taken what nobody else took: where there is no such
- * value, or where all is well without them, they are left out; else the decider declines.
+ * Wraps `judge` as a decider for containers in which every value is put once. `judge` sees only the certain facts. A
+ * crashed take can only have taken a value that no other call took. Such takes are ignored if there is no such value,
+ * or if the history is legal without them; otherwise the decider declines.
  */
 export function containerDecider(
   facts: Readonly<Pick<Decider, 'name' | 'complexity' | 'source'>>,

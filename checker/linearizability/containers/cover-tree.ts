@@ -1,7 +1,7 @@
-/** How many stretches lie over each place of a row, and where there are none. O(log n) each. */
+/** A segment tree that counts the intervals covering each index and finds uncovered indices. O(log n) per operation. */
 export class CoverTree {
   readonly #leaves: number;
-  /** Per node: the stretches that lie over all of it and not over all of its parent, and the least cover within it. */
+  /** Per node: the number of intervals that cover all of it but not all of its parent, and the minimum cover within it. */
   readonly #whole: Int32Array;
   readonly #least: Int32Array;
 
@@ -11,12 +11,12 @@ export class CoverTree {
     this.#least = new Int32Array(2 * this.#leaves);
   }
 
-  /** Lays `count` stretches (negative: takes them away) from `first` to before `end`. */
+  /** Adds `count` intervals [first, end); a negative count removes them. */
   add(first: number, end: number, count: number): void {
     this.#add(1, 0, this.#leaves, { first, end, count });
   }
 
-  /** The first place from `first` to before `end` with nothing over it; -1: there is none. */
+  /** The first uncovered index in [first, end); -1 if there is none. */
   hole(first: number, end: number): number {
     return this.#hole(1, 0, this.#leaves, { first, end, above: 0 });
   }

@@ -1,10 +1,10 @@
-/** Below every value of a `MaxTree`. */
+/** Less than every value in a `MaxTree`. */
 export const nothing: number = -(2 ** 31);
 
-/** A row of whole numbers that change, and the place of the greatest in any stretch of it. O(log n) each. */
+/** A mutable array of integers that finds the index of the maximum in any range. O(log n) per operation. */
 export class MaxTree {
   readonly #leaves: number;
-  /** Node n has the children 2n and 2n + 1; each holds the place of its greatest leaf. */
+  /** Node n has the children 2n and 2n + 1; each node holds the index of its greatest leaf. */
   readonly #best: Int32Array;
   readonly #values: Int32Array;
 
@@ -26,7 +26,7 @@ export class MaxTree {
     for (let node = (this.#leaves + place) >>> 1; node > 0; node >>>= 1) this.#renew(node);
   }
 
-  /** The place of the greatest value from `first` to before `end`; -1: all are `nothing`. */
+  /** The index of the greatest value in [first, end); -1 if all are `nothing`. */
   argmax(first: number, end: number): number {
     let best = -1;
     let low = this.#leaves + first;

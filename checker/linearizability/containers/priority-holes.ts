@@ -5,11 +5,12 @@ import { type Contradiction, containerDecider, type Timeline } from './container
 import { Unfilled } from './unfilled.ts';
 
 /**
- * Priority queues in which every value is put once. The greatest value disturbs no other one, and may be taken only when
- * all others are out. So a history has a legal order if and only if it has one without its greatest value, and the take
- * of that value has a moment at which no other is certainly in the queue, from the return of its put to the invocation
- * of its take (whatever ends before such a moment goes before it, the rest after it). Values in increasing order then
- * need only the union of the stays of those before.
+ * Decides priority queues in which every value is put once. The greatest value affects no other, and may be taken only
+ * when all others are gone. So a history has a legal order if and only if it has one without its greatest value, and
+ * the take of that value has a moment at which no other value is certainly in the queue. (Calls that end before that
+ * moment go before the take, the rest after it.) A value is certainly in the queue from the return of its put to the
+ * invocation of its take. Processing values in increasing order thus needs only the union of these intervals for
+ * smaller values.
  */
 export const priorityHoles: Decider = containerDecider(
   {
@@ -21,7 +22,7 @@ export const priorityHoles: Decider = containerDecider(
 );
 
 function findContradiction(values: ContainerValues, { calls, end }: Timeline): Contradiction {
-  const { count, putCall, putRet, takeCall, takeRet, takenBy } = values; // values are numbered in their order
+  const { count, putCall, putRet, takeCall, takeRet, takenBy } = values; // values are numbered in priority order
   const holes = new Unfilled(end); // gap g follows position g
   for (let value = 0; value < count; value++) {
     const taker = takenBy[value] ?? -1;

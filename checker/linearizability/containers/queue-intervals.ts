@@ -4,10 +4,10 @@ import type { ContainerValues } from './container-calls.ts';
 import { type Contradiction, containerDecider } from './container-decider.ts';
 
 /**
- * FIFO queues in which every value is put once. A legal order exists if and only if no value is taken before it is put
- * or twice, no value passes another (put before it, taken after it, both in real time), and no call finds the queue
- * empty while some value is certainly in it, one after the other, from its invocation to its return. A value is
- * certainly in the queue from the return of its put to the invocation of its take.
+ * Decides FIFO queues in which every value is put once. A legal order exists if and only if no value is taken twice or
+ * before it is put, no value overtakes another (put after it but taken before it, both in real time), and no call finds
+ * the queue empty while, throughout that call, at least one value is certainly in it. A value is certainly in the queue
+ * from the return of its put to the invocation of its take.
  */
 export const queueIntervals: Decider = containerDecider(
   {
@@ -18,11 +18,11 @@ export const queueIntervals: Decider = containerDecider(
   (values, { calls }) => passedValue(values) ?? emptyBesideValues(values, calls),
 );
 
-/** Two values of which the later one left first. Sweeps over the values in the order of their puts. */
+/** Finds a value that was put after another but taken before it. Sweeps the values in put order. */
 function passedValue({ count, putCall, putRet, takeCall, takeRet, putBy, takenBy }: ContainerValues): Contradiction {
   const byPutRet = sortedBy(putRet, count);
   const byPutCall = sortedBy(putCall, count);
-  let latest = -1; // of the values put before the present one, the one that is taken last
+  let latest = -1; // the last value to be taken among those put before the current one
   let next = 0;
   for (const value of byPutCall) {
     for (; next < count; next++) {

@@ -8,14 +8,15 @@ import { MaxTree, nothing } from './max-tree.ts';
 import { Unfilled } from './unfilled.ts';
 
 /**
- * Stacks in which every value is put once. A value is certainly there from the return of its put to the invocation of its
- * take; where that is no time at all, its put and take fit next to each other, and it is left out. Of the others:
- * - At a moment when none is certainly there (a hole) the stack may be empty: the history has a legal order if and only
- *   if what ends before the hole has one and what begins after it has one.
- * - Without a hole some value lies below all others: its put can be the first operation (it is invoked before any put
- *   returns) and its take the last. Any such value will do: the history has a legal order if and only if it has one
- *   without it. When there is none, there is no order.
- * A call that finds nothing needs a hole while it runs. Each step takes out a value or finds a hole, in O(log n).
+ * Decides stacks in which every value is put once. A value is certainly present from the return of its put to the
+ * invocation of its take. If that interval is empty, its put and take can be adjacent, so the value is ignored. For the
+ * other values:
+ * - At a moment when no value is certainly present (a hole), the stack may be empty. The history has a legal order if
+ *   and only if both the calls that end before the hole and the calls that begin after it have one.
+ * - Without a hole, some value must lie below all others: its put can be the first operation (it is invoked before any
+ *   put returns) and its take the last. Any such value will do: the history has a legal order if and only if it has one
+ *   without that value. If there is no such value, there is no order.
+ * A call that finds the stack empty needs a hole while it runs. Each step removes a value or finds a hole, in O(log n).
  */
 export const stackNesting: Decider = containerDecider(
   {
@@ -28,14 +29,17 @@ export const stackNesting: Decider = containerDecider(
 
 class Nesting {
   readonly #values: ContainerValues;
-  /** Values that are certainly there for a time, in the order in which their puts return. */
+  /** Values that are certainly present for some time, ordered by the return of their put. */
   readonly #certain: Int32Array;
   readonly #takeCall: Int32Array;
   readonly #takeRet: Int32Array;
   readonly #covers: CoverTree;
-  /** Places that are taken out are filled. */
+  /** The indices of removed values are filled. */
   readonly #present: Unfilled;
-  /** By place in `#certain`: of what is not taken out yet, the put's call negated (until it is a candidate), its take's call. */
+  /**
+   * By index in `#certain`, for remaining values: the negated put invocation (until it is a candidate), and the take
+   * invocation.
+   */
   readonly #earliestPut: MaxTree;
   readonly #latestTake: MaxTree;
   /** Candidates for the bottom of the stack: the return of their take. */
@@ -44,7 +48,7 @@ class Nesting {
   constructor(values: ContainerValues, { end }: Timeline) {
     const { count, putCall, putRet, takeCall, takeRet } = values;
     this.#values = values;
-    // What nobody takes is taken at the end, by calls that all overlap.
+    // Values that are never taken count as taken at the end, by calls that all overlap.
     this.#takeCall = takeCall.map((each) => (each === neverReturned ? end : each));
     this.#takeRet = takeRet.map((each) => (each === neverReturned ? end + 1 : each));
     this.#certain = new Int32Array(count)
@@ -61,7 +65,7 @@ class Nesting {
 
   findContradiction(): Contradiction {
     const { putRet, putCall } = this.#values;
-    // Stretches of `#certain`, each between two holes.
+    // Ranges of `#certain`, each between two holes.
     const stretches = [{ first: 0, end: this.#certain.length }];
     for (let stretch = stretches.pop(); stretch !== undefined; stretch = stretches.pop()) {
       const { end } = stretch;
@@ -108,7 +112,7 @@ class Nesting {
     return low;
   }
 
-  /** Some of the values of which none can lie below the others. */
+  /** A sample of the remaining values, none of which can lie below the others. */
   #crossing(first: number, end: number): Contradiction {
     const { takenBy, putBy } = this.#values;
     const left = Array.from(this.#certain.subarray(first, end)).filter(

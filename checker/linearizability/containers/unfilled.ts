@@ -1,4 +1,4 @@
-/** The numbers from 0 to before `end`, of which more and more are filled, as a forest (Tarjan's union and find). */
+/** The integers in [0, end), which are gradually filled. Implemented as a union-find forest (Tarjan). */
 export class Unfilled {
   readonly #next: Int32Array;
 
@@ -17,7 +17,7 @@ export class Unfilled {
     return found;
   }
 
-  /** Fills what is not filled yet from `first` to before `end`. */
+  /** Fills all numbers in [first, end). */
   fill(first: number, end: number): void {
     for (let place = this.from(first); place < end; place = this.from(place)) this.#next[place] = place + 1;
   }

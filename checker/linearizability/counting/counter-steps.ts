@@ -5,16 +5,16 @@ import { type Action, modelCalls, modelCallsBytesPerRow } from '../general/model
 import { MinHeap } from '../min-heap.ts';
 import { eventsOf } from './events.ts';
 
-/** `a` of a change is its number, `a` of a read what it saw. What does not fit into 32 bits is `beyond`. */
+/** `a` is the amount of a change, or the value that a read saw. Numbers that do not fit in 32 bits have the kind `beyond`. */
 const change = 0;
 const read = 1;
 const beyond = 2;
 
 /**
- * Counters that are only ever changed by one and the same number. All changes are interchangeable, so what matters is how
- * many came before a read. Going from return to return, it is exact to change the counter only when a return asks for it
- * (of a change, or of a read that saw more), by the open changes that return first; reads go as soon as the counter
- * shows what they saw.
+ * Decides counters whose changes all have the same amount. Changes are interchangeable, so only the number of changes
+ * before a read matters. Going from return to return, it is exact to change the counter only when a return requires it
+ * (the return of a change, or of a read that saw more), using the open changes that return first. A read is linearized
+ * as soon as the counter has the value it saw.
  */
 export const counterSteps: Decider = {
   name: 'counter-steps',
@@ -23,7 +23,7 @@ export const counterSteps: Decider = {
   decide,
 };
 
-/** Counters, their numbers as they are. */
+/** The counter family. Its calls hold the actual numbers instead of value indices. */
 export const counterFamily: Family = {
   deciders: [counterSteps],
   bytesPerRow: modelCallsBytesPerRow,
@@ -65,7 +65,7 @@ class Counting {
   readonly #delta: number;
   readonly #isDone: Uint8Array;
   readonly #openChanges: MinHeap;
-  /** Open reads by what they saw. */
+  /** Open reads, by the value they saw. */
   readonly #openReads = new Map<number, number[]>();
   #count = 0;
 
@@ -94,7 +94,7 @@ class Counting {
     else this.#openReads.set(seen, [...(this.#openReads.get(seen) ?? []), each]);
   }
 
-  /** Why the call cannot return; null: it does. */
+  /** Processes a return. Gives the reason if it is illegal, else null. */
   #return(each: number): string | null {
     if (this.#isDone[each] === 1) return null;
     if (this.#calls.kind[each] === change) {

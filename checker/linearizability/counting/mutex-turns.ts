@@ -15,10 +15,10 @@ export function mutexWord({ input }: Action): Word {
 }
 
 /**
- * Mutexes that know no owner: acquire and release take turns. Going from return to return, it is exact to do nothing
- * before a return asks for it, and then, of the open calls of the kind whose turn it is, to take the one that returns
- * first (which never returns, last): every order that does more or others can be changed into this one, since calls of
- * one kind are interchangeable and a pair of turns that is left undone can be done later.
+ * Decides mutexes without an owner, where acquire and release alternate. Going from return to return, it is exact to do
+ * nothing until a return requires it, and then to pick the open call of the required kind that returns first (crashed
+ * calls last). Any other order can be transformed into this one, because calls of one kind are interchangeable and a
+ * skipped acquire-release pair can be done later.
  */
 export const mutexTurns: Decider = {
   name: 'mutex-turns',
@@ -51,7 +51,7 @@ function decide(calls: Calls, budget: Budget): Decision {
       if (isDone[returning] === 1) continue;
       if (turn !== kind[returning] && take() === -1)
         return misfit(returning, 'nobody could have changed the lock before');
-      take(); // what is open of this kind and returns first is the returning call itself
+      take(); // the open call of this kind that returns first is the returning call itself
     }
     return { kind: 'linearizable' };
   } finally {

@@ -2,12 +2,12 @@ import { type Calls, type Decider, noValue } from '../decider.ts';
 import type { Word } from '../family.ts';
 import type { Action } from '../general/model-calls.ts';
 
-/** An action of the unique-ids model as a word: `a` is the id, `noValue` where nobody knows it. */
+/** An action of the unique-ids model as a word: `a` is the id, or `noValue` if it is unknown. */
 export function idWord({ output }: Action): Word {
   return { kind: 0, about: output ?? null };
 }
 
-/** Ids, of which any order is legal as long as none is handed out twice. */
+/** Decides id generators: any order is legal as long as no id is returned twice. */
 export const distinctIds: Decider = {
   name: 'distinct-ids',
   complexity: 'O(n)',

@@ -1,24 +1,24 @@
 import type { Budget } from '../budget.ts';
 
-/** Entries live in chunks that are never moved, so that growing never holds the old and the new at once. */
+/** Entries live in chunks that never move, so growing never holds both an old and a new copy. */
 const chunkBits = 16;
 const chunkLength = 1 << chunkBits;
 const firstChunkLength = 1 << 10;
 
-/** What became of a configuration: `new` is remembered from then on; `full`: no room was left to do so. */
+/** The result of adding a configuration. `new`: it is now stored; `full`: there was no room for it. */
 export type Remembered = 'new' | 'known' | 'full';
 
 /**
- * The configurations that a search has been in, each a few whole numbers: an arena behind a table with open addressing.
- * Every byte is accounted to the budget. An entry is compared in full, never by its hash alone.
+ * The configurations that a search has visited, each a few integers, stored in an arena with an open-addressing hash
+ * table. Every byte is charged to the budget. Entries are compared in full, never by hash alone.
  */
 export class ConfigurationMemory {
   readonly #budget: Budget;
   readonly #chunks: Int32Array<ArrayBuffer>[] = [];
-  /** Where the next entry goes: the chunk's number and the place in it, as one number. */
+  /** Where the next entry goes: the chunk number and the offset, packed into one number. */
   #end = 0;
   #entryCount = 0;
-  /** Per slot: where the entry is, + 1; 0: the slot is free. */
+  /** Per slot: the entry's location + 1, or 0 if the slot is free. */
   #table: Int32Array<ArrayBuffer> = new Int32Array(1 << 8);
   #heldBytes = 0;
 
@@ -50,7 +50,7 @@ export class ConfigurationMemory {
     return 'new';
   }
 
-  /** Gives back to the budget what was accounted. */
+  /** Returns the reserved memory to the budget. */
   release(): void {
     this.#budget.release(this.#heldBytes);
     this.#heldBytes = 0;
@@ -64,7 +64,7 @@ export class ConfigurationMemory {
     return true;
   }
 
-  /** Where an entry of `length` numbers may go, in a new chunk where the last has no room; -1: nowhere. */
+  /** A location for an entry of `length` numbers, in a new chunk if the last one is full; -1 if there is no room. */
   #room(length: number): number {
     const last = this.#chunks.at(-1);
     const offset = this.#end - ((this.#chunks.length - 1) << chunkBits);
@@ -100,7 +100,7 @@ export class ConfigurationMemory {
   }
 }
 
-/** FNV's loop over whole words, finished as MurmurHash3 finishes. */
+/** An FNV-style loop over whole words, with a MurmurHash3-style finalizer. */
 function hashOf(words: Int32Array, length: number): number {
   let hash = length;
   for (let i = 0; i < length; i++) {

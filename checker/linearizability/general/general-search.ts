@@ -11,7 +11,7 @@ const stepsBetweenClockReadings = 4096;
 /** How much of the longest linearized prefix is kept for the explanation. */
 const lastKept = 64;
 
-/** Names the general search to people. */
+/** The description of the general search, for display. */
 export const generalSearchFacts = {
   name: 'search',
   complexity: 'exponential in the number of clients at worst, linear in the number of operations',
@@ -19,16 +19,16 @@ export const generalSearchFacts = {
 } as const;
 
 /**
- * Decides for any model: goes from return to return and linearizes calls only when a return cannot pass without (Lowe's
- * just-in-time linearization, depth first), remembering every configuration it has been in: the return that is next, the
- * state, and which of the open calls are linearized. Three orders are never tried, because another one does as well:
- * - what only observes is linearized as soon as it holds;
+ * Decides any model. Goes from return to return and linearizes calls only when a return requires it (Lowe's
+ * just-in-time linearization, depth-first). Caches every visited configuration: the next return, the state, and which
+ * open calls are linearized. Three rules skip orders for which another order is just as good:
+ * - a read-only call is linearized as soon as it is legal;
  * - of two open calls with the same action the one that returns first goes first;
- * - of optional calls with the same action the first invoked goes first, and none goes before an open required one.
- * Once every required call has returned the history is linearizable: optional ones need not have happened.
+ * - among optional calls with the same action, the first invoked goes first, and none goes before an open required one.
+ * Once every required call has returned, the history is linearizable: optional calls need not have happened.
  */
 export function generalSearch(calls: Calls, model: AnyModel, actions: readonly Action[], budget: Budget): Decision {
-  const bytes = 15 * 4 * calls.size; // columns of PendingCalls and of the search, which no growth follows
+  const bytes = 15 * 4 * calls.size; // the fixed-size columns of PendingCalls and of the search
   if (!budget.reserve(bytes)) return { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
   const search = new GeneralSearch(calls, model, actions, budget);
   try {
@@ -52,17 +52,17 @@ class GeneralSearch {
   readonly #isObserver: Uint8Array;
   /** Per optional call the one before it with the same action; -1: none. */
   readonly #sameBefore: Int32Array;
-  /** Who has each slot at the present return. */
+  /** The call in each slot at the current return. */
   readonly #occupant: Int32Array;
   readonly #isDone: Uint8Array;
   readonly #isUsed: Uint8Array;
-  /** What was done, in order: a required call n as n, an optional one as returnCount + n, a passed return as -1. */
+  /** The moves so far, in order: n for required call n, returnCount + n for optional call n, -1 for a passed return. */
   readonly #trail: Int32Array;
   #trailLength = 0;
   #called = 0;
   #return = 0;
   #state: number;
-  /** Per choice: how long the trail was, the state, the return, and which candidate is next. */
+  /** Per choice point: the trail length, the state, the return, and the next candidate. */
   readonly #frames: Int32Array;
   readonly #words: Int32Array;
   #farthest = 0;
@@ -124,7 +124,7 @@ class GeneralSearch {
     this.#memory.release();
   }
 
-  /** The call whose return no order survives, the last calls of the longest order up to it, and what else was open. */
+  /** The call whose return no order gets past, the last calls of the longest order up to it, and the other open calls. */
   #misfit(): Decision {
     const { required, returns, requiredBefore, returnOf } = this.#pending;
     const returning = required[returns[this.#farthest] ?? 0] ?? 0;
@@ -143,7 +143,7 @@ class GeneralSearch {
     if (this.#return > this.#farthest) this.#note();
   }
 
-  /** Keeps the end of the trail when it reaches farther than any before; only where the search turns round or pauses. */
+  /** Saves the end of the trail if it is the farthest so far. Called only where the search backtracks or pauses. */
   #note(): void {
     if (this.#return < this.#farthest || (this.#return === this.#farthest && this.#farthestTrail.length > 0)) return;
     this.#farthest = this.#return;
@@ -177,7 +177,7 @@ class GeneralSearch {
       const optional = candidate - this.#returnCount;
       const before = this.#sameBefore[optional] ?? -1;
       if (this.#isUsed[optional] === 1 || (before >= 0 && this.#isUsed[before] === 0)) return false;
-    } else if (!this.#isOpen(candidate) || this.#isObserver[action] === 1) return false; // it would have gone by itself
+    } else if (!this.#isOpen(candidate) || this.#isObserver[action] === 1) return false; // `#settle` would have linearized it
     const next = this.#states.step(this.#state, action);
     if (next === noState || (isOptional && next === this.#state)) return false;
     return !this.#isTwinUrgent(candidate, action);
@@ -214,7 +214,7 @@ class GeneralSearch {
     this.#trail[this.#trailLength++] = candidate;
   }
 
-  /** Linearizes what only observes and holds, and passes returns, until a choice is to be made. */
+  /** Linearizes legal read-only calls and passes returns until there is a choice to make. */
   #settle(): void {
     for (;;) {
       this.#observe();
@@ -234,7 +234,7 @@ class GeneralSearch {
     }
   }
 
-  /** Lets the calls into their slots that are invoked before the next return. */
+  /** Puts the calls that are invoked before the next return into their slots. */
   #admit(): void {
     const before = this.#pending.requiredBefore[this.#return] ?? this.#called;
     for (; this.#called < before; this.#called++) this.#occupant[this.#pending.slot[this.#called] ?? 0] = this.#called;
@@ -260,7 +260,7 @@ class GeneralSearch {
     this.#state = this.#frames[frame + 1] ?? 0;
   }
 
-  /** Writes the present configuration into `#words`; how many they are. */
+  /** Writes the current configuration into `#words` and returns the number of words. */
   #configuration(): number {
     const { width } = this.#pending;
     const words = this.#words.fill(0);

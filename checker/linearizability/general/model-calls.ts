@@ -4,19 +4,19 @@ import { attemptOf } from '../attempt-of.ts';
 import { type Calls, noValue } from '../decider.ts';
 import { parsedAttempt } from '../parsed-attempt.ts';
 
-/** An operation in the words of a model. Equal operations are one action, whoever did them and whenever. */
+/** An operation as parsed by a model. Equal operations are one action, regardless of process and time. */
 export type Action = Readonly<{ input: unknown; output: unknown; observes: boolean }>;
 
-/** The calls of one part, in which `a` is the place of the call's action in `actions`. */
+/** The calls of one part, where `a` is the index of the call's action in `actions`. */
 export type ModelCalls = Readonly<{ calls: Calls; actions: readonly Action[] }>;
 
-/** Of a row while it is turned into an action: the texts, the objects, the columns of its call. */
+/** Memory per row while it is converted to an action: strings, objects and the columns of its call. */
 export const modelCallsBytesPerRow = 160;
 
 /**
- * The operations of `rows` that may have had an effect or have told something. Left out: `fail` where the model does not
- * hear it, and what only observes and did not return, because nobody knows what it saw.
- * @throws ModelError when an operation is not one of the model's
+ * The operations of `rows` that may have had an effect or observed something. Omits `fail` operations that the model
+ * ignores, and read-only operations that did not return, because their result is unknown.
+ * @throws ModelError if the model does not support an operation
  */
 export function modelCalls(table: OperationTable, rows: Int32Array, model: AnyModel): ModelCalls {
   const places = new Map<string, number>();
@@ -46,7 +46,7 @@ export function modelCalls(table: OperationTable, rows: Int32Array, model: AnyMo
       a: Int32Array.from(actionOf),
       b: new Int32Array(size).fill(noValue),
       call: row.map((each) => table.call[each] ?? 0),
-      // Of a failure that is heard the answer came back: it happened before its completion, whatever `type` says.
+      // A failure that the model counts did get a response, so it happened before its completion, whatever `type` says.
       ret: row.map((each) => table.ret[each] ?? neverReturned),
       valueCount: actions.length,
       initial: noValue,

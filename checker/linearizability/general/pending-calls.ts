@@ -2,12 +2,12 @@ import { neverReturned } from '../../history/operation-table.ts';
 import type { Calls } from '../decider.ts';
 
 /**
- * Which calls are open at which return. Calls that returned (required) and those whose outcome is unknown (optional) are
- * numbered apart, both in the order of their invocations. Each required call has a slot that no other call has while it
- * is open, so that as many bits as there are clients tell which of the open calls are linearized.
+ * Which calls are open at each return. Calls that returned (required) and calls with unknown outcome (optional) are
+ * numbered separately, both in invocation order. Each required call has an exclusive slot while it is open, so one bit
+ * per client is enough to record which open calls are linearized.
  */
 export type PendingCalls = Readonly<{
-  /** The calls behind the required and the optional ones. */
+  /** The call numbers of the required and the optional calls. */
   required: Int32Array;
   optional: Int32Array;
   /** Required calls in the order of their returns. */
@@ -15,7 +15,7 @@ export type PendingCalls = Readonly<{
   /** Per return, how many required and how many optional calls were invoked before it. */
   requiredBefore: Int32Array;
   optionalBefore: Int32Array;
-  /** Per required call: its slot, its place in `returns`, and who had the slot before it (-1: nobody). */
+  /** Per required call: its slot, its index in `returns`, and the slot's previous call (-1: none). */
   slot: Int32Array;
   returnOf: Int32Array;
   previous: Int32Array;

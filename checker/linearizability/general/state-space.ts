@@ -5,13 +5,13 @@ import type { Action } from './model-calls.ts';
 /** No state: the action is not legal there. */
 export const noState = -1;
 
-/** What a state costs, roughly: objects, headers, entries in the map and the list; and per character of its key. */
+/** Approximate memory per state (objects, headers, map and list entries), and per character of its key. */
 const bytesPerState = 320;
 const bytesPerCharacter = 8;
 
 /**
- * The states of a model as small numbers, in the order in which they are met, and the steps between them: each is asked
- * of the model once and then looked up in a table with open addressing, by state and action.
+ * Numbers the states of a model in the order they are first seen, and caches the steps between them. Each step is
+ * computed by the model once, then looked up by state and action in an open-addressing hash table.
  */
 export class StateSpace {
   readonly #model: AnyModel;
@@ -23,11 +23,11 @@ export class StateSpace {
   /** Per slot: state, action, next state + 2 (0: the slot is free). */
   #steps: Int32Array<ArrayBuffer> = new Int32Array(3 << 6);
   #stepCount = 0;
-  /** What ran out: there was no room to remember a state or a step, or no time to ask. What came after is worthless. */
+  /** The limit that was reached while storing a state or step, or calling the model. Later results are meaningless. */
   limit: Limit | null = null;
   readonly #done: () => number;
 
-  /** `done`: how many operations are in order at best, for those who wait while the model is slow. */
+  /** `done` gives the length of the longest linearized prefix, to report progress while the model is slow. */
   constructor(model: AnyModel, actions: readonly Action[], budget: Budget, done: () => number = () => 0) {
     this.#model = model;
     this.#actions = actions;
@@ -40,7 +40,7 @@ export class StateSpace {
     return this.#idOf(this.#model.initial);
   }
 
-  /** The state after `action`; `noState` when it is not legal in `state`, or when something ran out. */
+  /** The state after `action`; `noState` if it is illegal in `state` or a limit was reached. */
   step(state: number, action: number): number {
     const steps = this.#steps;
     const mask = steps.length / 3 - 1;
@@ -63,13 +63,13 @@ export class StateSpace {
     return this.#states[id] ?? this.#model.initial;
   }
 
-  /** Gives back to the budget what was accounted. */
+  /** Returns the reserved memory to the budget. */
   release(): void {
     this.#budget.release(this.#heldBytes);
     this.#heldBytes = 0;
   }
 
-  /** A step may take as long as its author likes, so that the clock is read after each: cheap beside any step. */
+  /** A model's step may take arbitrarily long, so the clock is read after each one. That is cheap compared with a step. */
   #ask(state: number, action: number): number {
     const { input, output } = this.#actions[action] ?? {};
     const next = this.#model.step(this.stateOf(state), input, output);

@@ -3,7 +3,7 @@ import type { Budget } from '../budget.ts';
 /** How many words of each kind a configuration has. */
 export type ConfigurationLayout = Readonly<{ slotWords: number; classCount: number }>;
 
-/** In front of each configuration in the arena: its event, the next of its list, its state. */
+/** The header of each configuration in the arena: its event, the next record in its list, and its state. */
 const eventAt = 0;
 const nextAt = 1;
 const stateAt = 2;
@@ -11,10 +11,10 @@ const headerWords = 3;
 const noRecord = -1;
 
 /**
- * All configurations met so far, but those that a better one makes needless, in one array. Of two at the same event and
- * with the same state the better one owes nothing that the other does not owe, has available all that the other has, and
- * has used up no more crashed calls of any class: whatever the other can become, it can become, too. So a search that
- * remembers the better ones needs no others. Lists by event and state hang on a table with open addressing.
+ * All configurations seen so far, except dominated ones, in one array. Given the same event and state, one
+ * configuration dominates another if it owes nothing that the other does not, has everything available that the other
+ * has, and has used no more crashed calls of any class. It can then reach whatever the other can, so the search only
+ * needs to keep the dominating ones. An open-addressing hash table holds one list per event and state.
  */
 export class Configurations {
   readonly #slotWords: number;
@@ -32,7 +32,7 @@ export class Configurations {
     this.#budget = budget;
   }
 
-  /** Words of a configuration: what it owes, what it has available, and how many of each class it has used up. */
+  /** The number of words in a configuration: owed slots, available slots, and the used count of each class. */
   get words(): number {
     return this.#words;
   }
@@ -41,7 +41,7 @@ export class Configurations {
     this.#budget.release(this.#arena.byteLength + this.#heads.byteLength);
   }
 
-  /** Remembers a configuration, unless one as good as it is known, or there is no room for it. */
+  /** Stores a configuration, unless one at least as good is known or there is no room. */
   add(event: number, state: number, words: Int32Array): 'new' | 'known' | 'full' {
     if (!this.#makeRoom()) return 'full';
     const arena = this.#arena;
@@ -70,10 +70,10 @@ export class Configurations {
     return 'new';
   }
 
-  /** The states of what was remembered at `event`. O(of all that is remembered). */
+  /** The states of the configurations stored at `event`. Linear in all stored configurations. */
   statesAt(event: number): ReadonlySet<number> {
     const states = new Set<number>();
-    // A record that made room for a better one, and was not used again, has the state that the better one has, too.
+    // A record that was freed for a better one and not reused has the same state as the better one.
     for (let record = 0; record < this.#used; record += headerWords + this.#words) {
       if (this.#arena[record + eventAt] === event) states.add(this.#arena[record + stateAt] ?? 0);
     }
@@ -128,7 +128,7 @@ export class Configurations {
     return record;
   }
 
-  /** Room for one more configuration in both arrays. */
+  /** Ensures that both arrays have room for one more configuration. */
   #makeRoom(): boolean {
     if (this.#used + headerWords + this.#words > this.#arena.length) {
       const grown = this.#grown(this.#arena, Math.max(512, 2 * this.#arena.length, headerWords + this.#words));
@@ -149,7 +149,7 @@ export class Configurations {
     return true;
   }
 
-  /** A longer array in place of `old`; null when the budget has no room for it beside the old one. */
+  /** Allocates a longer array to replace `old`; null if the budget cannot hold both. */
   #grown(old: Int32Array, length: number): Int32Array<ArrayBuffer> | null {
     if (!this.#budget.reserve(4 * length)) return null;
     this.#budget.release(old.byteLength);

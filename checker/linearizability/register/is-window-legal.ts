@@ -6,8 +6,8 @@ import { startOfWindow } from './search-start.ts';
 import { timeline } from './timeline.ts';
 
 /**
- * Whether the last events of a history have a legal order from `startOfWindow` on, which must be if the whole history has
- * one. For tests and fuzzing: `justInTime` tries windows only where it is stuck. `lastEvents`: how many, up to all.
+ * Whether the last `lastEvents` events of a history (up to all) have a legal order from `startOfWindow`. They must if
+ * the whole history has one. Meant for tests and fuzzing, since `justInTime` tries windows only when it is stuck.
  */
 export function isWindowLegal(calls: Calls, lastEvents: number): boolean {
   const line = timeline(calls);

@@ -7,23 +7,23 @@ import { type Timeline, timeline, timelineBytes } from './timeline.ts';
 import { WindowedSearch, type WindowOptions } from './windowed-search.ts';
 
 /**
- * Any history of a register: a depth-first search that goes along the events and linearizes something only when a call
- * returns that is still owed (Lowe's just-in-time linearization), with what registers allow beside:
+ * Decides any register history. A depth-first search follows the events and linearizes calls only when a call that is
+ * still owed returns (Lowe's just-in-time linearization), with these register-specific optimizations:
  *
- * - A pending read, or failed cas, that holds in the present state is linearized at once.
+ * - A pending read or failed cas that is legal in the current state is linearized immediately.
  * - A blind write hides any other that comes right before it. So when one is linearized, all pending writes are no longer
  *   owed; they remain available, to be seen later, until they return.
- * - Nobody is served by a write whose value no pending call wants, except when it returns: later will do as well.
- * - Of equal pending calls the one that returns first is taken; crashed ones are counted by class.
+ * - A write whose value no pending call wants is not linearized until it returns, because later is just as good.
+ * - Among equal pending calls, the one that returns first is chosen; crashed calls are counted by class.
  * - A configuration is dropped when a better one is known (see `Configurations`).
- * - Where the search is stuck, a few events alone may show that there is no order (see `WindowedSearch`).
+ * - When the search is stuck, a few events alone may prove that there is no order (see `WindowedSearch`).
  */
 export const justInTime: Decider = justInTimeWith({ patience: 1_024, share: 1 / 16, stepsPerEvent: 8 });
 
-/** When what is tried. The verdict does not depend on it. */
+/** Controls when each strategy is tried. The verdict does not depend on it. */
 export type Patience = WindowOptions & Readonly<{ stepsPerEvent: number }>;
 
-/** The decider with other limits, for tests: small histories never come to those of `justInTime`. */
+/** The decider with custom limits, for tests: small histories never reach the limits of `justInTime`. */
 export function justInTimeWith(limits: Patience): Decider {
   return {
     name: 'just-in-time',
@@ -34,7 +34,7 @@ export function justInTimeWith(limits: Patience): Decider {
 }
 
 function decide(calls: Calls, budget: Budget, limits: Patience): Decision {
-  // What is left of the calls, and their timeline.
+  // Memory for the needed calls and their timeline.
   const bytes = 27 * calls.size + timelineBytes(calls.size);
   if (!budget.reserve(bytes)) return noRoom;
   const line = timeline(neededCalls(calls));
@@ -45,7 +45,7 @@ function decide(calls: Calls, budget: Budget, limits: Patience): Decision {
   return decision.kind === 'not-linearizable' ? inCalls(decision, line.calls, calls) : decision;
 }
 
-/** The decision with numbers of `calls` in place of those among the `needed`. */
+/** The decision with numbers in `needed` replaced by numbers in `calls`. */
 function inCalls(decision: Decision & { kind: 'not-linearizable' }, needed: Calls, calls: Calls): Decision {
   return { ...decision, conflict: (decision.conflict ?? []).map((i) => calls.row.indexOf(needed.row[i] ?? -1)) };
 }
@@ -53,9 +53,10 @@ function inCalls(decision: Decision & { kind: 'not-linearizable' }, needed: Call
 const noRoom: Decision = { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
 
 /**
- * Most histories that have a legal order show it within a few steps an event (`stepsPerEvent`). Where that does not come, a search is tried
- * in which crashed calls may take effect any number of times: it has far fewer configurations, and what is illegal even so
- * is illegal. If it finds an order, only the whole search can tell, and is taken up again.
+ * If a history has a legal order, it is usually found within a few steps per event (`stepsPerEvent`). Otherwise a
+ * relaxed search runs, in which crashed calls may take effect any number of times. It has far fewer configurations, and
+ * a history that it rejects is really illegal. If it finds an order, only the exact search can decide, so that one
+ * resumes.
  */
 function searched(line: Timeline, budget: Budget, { stepsPerEvent, ...windows }: Patience): Decision {
   const moves = new RegisterMoves(line);

@@ -3,9 +3,9 @@ import { type Calls, noValue } from '../decider.ts';
 import { registerKind } from './register-calls.ts';
 
 /**
- * `calls` without the crashed ones whose value nobody needs: no read that was answered, no cas that succeeded, and no
- * crashed cas that is needed itself. They need not have happened: take one out of a legal order, and the next change
- * comes before anybody looks. A failed cas may look for any change, so with one among them all calls stay. O(n).
+ * `calls` without the crashed calls whose value is not needed by any answered read, successful cas or needed crashed
+ * cas. Those calls need not have happened: if one is removed from a legal order, the next change comes before any read.
+ * A failed cas may depend on any change, so if there is one, all calls are kept. O(n).
  */
 export function neededCalls(calls: Calls): Calls {
   const { size, kind, a, b, ret, valueCount } = calls;
@@ -48,7 +48,7 @@ export function neededCalls(calls: Calls): Calls {
   return keptCount === size ? calls : selectCalls(calls, isNeeded, keptCount);
 }
 
-/** Those of `calls` whose mark in `isSelected` is 1, `count` in all, in the same order and with the same values. */
+/** The `count` calls marked 1 in `isSelected`, with the same order and values. */
 export function selectCalls(calls: Calls, isSelected: Uint8Array, count: number): Calls {
   const selected: Calls = {
     ...calls,

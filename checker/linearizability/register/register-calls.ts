@@ -3,8 +3,8 @@ import { ModelError } from '../../models/model.ts';
 import { type Calls, noValue } from '../decider.ts';
 
 /**
- * What stands in `kind` of the calls on a register. `a` is the value that is read, written, expected by the cas, or not
- * found by the failed cas; `b` the value that a cas leaves.
+ * The `kind` codes for calls on a register. `a` is the value that is read, written, expected by a cas, or not found by
+ * a failed cas; `b` is the value that a cas writes.
  */
 export const registerKind: Readonly<{ read: 0; write: 1; cas: 2; failedCas: 3 }> = {
   read: 0,
@@ -13,33 +13,33 @@ export const registerKind: Readonly<{ read: 0; write: 1; cas: 2; failedCas: 3 }>
   failedCas: 3,
 };
 
-/** Where register models differ. */
+/** The ways in which register models differ. */
 export type RegisterRules = Readonly<{
-  /** What the register holds at first. Default: null. */
+  /** The initial value. Default: null. */
   initial?: string | number | boolean | null;
-  /** Whether a cas that failed saw another value than it expected, or says nothing. Default: nothing. */
+  /** Whether a failed cas means that it saw a different value, or gives no information (the default). */
   failedCas?: 'saw another value' | 'says nothing';
-  /** Whether a read that answers null saw null, or says nothing (as in Knossos). Default: it saw null. */
+  /** Whether a read that returns null really saw null (the default), or gives no information (as in Knossos). */
   nullRead?: 'saw null' | 'says nothing';
 }>;
 
 /** A table's operations as calls on registers, with the values numbered once for all parts. */
 export type RegisterColumns = Readonly<{
   /**
-   * What is known of a row stands together, in four numbers: the rows of a part lie far from each other, and the time goes
-   * into fetching them. First `a` and `kind` as 4 * a + kind, or `nothing`; then `b`, `call` and `ret`, all as in `Calls`
-   * but with the numbers of values in the whole table.
+   * Four adjacent numbers per row, because the rows of a part are scattered and memory fetches dominate the time. First
+   * `4 * a + kind` (or `nothing`), then `b`, `call` and `ret`. These are as in `Calls`, but values are numbered across
+   * the whole table.
    */
   rows: Int32Array;
   initial: number;
-  /** The numbers of values in the part at hand. */
+  /** The value numbers within the current part. */
   numbersInPart: NumbersInPart;
 }>;
 
-/** Of a row: in the columns of the table 16 bytes, in those of the part 21, and up to 16 to find equal values. */
+/** Per row: 16 bytes in the table's columns, 21 in the part's columns, and up to 16 to find equal values. */
 export const registerBytesPerRow = 53;
 
-/** In `rows` of `RegisterColumns`: it had no effect and told nothing. */
+/** Marks an operation in `RegisterColumns.rows` that had no effect and observed nothing. */
 const nothing = -1;
 
 const ok = endings.indexOf('ok');
@@ -48,7 +48,7 @@ const fail = endings.indexOf('fail');
 /**
  * Reads the operations of `table` as those of registers. Left out: failed operations, reads without an answer, and
  * crashed cas that would change nothing. A cas from a value to itself is a read. O(n).
- * @throws ModelError when an operation is neither `read`, nor `write`, nor `cas` of a pair
+ * @throws ModelError if an operation is not a `read`, a `write` or a `cas` of a pair
  */
 export function registerColumns(table: OperationTable, rules: RegisterRules = {}): RegisterColumns {
   const { size, functions, f, type, input, output, call, ret } = table;
@@ -133,9 +133,9 @@ export function registerCalls(columns: RegisterColumns, rows: Int32Array): Calls
   };
 }
 
-/** Numbers the values of each part from 0, as they are met. */
+/** Numbers the values of each part from 0, in order of first appearance. */
 class NumbersInPart {
-  /** Over the values of the table: the number last given, counted through all parts, so that none has to be taken back. */
+  /** Per table value, the number last assigned. Numbers keep counting across parts, so the array never needs a reset. */
   readonly #given: Int32Array;
   #givenBefore = 0;
   #count = 0;
@@ -162,13 +162,13 @@ class NumbersInPart {
   }
 }
 
-/** Gives one number to equal values: the place in the table, or one after those for values that stand only in pairs. */
+/** Numbers values by their index in the table. Values that occur only in cas pairs get the numbers after those. */
 class ValueNumbers {
   /** Small whole numbers are by far the most frequent values, and an array finds them several times faster than a map. */
   readonly #ofSmall: Int32Array;
   readonly #ofOthers = new Map<unknown, number>();
   readonly #values: readonly unknown[];
-  /** By their JSON; made when the first is asked for, because nearly no register holds arrays or objects. */
+  /** Keyed by JSON. Built lazily, because registers rarely hold arrays or objects. */
   #ofObjects: Map<string, number> | null = null;
   count: number;
 

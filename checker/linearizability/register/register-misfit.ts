@@ -4,9 +4,9 @@ import { registerKind } from './register-calls.ts';
 import type { Timeline } from './timeline.ts';
 
 /**
- * The verdict when no order survives the return at `event`, where the register could only hold one of `states`. In the
- * way of the call that returns stand the last makers of each of these values, and of the one that it found; and whatever
- * ran at the same time, which might have made that value. Calls are named by their number in the timeline. O(n).
+ * The decision when no order gets past the return at `event`, where the register could only hold one of `states`. The
+ * returning call conflicts with the last producer of each of these values and of the value it saw, and with all
+ * concurrent changes, which might have produced that value. Calls are identified by their number in the timeline. O(n).
  */
 export function registerMisfit(
   { calls, events }: Timeline,

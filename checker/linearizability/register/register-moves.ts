@@ -3,8 +3,8 @@ import type { Timeline } from './timeline.ts';
 import { TimelineCursor, timelineCursorBytes } from './timeline-cursor.ts';
 
 /**
- * Makes `value` present by the call in a slot (from 0) or by a crashed one (-1 - class); or passes the return of the call
- * in a slot, which need not take effect any more. The lower the score the more is promised.
+ * A move either writes `value`, using the call in a slot (from 0) or a crashed call (-1 - class), or passes the return
+ * of a call in a slot that no longer has to take effect. A lower score is more promising.
  */
 export type Move = { isCas: boolean; isPass: boolean; place: number; value: number; score: number };
 
@@ -14,23 +14,23 @@ export function registerMovesBytes(line: Timeline): number {
 }
 
 /**
- * What may be linearized before a return that asks for something, and what becomes of a configuration by that. The
- * searches along one timeline share it, one after the other, as it holds nothing but marks of the present step.
+ * Generates the moves that are possible before a return that requires a choice, and applies them to a configuration.
+ * Searches on the same timeline share one instance sequentially, since it only holds marks for the current step.
  */
 export class RegisterMoves {
   readonly #timeline: Timeline;
   readonly #cursor: TimelineCursor;
-  /** Over values: marks of the present step, instead of sets that would have to be emptied. */
+  /** Per value: marks for the current step, instead of sets that would have to be cleared. */
   readonly #wantedAt: Int32Array;
   readonly #writeAt: Int32Array;
   readonly #bestWrite: Int32Array;
-  /** Over values, first of cas that need not take effect any more, then of those that are owed. */
+  /** Per value: first for cas calls that no longer have to take effect, then for those that are owed. */
   readonly #casAt: Int32Array;
   readonly #bestCas: Int32Array;
   readonly #next: Int32Array;
   #moves: Move[] = [];
   #step = 0;
-  /** The configuration at hand, and its state. */
+  /** The current configuration and its state. */
   #now: Int32Array;
   #state = 0;
   #isCrashReusable = false;
@@ -48,14 +48,14 @@ export class RegisterMoves {
     this.#now = this.#next;
   }
 
-  /** How often moves were asked for. */
+  /** The number of times that moves were generated. */
   get steps(): number {
     return this.#step;
   }
 
   /**
-   * The moves of the configuration `now` before the return at `event`, the most promising last. `after` tells what becomes
-   * of the configuration, as long as `now` stays what it is; the array is made anew at the next step.
+   * The moves from configuration `now` before the return at `event`, the most promising last. `after` gives the
+   * resulting configuration as long as `now` is unchanged. The next step overwrites the returned array.
    */
   before(event: number, state: number, now: Int32Array, isCrashReusable: boolean): readonly Move[] {
     const { events, place, calls } = this.#timeline;
@@ -73,7 +73,7 @@ export class RegisterMoves {
     if (((now[slot >>> 5] ?? 0) & (1 << (slot & 31))) === 0) {
       this.#moves.push({ isCas: false, isPass: true, place: slot, value: state, score: 0 });
     }
-    // Mostly there is nothing to choose from.
+    // Usually there is only one move.
     if (this.#moves.length === 1) return this.#moves;
     for (const move of this.#moves) {
       const isLeft = ((this.after(move)[slot >>> 5] ?? 0) >>> (slot & 31)) & 1;
@@ -83,7 +83,7 @@ export class RegisterMoves {
     return this.#moves;
   }
 
-  /** What becomes of the configuration at hand; valid until the next call. */
+  /** The configuration that results from a move; valid until the next call. */
   after({ isCas, isPass, place, value }: Move): Int32Array {
     const { slotWords } = this.#timeline;
     const { writes, failedCas, readsOf, failedCasOf } = this.#cursor;
@@ -156,7 +156,7 @@ export class RegisterMoves {
           this.#moves.push({ isCas: true, isPass: false, place: slot, value, score: 0 });
       }
     }
-    // A failed cas that has only seen its own value yet wants any other.
+    // A failed cas that has so far seen only its expected value wants any other value.
     const isAnyWanted = this.#isAnyOwed(this.#cursor.failedCas);
     for (let one = 0; one < classNeeds.length; one++) {
       const value = classLeaves[one] ?? 0;
@@ -167,13 +167,13 @@ export class RegisterMoves {
     }
   }
 
-  /** `returning`: the slot of the write that returns; -1: it is no write. */
+  /** `returning` is the slot of the returning write, or -1 if the returning call is not a write. */
   #findWrites(returning: number): void {
     const { calls, slotWords, classNeeds, classLeaves } = this.#timeline;
     const { callIn, writes } = this.#cursor;
     const now = this.#now;
     const isAnyWanted = this.#isAnyOwed(this.#cursor.failedCas);
-    // A write of the very value that is there changes nothing, but hides those that are owed.
+    // A write of the current value changes nothing, but hides the owed writes.
     const isAnyOwed = this.#isAnyOwed(writes);
     for (let word = 0; word < slotWords; word++) {
       let bits = (now[slotWords + word] ?? 0) & (writes[word] ?? 0);
@@ -200,7 +200,7 @@ export class RegisterMoves {
     }
   }
 
-  /** Of the calls in slots with one place in the columns, keeps the one that returns first. */
+  /** Among the calls that share a column index, keeps the slot of the one that returns first. */
   #keepFirst(at: Int32Array, best: Int32Array, place: number, slot: number): void {
     const { ret } = this.#timeline.calls;
     const { callIn } = this.#cursor;
@@ -238,7 +238,7 @@ export class RegisterMoves {
   }
 }
 
-/** The highest score first; those that are equal stay as they are. There are few, and a call of `sort` takes longer. */
+/** A stable sort by descending score. There are few moves, so insertion sort is faster than calling `sort`. */
 function sortByScore(moves: Move[]): void {
   for (let sorted = 1; sorted < moves.length; sorted++) {
     const move = moves[sorted];

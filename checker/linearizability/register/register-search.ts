@@ -6,30 +6,30 @@ import { SearchStack } from './search-stack.ts';
 import type { SearchStart } from './search-start.ts';
 import type { Timeline } from './timeline.ts';
 
-/** What a search is about. */
+/** The parameters of a search. */
 export type SearchTask = Readonly<{
   start: SearchStart;
-  /** The event before which an order is enough. */
+  /** The search succeeds when it reaches this event. */
   end: number;
   /** Whether crashed calls may take effect any number of times. */
   isCrashReusable: boolean;
 }>;
 
-/** Of the steps of `RegisterMoves` that there will have been when a search is to pause. */
+/** When a search pauses, in steps of `RegisterMoves`. */
 export type SearchLimits = Readonly<{
   stepsMax: number;
-  /** So many without coming further along the events, too. */
+  /** It also pauses after this many steps without progress through the events. */
   patience: number;
 }>;
 
-/** How a search ended, or paused: then it can be taken up again. */
+/** How a search ended or paused. A paused search can be resumed. */
 export type SearchOutcome = 'order found' | 'no order' | 'stuck' | Limit;
 
 const stepsBetweenLooks = 4_096;
 
 /**
- * A depth-first search along the events that linearizes something only when a call returns that is still owed. Pending
- * reads and failed cas that hold are linearized at once; what else may be done `RegisterMoves` knows.
+ * A depth-first search along the events that linearizes calls only when a call that is still owed returns. Legal
+ * pending reads and failed cas calls are linearized immediately; `RegisterMoves` generates the other moves.
  */
 export class RegisterSearch {
   readonly #timeline: Timeline;
@@ -38,7 +38,7 @@ export class RegisterSearch {
   readonly #task: SearchTask;
   readonly #configurations: Configurations;
   readonly #stack: SearchStack;
-  /** The configuration at hand: owed slots, available slots, and how many of each class are used up. */
+  /** The current configuration: owed slots, available slots, and the used count of each class. */
   readonly #now: Int32Array;
   #state = 0;
   #isBegun = false;
@@ -59,7 +59,7 @@ export class RegisterSearch {
     this.#now = task.start.words.slice();
   }
 
-  /** Goes on until there is an order or none, or until a limit. */
+  /** Runs until it finds an order, proves that there is none, or reaches a limit. */
   run({ stepsMax, patience }: SearchLimits): SearchOutcome {
     const moves = this.#moves;
     if (!this.#isBegun && !this.#begin()) return 'memory';
@@ -84,7 +84,7 @@ export class RegisterSearch {
     }
   }
 
-  /** The event that no order passed yet: a return, if there is no order. */
+  /** The first event that no order has passed yet. It is a return if there is no order. */
   get furthest(): number {
     return this.#furthest;
   }
@@ -94,12 +94,12 @@ export class RegisterSearch {
     return this.#returned;
   }
 
-  /** What the register could hold there. */
+  /** The values that the register could hold at that event. */
   statesAtFurthest(): ReadonlySet<number> {
     return this.#configurations.statesAt(this.#furthest);
   }
 
-  /** Gives its memory back. It cannot be taken up again. */
+  /** Releases its memory. The search cannot be resumed afterwards. */
   release(): void {
     this.#configurations.release();
     this.#stack.release();
@@ -118,7 +118,7 @@ export class RegisterSearch {
     this.#furthestAtStep = this.#moves.steps;
   }
 
-  /** Goes on from `event` while there is nothing to choose; the event that asks for a choice, or the end. */
+  /** Advances from `event` while there is no choice. Returns the event that requires a choice, or the end. */
   #advance(event: number): number {
     const { events, place, calls, slotWords } = this.#timeline;
     const { kind, a } = calls;
@@ -143,7 +143,7 @@ export class RegisterSearch {
     return event;
   }
 
-  /** Pushes whatever may come next before the return at `event`, the most promising last; false: there is no room. */
+  /** Pushes all possible moves before the return at `event`, the most promising last. Returns false if there is no room. */
   #branch(event: number): boolean {
     for (const move of this.#moves.before(event, this.#state, this.#now, this.#task.isCrashReusable)) {
       if (!this.#stack.push(event, move.value, this.#moves.after(move))) return false;

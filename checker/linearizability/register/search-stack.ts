@@ -2,7 +2,7 @@ import type { Budget } from '../budget.ts';
 
 const wordsAtFirst = 512;
 
-/** Configurations still to be tried, each with its event and state, in one array that is accounted for. */
+/** The configurations still to try, each with its event and state, in one array charged to the budget. */
 export class SearchStack {
   readonly #words: number;
   readonly #budget: Budget;

@@ -2,11 +2,11 @@ import type { Calls } from '../decider.ts';
 import { registerKind } from './register-calls.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Where a search along a timeline begins: before an event, with one of some states, and one configuration for all. */
+/** The start of a search along a timeline: the next event, the possible states, and one configuration shared by all. */
 export type SearchStart = Readonly<{
   event: number;
   states: readonly number[];
-  /** What is owed and available, and how many of each class are used up, as `Configurations` has it. */
+  /** Owed slots, available slots and the used count of each class, in the layout of `Configurations`. */
   words: Int32Array;
 }>;
 
@@ -15,22 +15,23 @@ export function startOfHistory(line: Timeline): SearchStart {
   return { event: 0, states: [line.calls.initial], words: emptyWords(line) };
 }
 
-/** Bytes that `startOfWindow` needs beside what it returns. */
+/** Bytes that `startOfWindow` needs in addition to its result. */
 export function startOfWindowBytes({ calls, slotWords }: Timeline): number {
   return 4 * calls.valueCount + 4 * 64 * slotWords;
 }
 
 /**
- * A start before `event` from which whatever an order of the whole history can go on with there is possible, and more.
- * The register holds any value that may be there. Of the pending calls, all writes and cas are available, and nothing is
- * owed but reads and cas whose value cannot have been there since they were called. No crashed call was used.
+ * A start before `event` that over-approximates the history so far: it allows every continuation that an order of the
+ * whole history allows, and more. The register may hold any value that is possible there. All pending writes and cas
+ * calls are available. Only reads and cas calls whose value cannot have been present since their invocation are owed.
+ * No crashed call has been used.
  *
- * A value may be there at some time from a moment on if a call that makes it, invoked by now, returned no earlier than the
- * latest invocation among the changes that were over at that moment; else that change comes after all that made the value.
+ * A value may be present at or after a given moment if one of its producers, invoked by now, returned no earlier than
+ * the latest invocation of a change completed by that moment. Otherwise that change comes after all of its producers.
  *
- * Every configuration that a search from the beginning can have here owes no less, has no more available, and has used no
- * fewer crashed calls; so the one with its state among these is at least as good (see `Configurations`). Hence, if no
- * search from here survives some return, no order of the history does. O(n).
+ * Every configuration that a search from the beginning can reach here owes no less, has no more available, and has used
+ * no fewer crashed calls. So the start configuration with the same state is at least as good (see `Configurations`).
+ * Hence, if no search from here gets past some return, no order of the history does. O(n).
  */
 export function startOfWindow(line: Timeline, event: number): SearchStart {
   const { calls, place, slotWords } = line;
@@ -52,11 +53,11 @@ export function startOfWindow(line: Timeline, event: number): SearchStart {
   return { event, states, words };
 }
 
-/** What happened before an event; a change is *over* when it returned. */
+/** A summary of the history before an event. A change is *over* once it has returned. */
 type Before = Readonly<{
-  /** Over values: the latest return of a call that makes it, has it returned yet or not; -1: it was there at first, -2: none. */
+  /** Per value: the latest return of a call that produces it, even if still pending. -1: initial value; -2: no producer. */
   lastMade: Int32Array;
-  /** Over slots: the pending call, or -1; and the latest invocation of a change that was over when it was called. */
+  /** Per slot: the pending call (or -1), and the latest invocation of a change that was over when that call began. */
   pending: Int32Array;
   latestAtCall: Int32Array;
   /** The latest invocation of a change that is over; -1: none is. */

@@ -7,15 +7,15 @@ export function timelineCursorBytes({ slotWords, classNeeds, calls }: Timeline):
 }
 
 /**
- * What is pending between two events of a timeline. The search jumps to and fro; since it mostly goes on by one event,
- * or back by a few, the sets are kept up to date on the way. Sets are `slotWords` words; for sets by value, those of
- * value v begin at v * slotWords.
+ * The calls that are pending between two events of a timeline. The search jumps back and forth, but usually forward by
+ * one event or back by a few, so the sets are updated incrementally. A set is `slotWords` words; in per-value arrays,
+ * the set for value v begins at v * slotWords.
  */
 export class TimelineCursor {
   readonly #timeline: Timeline;
   /** Events before this one have happened. */
   #event = 0;
-  /** Over slots: the pending call. */
+  /** The pending call in each slot. */
   readonly callIn: Int32Array;
   readonly writes: Int32Array;
   readonly failedCas: Int32Array;
@@ -23,7 +23,7 @@ export class TimelineCursor {
   readonly readsOf: Int32Array;
   readonly failedCasOf: Int32Array;
   readonly casFrom: Int32Array;
-  /** Over classes: how many of its crashed calls have been called. */
+  /** Per class: how many of its crashed calls have been invoked. */
   readonly crashed: Int32Array;
 
   constructor(timeline: Timeline) {
@@ -46,7 +46,7 @@ export class TimelineCursor {
     while (this.#event > event) this.#pass(events[--this.#event] ?? 0, false);
   }
 
-  /** A call forwards adds what a return forwards takes away; backwards it is the other way round. */
+  /** Going forwards, an invocation adds the call and a return removes it; going backwards, the reverse. */
   #pass(event: number, isForwards: boolean): void {
     const { calls, place, slotWords } = this.#timeline;
     const i = event >> 1;
@@ -60,7 +60,7 @@ export class TimelineCursor {
     const word = slot >>> 5;
     const bit = 1 << (slot & 31);
     const wordOfValue = (calls.a[i] ?? 0) * slotWords + word;
-    // Adding and taking away are the same: the bit changes.
+    // Adding and removing both toggle the bit.
     const kind = calls.kind[i];
     if (kind === registerKind.read) {
       this.readsOf[wordOfValue] = (this.readsOf[wordOfValue] ?? 0) ^ bit;

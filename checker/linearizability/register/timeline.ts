@@ -4,26 +4,26 @@ import { MinHeap } from '../min-heap.ts';
 import { registerKind } from './register-calls.ts';
 
 /**
- * Calls and returns one after the other. Each call that returned has a *slot* as long as it is pending, so that sets of
- * pending calls are a few words of bits. Crashed calls are pending for ever and interchangeable with their like: they
- * have a *class* (kind and values) instead.
+ * Invocations and returns in order. Each call that returned has a *slot* while it is pending, so sets of pending calls
+ * fit in a few words of bits. Crashed calls stay pending forever and equal ones are interchangeable, so they have a
+ * *class* (kind and values) instead.
  */
 export type Timeline = Readonly<{
   calls: Calls;
-  /** Twice the number of the call; one more for its return. */
+  /** `2 * call` for an invocation, `2 * call + 1` for its return. */
   events: Int32Array;
-  /** Over calls: the slot, or for crashed calls -1 - class. */
+  /** Per call: its slot, or -1 - class for a crashed call. */
   place: Int32Array;
-  /** Words of bits that hold all slots: the widest window of calls that overlap, in steps of 32. */
+  /** The number of 32-bit words needed for all slots, that is, for the largest number of overlapping calls. */
   slotWords: number;
   /** The greatest number of calls that returned and were pending at one time. */
   windowMax: number;
-  /** Over classes: the value that must be there (-1: any), and the one that is left. */
+  /** Per class: the value it requires (-1: any), and the value it writes. */
   classNeeds: Int32Array;
   classLeaves: Int32Array;
 }>;
 
-/** Bytes that `timeline` needs for so many calls: columns, and a heap of all of them at worst. */
+/** Bytes that `timeline` needs for `size` calls: its columns, and at worst a heap of all calls. */
 export function timelineBytes(size: number): number {
   return 20 * size;
 }

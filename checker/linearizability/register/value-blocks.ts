@@ -4,7 +4,10 @@ import { registerKind } from './register-calls.ts';
 import { nobody, theBeginning, type ValueUses } from './value-uses.ts';
 import type { ZoneViolation } from './zone-conflict.ts';
 
-/** The operations that stand next to each other in every legal order: those of a value, and of what cas made of it. */
+/**
+ * Blocks of operations that are adjacent in every legal order: those on one value and on the values derived from it by
+ * cas.
+ */
 export type ValueBlocks = Readonly<{
   count: number;
   /** The value with which the block begins. */
@@ -14,14 +17,14 @@ export type ValueBlocks = Readonly<{
   last: Int32Array;
 }>;
 
-/** Bytes that `valueBlocks` needs for so many values. */
+/** Bytes that `valueBlocks` needs for `valueCount` values. */
 export function valueBlocksBytes(valueCount: number): number {
   return 13 * valueCount;
 }
 
 /**
- * Walks along every block. Its levels (write, reads, cas, reads …) follow each other in every legal order, so none may
- * have returned before one of an earlier level was called; and a circle of cas has no beginning. O(n).
+ * Walks each block. Its levels (write, reads, cas, reads …) follow each other in every legal order, so no call may
+ * return before a call of an earlier level is invoked. A cycle of cas calls is illegal, because it has no start. O(n).
  */
 export function valueBlocks(calls: Calls, uses: ValueUses): ValueBlocks | ZoneViolation {
   const { call, ret, b, valueCount } = calls;
@@ -62,7 +65,7 @@ export function valueBlocks(calls: Calls, uses: ValueUses): ValueBlocks | ZoneVi
   return blocks;
 }
 
-/** Blocks begin with values that a write makes, or that are there at the beginning. */
+/** A block begins with a value that a write produces, or with the initial value. */
 function beginsBlock({ kind }: Calls, { maker }: ValueUses, value: number): boolean {
   const made = maker[value] ?? nobody;
   return made === theBeginning || (made !== nobody && kind[made] === registerKind.write);

@@ -2,29 +2,29 @@ import { neverReturned } from '../../history/operation-table.ts';
 import { type Calls, noValue } from '../decider.ts';
 import { registerKind } from './register-calls.ts';
 
-/** In `maker`: nobody makes the value; the register holds it at first. */
+/** Special entries in `maker`: the value has no producer, or it is the initial value. */
 export const nobody = -1;
 export const theBeginning = -2;
 
-/** Who uses each value of a register on which every value is made at most once. Columns over values. */
+/** The calls that use each value of a register on which every value is produced at most once. Indexed by value. */
 export type ValueUses = Readonly<{
-  /** The write or cas that makes the value, `theBeginning`, or `nobody`. */
+  /** The write or cas that produces the value, or `theBeginning`, or `nobody`. */
   maker: Int32Array;
-  /** The first cas that takes the value away; -1: none. */
+  /** The first cas that replaces the value; -1: none. */
   taker: Int32Array;
-  /** Another cas that takes the same value away; -1: there is none anywhere. */
+  /** A second cas that replaces the same value as another; -1 if no value has one. */
   secondTaker: number;
-  /** Over the reads of the value; where there are none: `neverReturned` and -1. */
+  /** The earliest return and the latest invocation among the value's reads; `neverReturned` and -1 if there are none. */
   firstReturn: Int32Array;
   lastCall: Int32Array;
 }>;
 
-/** Bytes that `valueUses` needs for so many values. */
+/** Bytes that `valueUses` needs for `valueCount` values. */
 export function valueUsesBytes(valueCount: number): number {
   return 16 * valueCount;
 }
 
-/** Who uses each value; a phrase that says why not, when a value is made twice or a cas failed. O(n). */
+/** Finds the uses of each value. Returns a reason to decline if a value is produced twice or a cas failed. O(n). */
 export function valueUses(calls: Calls): ValueUses | string {
   const { size, kind, a, b, call, ret, valueCount, initial } = calls;
   const maker = new Int32Array(valueCount).fill(nobody);

@@ -8,13 +8,13 @@ import type { Timeline } from './timeline.ts';
 
 /** When windows are tried. */
 export type WindowOptions = Readonly<{
-  /** After so many steps of a search without coming further; then after twice as many, and so on. */
+  /** The steps without progress before the first attempt. It doubles after each attempt. */
   patience: number;
-  /** The part of these steps that windows may take besides: from 0 to 1. */
+  /** The extra steps that windows may take, as a fraction (0 to 1) of those steps. */
   share: number;
 }>;
 
-/** Of what a `WindowedSearch` is made. */
+/** The parameters of a `WindowedSearch`. */
 export type WindowedSearchOptions = Readonly<{
   line: Timeline;
   moves: RegisterMoves;
@@ -27,21 +27,21 @@ export type WindowedSearchOptions = Readonly<{
 /** The first window before an event has one return, each further one four times as many. */
 const widening = 4;
 
-/** To begin windows at the end of a long history takes as long as so many steps: the events before are passed again. */
+/** Starting a window replays all earlier events. This many of them cost about as much as one search step. */
 const eventsPerStep = 8;
 
 /**
- * A search of the whole history that asks, whenever it is stuck before some return, whether the last few events up to that
- * return have an order at all, whatever was before (see `startOfWindow`). A history with a violation has mostly thousands of
- * ways to come to it, all of which the search would have to try; that the last few calls contradict each other is soon
- * seen. If they do not, a wider window is tried, and the search goes on: each time with twice the patience, and windows get
- * a small share of the steps, so that histories which are legal hardly notice.
+ * A search of the whole history that, when stuck before a return, checks whether the last few events up to that return
+ * have any order at all, whatever came before (see `startOfWindow`). There are usually thousands of ways to reach a
+ * violation, and the search would have to try them all, whereas a conflict among the last few calls is found quickly.
+ * If there is none, it tries a wider window and then resumes the search with twice the patience. Windows get only a
+ * small share of the steps, so they barely slow down legal histories.
  */
 export class WindowedSearch {
   readonly #options: WindowedSearchOptions;
   readonly #search: RegisterSearch;
   #patience: number;
-  /** The return before which the search was stuck last, and how many returns the next window there is to hold. */
+  /** The return at which the search was last stuck, and the number of returns in the next window there. */
   #stuckAt = -1;
   #returns = 0;
 
@@ -56,7 +56,7 @@ export class WindowedSearch {
     this.#patience = windows.patience;
   }
 
-  /** Goes on until the history is decided, or for `stepsMax` steps; after these it can be taken up again. */
+  /** Runs until the history is decided, or for `stepsMax` steps, after which it can be resumed. */
   run(stepsMax: number): Decision {
     const { moves, budget, line } = this.#options;
     const limits = { stepsMax: Math.min(moves.steps + stepsMax, budget.stepsMax) };
@@ -67,12 +67,11 @@ export class WindowedSearch {
     }
   }
 
-  /** Gives its memory back. */
   release(): void {
     this.#search.release();
   }
 
-  /** Wider and wider windows, until one has no order, or takes too long; null: the search has to go on. */
+  /** Tries ever wider windows until one has no order or takes too long. Returns null if the search must continue. */
   #tryWindows(): Decision | null {
     const { line, moves, budget, windows } = this.#options;
     const { furthest } = this.#search;
@@ -102,7 +101,7 @@ export class WindowedSearch {
   }
 }
 
-/** The event with `returns` returns from there to before `event`; 0 if there are fewer. */
+/** The start of the window that ends before `event` and contains `returns` returns; 0 if there are fewer. */
 function windowStart({ events }: Timeline, event: number, returns: number): number {
   let start = event;
   for (let left = returns; left > 0 && start > 0; ) left -= (events[--start] ?? 0) & 1;

@@ -4,23 +4,23 @@ import type { Calls, Decision } from '../decider.ts';
 import { registerKind } from './register-calls.ts';
 import type { ValueUses } from './value-uses.ts';
 
-/** Why calls on a register with unique values have no legal order. Calls and values go by their numbers. */
+/** Why calls on a register with unique values have no legal order. Calls and values are given by number. */
 export type ZoneViolation =
   | Readonly<{ kind: 'unmade value'; user: number }>
   | Readonly<{ kind: 'taken twice'; first: number; second: number }>
   | Readonly<{ kind: 'circle of cas'; value: number }>
-  /** A read of `value`, or the cas that takes it, returned before something was called that comes before it. */
+  /** A read of `value`, or the cas that replaces it, returned before a call that must precede it was invoked. */
   | Readonly<{ kind: 'misplaced'; value: number; level: 'reads' | 'cas' }>
   /** Two blocks, named by the values with which they begin. */
   | Readonly<{ kind: 'crossed'; around: number; beginning: number }>;
 
-/** `needed` are those of `calls` that count; `uses` is about `needed`. */
+/** `needed` is the relevant subset of `calls`; `uses` refers to `needed`. */
 export type ZoneContext = Readonly<{ calls: Calls; needed: Calls; uses: ValueUses }>;
 
 /**
- * The few calls that contradict each other, by their numbers in `calls`: a history of these alone is illegal. With them
- * come the writes and cas that make their values, so that nobody needs to be believed. First comes the one at whose return
- * the contradiction was there, then the others as they were invoked. O(n).
+ * The few calls that conflict, by their numbers in `calls`; a history of only these calls is illegal. It includes the
+ * writes and cas calls that produce their values, so the evidence is self-contained. The first call is the one whose
+ * return completes the conflict; the others follow in invocation order. O(n).
  */
 export function zoneConflict(violation: ZoneViolation, context: ZoneContext): Decision {
   const { calls, needed } = context;
@@ -40,7 +40,7 @@ function lastToReturn({ ret }: Calls, conflict: readonly number[]): number {
   return returned.reduce((last, i) => ((ret[i] ?? 0) > (ret[last] ?? 0) ? i : last), returned[0] ?? -1);
 }
 
-/** `misfit`: at its return the contradiction was there. */
+/** `misfit` is the call whose return completes the conflict. */
 type Explained = Readonly<{ why: string; conflict: readonly number[]; misfit?: number }>;
 
 function explained(violation: ZoneViolation, { needed, uses }: ZoneContext): Explained {
@@ -69,7 +69,7 @@ function explained(violation: ZoneViolation, { needed, uses }: ZoneContext): Exp
   }
 }
 
-/** The call that returned too early, the latest call among those before it, and who made their values. */
+/** The call that returned too early, the last-invoked call that must precede it, and the producers of their values. */
 function misplaced(
   { value, level }: Readonly<{ value: number; level: 'reads' | 'cas' }>,
   calls: Calls,
@@ -89,18 +89,21 @@ function misplaced(
   return {
     why: 'a value was seen before it can have been there',
     conflict: [...new Set([...makers, late, early])].filter((i) => i !== -1),
-    misfit: makers.includes(late) ? early : late, // nobody had made the value yet, or it was gone
+    misfit: makers.includes(late) ? early : late, // the value was not yet written, or already gone
   };
 }
 
-/** Each block has a return before a call of the other: the two calls come after both returns, so one of them is too much. */
+/**
+ * Each block has a return before an invocation in the other. Both invocations follow both returns, so one call cannot
+ * fit.
+ */
 function crossed(
   { around, beginning }: Readonly<{ around: number; beginning: number }>,
   calls: Calls,
   uses: ValueUses,
 ): Explained {
   const bounds = [boundsOf(calls, uses, around), boundsOf(calls, uses, beginning)] as const;
-  // A write is there when it is invoked; what others saw, when they return.
+  // A write counts from its invocation; other calls count from their return.
   const momentOf = (i: number): number => (calls.kind[i] === registerKind.write ? calls.call[i] : calls.ret[i]) ?? -1;
   const [one, other] = [bounds[0].late, bounds[1].late];
   return {
@@ -110,7 +113,7 @@ function crossed(
   };
 }
 
-/** The calls that bound the zone of the block that begins with `root`, and who made their values; the last to begin. */
+/** The calls that bound the zone of the block starting at `root`, plus their producers. `late` is the last one invoked. */
 function boundsOf(
   calls: Calls,
   uses: ValueUses,
@@ -133,7 +136,7 @@ function boundsOf(
   return { conflict: [...new Set([...makers, early, late])].filter((i) => i !== -1), late };
 }
 
-/** The write and the cas, one after the other, that made `value`; from the beginning of its block. */
+/** The chain of calls that produced `value`, from the start of its block: a write, then cas calls. */
 function makersOf(calls: Calls, { maker }: ValueUses, value: number): readonly number[] {
   const makers = new Set<number>();
   for (let made = value; ; ) {
@@ -165,7 +168,10 @@ function readThatReturnsFirst({ size, kind, a, ret }: Calls, value: number): num
   return first;
 }
 
-/** The conflict, and for each crashed call in it those who show that it happened: up to one that did return. */
+/**
+ * The conflict plus, for each crashed call in it, a chain of witnesses that ends in a returned call and proves it
+ * happened.
+ */
 function withWitnesses(calls: Calls, conflict: readonly number[]): readonly number[] {
   if (conflict.every((i) => calls.ret[i] !== neverReturned)) return conflict;
   const users = Map.groupBy(
@@ -176,10 +182,10 @@ function withWitnesses(calls: Calls, conflict: readonly number[]): readonly numb
   return [...new Set([...conflict, ...witnesses])];
 }
 
-/** The way from a crashed call to one that returned, each using the value that the one before it made. */
+/** A path from a crashed call to a returned one, where each call uses the value that the previous one produced. */
 function witnessesOf(calls: Calls, users: ReadonlyMap<number, readonly number[]>, crashed: number): readonly number[] {
   const cameFrom = new Map<number, number>([[crashed, -1]]);
-  // A map can be walked while it grows: the way is found breadth first.
+  // The map grows during iteration, which makes this a breadth-first search.
   for (const call of cameFrom.keys()) {
     if (calls.ret[call] !== neverReturned) {
       const way: number[] = [];

@@ -23,7 +23,7 @@ export const zones: Decider = {
 };
 
 function decide(calls: Calls, budget: Budget): Decision {
-  // What is left of the calls, what is known of each value, its block, and the ends of the blocks once more to be sorted.
+  // Memory for the needed calls, the value uses, the blocks, and a copy of the block ends for sorting.
   const bytes =
     27 * calls.size + valueUsesBytes(calls.valueCount) + valueBlocksBytes(calls.valueCount) + 8 * calls.valueCount;
   if (!budget.reserve(bytes)) return { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
@@ -73,7 +73,8 @@ function crossedBlocks(blocks: ValueBlocks): ZoneViolation | null {
     starts[zone] = f;
     ends[zone++] = s;
   }
-  // Sorted apart, which native code does fast: zones are disjoint if and only if each end comes before the next start.
+  // Sorting starts and ends separately is fast in native code. Zones are disjoint if and only if each end precedes the
+  // next start.
   starts.sort();
   ends.sort();
   const moment = overlappingZone(starts, ends) ?? enclosedZone(blocks, starts, ends);
@@ -89,7 +90,7 @@ function overlappingZone(starts: Int32Array, ends: Int32Array): number | null {
   return null;
 }
 
-/** Where a backward zone begins that lies in a forward one; these are disjoint and sorted. */
+/** The start of a backward zone that lies inside a forward zone. The forward zones are disjoint and sorted. */
 function enclosedZone({ count, first, last }: ValueBlocks, starts: Int32Array, ends: Int32Array): number | null {
   for (let block = 0; block < count; block++) {
     const f = first[block] ?? 0;

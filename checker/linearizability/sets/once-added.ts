@@ -3,13 +3,13 @@ import type { Calls } from '../decider.ts';
 import { setKind } from './set-calls.ts';
 
 /**
- * Whether the calls `own`, all about one element of a set, have a legal order; null when more than one adds or removes
- * it. O(n).
+ * Whether the calls `own`, all on one element of a set, have a legal order; null if more than one call adds it or more
+ * than one removes it. O(n).
  *
- * The element is there from one moment, the add, to another, the removal (or to the end). A call that found it must have
- * a moment between the two, one that did not a moment outside. Both want the add as late and the removal as early as
- * possible, but for those that found it: so the add goes just before the first return of the calls that need it, the
- * removal just after the last invocation, and what is left to see is whether a call that did not find it lies between.
+ * The element is present from the add to the removal (or to the end). A call that found it needs a moment between the
+ * two; a call that did not needs a moment outside. So the add should be as late and the removal as early as the calls
+ * that found it allow: the add just before their first return, and the removal just after their last invocation. It
+ * remains to check whether a call that did not find it lies in between.
  */
 export function isOnceAddedLegal(calls: Calls, own: Int32Array): boolean | null {
   const facts = factsOf(calls, own);
@@ -24,10 +24,13 @@ export function isOnceAddedLegal(calls: Calls, own: Int32Array): boolean | null 
 }
 
 type Facts = Readonly<{
-  /** -1: nobody adds it, nobody removes it. */
+  /** The call that adds the element and the call that removes it; -1 if there is none. */
   add: number;
   remove: number;
-  /** How many found it, the first return and the last invocation among them; the last invocation of those that did not. */
+  /**
+   * For calls that found it: their count, first return and last invocation. For calls that did not: their last
+   * invocation.
+   */
   presents: number;
   presentRet: number;
   presentCall: number;
@@ -56,7 +59,7 @@ function factsOf({ kind, call, ret }: Calls, own: Int32Array): Facts | null {
         if (remove !== -1) return null;
         remove = each;
         break;
-      default: // reads of the whole set are about no element
+      default: // whole-set reads do not belong to an element
     }
   }
   return { add, remove, presents, presentRet, presentCall, absentCall };

@@ -1,7 +1,7 @@
 import type { Word } from '../family.ts';
 import type { Action } from '../general/model-calls.ts';
 
-/** What stands in `kind` of the calls on a set; `a` is the element, `noValue` for a read of the whole set. */
+/** The `kind` codes for calls on a set; `a` is the element, or `noValue` for a read of the whole set. */
 export const setKind: Readonly<{
   present: 0;
   absent: 1;
@@ -15,9 +15,9 @@ export const setKind: Readonly<{
   present: 0,
   /** It did not: `contains`, or a `remove` that changed nothing. */
   absent: 1,
-  /** It changed the set, as it was told. */
+  /** Its response says that it changed the set. */
   add: 2,
-  /** Nobody knows whether the element was there before. */
+  /** It is unknown whether the element was present before. */
   addAnyhow: 3,
   remove: 4,
   removeAnyhow: 5,

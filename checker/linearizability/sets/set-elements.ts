@@ -8,9 +8,9 @@ import { isOnceAddedLegal } from './once-added.ts';
 import { setKind } from './set-calls.ts';
 
 /**
- * Sets of which nobody reads the whole: no element influences another, so that each is judged alone (Herlihy & Wing,
- * theorem 1). An element that at most one call adds and at most one removes is judged in one pass over its calls; any
- * other by the general search, for which it has only two states.
+ * Decides sets without whole-set reads. Elements are independent, so each is checked separately (Herlihy & Wing,
+ * theorem 1). An element with at most one add and one remove is checked in a single pass over its calls. Any other
+ * element uses the general search, with only two states.
  */
 export const setElements: Decider = {
   name: 'set-elements',
@@ -40,7 +40,7 @@ function decide(calls: Calls, budget: Budget): Decision {
   }
 }
 
-/** The calls in the order of their elements, those of one in the order of their invocations; where each element ends. */
+/** The calls sorted by element and then by invocation, and the end index of each element. */
 function byElement({ size, a, valueCount }: Calls): Readonly<{ order: Int32Array; ends: Int32Array }> {
   const starts = new Int32Array(valueCount + 1);
   for (let each = 0; each < size; each++) starts[(a[each] ?? 0) + 1] = (starts[(a[each] ?? 0) + 1] ?? 0) + 1;
@@ -51,7 +51,7 @@ function byElement({ size, a, valueCount }: Calls): Readonly<{ order: Int32Array
     const element = a[each] ?? 0;
     const place = starts[element] ?? 0;
     order[place] = each;
-    starts[element] = place + 1; // in the end, where the next element starts
+    starts[element] = place + 1; // ends up at the start of the next element
   }
   return { order, ends: starts };
 }

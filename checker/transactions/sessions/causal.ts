@@ -4,14 +4,15 @@ import { none } from '../transaction-table.ts';
 import type { CommitOrder } from './commit-order.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
 
-/** Entries of the clocks that are held at a time: 64 MB. With more transactions fewer sessions are looked at a time. */
+/** The most clock entries held at a time (64 MB). With more transactions, fewer sessions are processed per pass. */
 const clockEntriesMax = 2 ** 24;
 
 /**
- * Causal consistency of transactions (Biswas & Enea, OOPSLA 2019, figure 2): when a transaction reads x from T1, and T2 wrote
- * x and comes before it by sessions and reads, in any number of steps, then T2 committed before T1. Of each session the last
- * such T2 will do, which vector clocks tell: O(n k log n) with k sessions (Møldrup & Pavlogiannis, PLDI 2025, section 5).
- * What comes before T1 anyway is left out. Without an order of sessions and reads nothing is inferred: that is a cycle.
+ * Causal consistency of transactions (Biswas & Enea, OOPSLA 2019, figure 2): if a transaction reads x from T1, and T2
+ * wrote x and transitively precedes the reader through sessions and reads, then T2 committed before T1. The last such
+ * T2 of each session is enough, and vector clocks find it: O(n k log n) with k sessions (Møldrup & Pavlogiannis, PLDI
+ * 2025, section 5). Transactions already known to precede T1 are skipped. If sessions and reads already form a cycle,
+ * nothing is inferred.
  */
 export function inferCausal(history: SessionHistory, order: CommitOrder, effort?: Effort): void {
   const inOrder = causalOrder(history);
@@ -29,12 +30,12 @@ export function inferCausal(history: SessionHistory, order: CommitOrder, effort?
 }
 
 type Work = Readonly<{
-  /** Transactions, each after those that it follows. */
+  /** The transactions in topological order. */
   inOrder: Int32Array;
-  /** Place of each transaction in its session, from 1. */
+  /** The position of each transaction in its session, from 1. */
   turn: Int32Array;
   writers: Writers;
-  /** Of each transaction, for each of the `width` sessions from `from` on: the turn of the last one that comes before it. */
+  /** Per transaction, for each of the `width` sessions starting at `from`: the turn of its last predecessor there. */
   clocks: Int32Array;
   from: number;
   width: number;
@@ -83,7 +84,7 @@ function inferFromSessions(
   }
 }
 
-/** Who wrote each key, in groups of one session each: those of group g are `rows[start[g]]` to `rows[start[g + 1] - 1]`. */
+/** The writers of each key, one group per session. Group g is `rows[start[g]]` to `rows[start[g + 1] - 1]`. */
 export type Writers = Readonly<{
   /** The groups of key x are those from `groupStart[x]` to `groupStart[x + 1]` - 1. */
   groupStart: Int32Array;
@@ -92,10 +93,10 @@ export type Writers = Readonly<{
   rows: Int32Array;
 }>;
 
-/** Who wrote each key, session after session. Linear. */
+/** The writers of each key, grouped by session. Linear. */
 export function writersOf({ table, sessions, session, writeStart, writtenKeys }: SessionHistory): Writers {
   const keyCount = table.keys.length;
-  // One entry for each write, session after session; in rows by key the sessions then stay together.
+  // One entry per write, in session order, so that sessions stay together after grouping by key.
   const keyOf = new Int32Array(writtenKeys.length);
   const writerOf = new Int32Array(writtenKeys.length);
   let count = 0;
@@ -125,7 +126,7 @@ export function writersOf({ table, sessions, session, writeStart, writtenKeys }:
   return { groupStart, sessionOf, start, rows };
 }
 
-/** The last transaction of a group whose turn is at most `turnMax`; by bisection. */
+/** The last transaction of a group whose turn is at most `turnMax`, by binary search. */
 function lastUpTo({ start, rows }: Writers, group: number, turnMax: number, turn: Int32Array): number {
   const first = start[group] ?? 0;
   let low = first;
@@ -149,7 +150,7 @@ function turnsOf({ table, sessions }: SessionHistory): Int32Array {
   return turn;
 }
 
-/** The transactions, each after the one before it in its session and those it read from; null: there is a cycle. Linear. */
+/** The transactions in topological order of sessions and reads; null if there is a cycle. Linear. */
 function causalOrder({ table, sessions, before, readStart, readPlace, readWriter }: SessionHistory): Int32Array | null {
   const readers = rowsOf(readWriter, table.size);
   const after = new Int32Array(table.size).fill(none);

@@ -14,9 +14,12 @@ import { inferReadCommitted } from './read-committed.ts';
 import { inferSerializable } from './serializable.ts';
 import { type SessionHistory, sessionHistory } from './session-history.ts';
 
-/** The levels, the weakest first: each forbids all that the ones before it do. `causal-cerone` is that of transactions. */
+/**
+ * The levels, weakest first; each forbids everything the earlier ones do. `causal-cerone` is transactional causal
+ * consistency.
+ */
 export const sessionLevels = ['read-committed', 'read-atomic', 'causal-cerone', 'serializable'] as const;
-/** A level that is a matter of sessions and of who read from whom; time plays no part. */
+/** A level that depends only on sessions and the reads-from relation, not on time. */
 export type SessionLevel = (typeof sessionLevels)[number];
 
 /** What to check sessions for. */
@@ -24,29 +27,29 @@ export type SessionCheckOptions = EffortOptions &
   Readonly<{
     workload: TransactionWorkload;
     level: SessionLevel;
-    /** Registers only: whether reads of values that nobody wrote are told, or left out. Default: garbage-read. */
+    /** Registers only: whether reads of never-written values are reported or ignored. Default: garbage-read. */
     unwrittenReads?: UnwrittenReads | undefined;
     /** How many cases of an anomaly are shown at most; all are counted. Default: 1000. */
     casesMax?: number;
   }>;
 
-/** What sessions show. */
+/** The result of a session check. */
 export type SessionsResult = Readonly<{
   /** The level that was asked for. */
   level: SessionLevel;
-  /** Levels that are kept and broken, of those up to `level`; `serializable` can be broken, but is never shown to be kept. */
+  /** The satisfied and the violated levels, up to `level`. `serializable` can be refuted but never confirmed. */
   kept: readonly SessionLevel[];
   broken: readonly SessionLevel[];
-  /** Why the weakest broken level is: reads that no order explains, by their names, or a cycle of commits (`commit-cycle`). */
+  /** Why the weakest broken level is broken: reads that no order explains (by anomaly name), or a `commit-cycle`. */
   anomalies: Readonly<Record<string, readonly AnomalyCase[]>>;
   counts: Readonly<Record<string, number>>;
   transactionCount: number;
   sessionCount: number;
   /** Values that several transactions wrote to one key. */
   duplicateWrites: number;
-  /** Reads of such values, which were left out: what is kept is kept but for these. */
+  /** Reads of such values. They are ignored, so `kept` holds only for the other reads. */
   untracedReads: number;
-  /** What ran out, so that nothing more is known; null: everything was looked at. */
+  /** The limit that ended the check early; null if the check is complete. */
   stopped: Limit | null;
 }>;
 
@@ -60,12 +63,12 @@ const inferences: Readonly<
 };
 
 /**
- * Whether a history of transactions keeps a level by the axioms of Biswas & Enea (OOPSLA 2019): what must have committed
- * before what follows from sessions and from reads, and must have no cycle. Each process is a session. Exact up to causal
- * consistency, where each value is written once: O(n^1.5) for read committed and read atomic, O(n k log n) with k sessions
- * for causal (Møldrup & Pavlogiannis, PLDI 2025). Serializability is refuted, where it can be step by step.
+ * Checks whether a transaction history satisfies a level by the axioms of Biswas & Enea (OOPSLA 2019): sessions and
+ * reads imply a commit order, which must be acyclic. Each process is a session. Exact up to causal consistency if each
+ * value is written once: O(n^1.5) for read committed and read atomic, O(n k log n) with k sessions for causal (Møldrup
+ * & Pavlogiannis, PLDI 2025). Serializability is refuted only if step-by-step inference finds a cycle.
  *
- * @throws TransactionError when the history is not one of such transactions
+ * @throws TransactionError if the history does not consist of such transactions
  * @example
  * const table = tableOfTransactions([
  *   { process: 0, type: 'ok', value: [['w', 'x', 1], ['w', 'y', 1]] },
@@ -107,7 +110,7 @@ export function checkSessions(operations: OperationTable, options: SessionCheckO
   };
 }
 
-/** The strongest level first, since most histories keep it, and with it all others. */
+/** Checks the strongest level first, since most histories satisfy it and therefore all the others. */
 function levelsUnbroken(
   history: SessionHistory,
   asked: readonly SessionLevel[],
@@ -132,7 +135,7 @@ function cycleAgainst(history: SessionHistory, level: SessionLevel, effort: Effo
   return order.cycle();
 }
 
-/** What may be read though nobody wrote it; `all`: anything. */
+/** The versions that may be read although they were never written; `all` allows any. */
 function excusedVersions(table: TransactionTable, unwrittenReads: UnwrittenReads): ReadonlySet<number> | 'all' {
   if (table.workload === 'list-append' || unwrittenReads === 'garbage-read') return new Set();
   return unwrittenReads === 'ignored' ? 'all' : possibleInitialVersions(table);

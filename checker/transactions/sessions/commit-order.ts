@@ -9,8 +9,8 @@ import { none } from '../transaction-table.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
 
 /**
- * Why one transaction commits before another: its session ran it first, the other read from it, a read demands it that
- * saw the other (`inferred`) or that the other overwrote (`overwritten`), or it is the initial state.
+ * Why one transaction commits before another: its session ran it first; the other read from it; a read requires it,
+ * which either saw the other (`inferred`) or was overwritten by the other (`overwritten`); or it is the initial state.
  */
 export type CommitReason = 'session' | 'read' | 'initial' | 'inferred' | 'overwritten';
 
@@ -18,23 +18,23 @@ export type CommitStep = Readonly<{
   from: number;
   to: number;
   reason: CommitReason;
-  /** For `inferred` and `overwritten`: the read, as its place among the reads of the history. */
+  /** For `inferred` and `overwritten`: the read's index among the reads of the history. */
   read: number;
 }>;
 
-/** The bit of each reason, the surest first: of several reasons for one edge, the first is told. */
+/** The bit of each reason, the most certain first. If an edge has several reasons, the first is reported. */
 const bits: Readonly<Record<CommitReason, number>> = { session: 1, read: 2, initial: 4, inferred: 8, overwritten: 16 };
 const reasons = ['session', 'read', 'initial', 'inferred', 'overwritten'] as const;
 
 /**
- * What is known of the order in which transactions committed: the order of sessions and who read from whom, and what a level
- * infers from these. The level is kept exactly when there is no cycle (Biswas & Enea, OOPSLA 2019, section 4).
+ * The known commit order of transactions: session order, reads-from, and the edges that a level infers from these. The
+ * level is satisfied exactly when there is no cycle (Biswas & Enea, OOPSLA 2019, section 4).
  */
 export class CommitOrder {
   readonly #history: SessionHistory;
   readonly #effort: Effort | undefined;
   readonly #edges = new EdgeList();
-  /** Of each edge behind those that are sure: the read that demands it. */
+  /** For each edge after the certain ones: the read that requires it. */
   readonly #demandedBy = new Int32Column();
   readonly #sureCount: number;
 
@@ -54,8 +54,8 @@ export class CommitOrder {
   }
 
   /**
-   * `earlier` commits before the transaction that `read` saw the write of, because `earlier` wrote the same key and whoever
-   * read it knew of that. Nothing commits before the initial state: then that is the cycle.
+   * Records that `earlier` commits before the writer that `read` saw, because `earlier` wrote the same key and was
+   * visible to the reader. Nothing commits before the initial state, so in that case this creates a cycle.
    */
   infer(earlier: number, read: number): void {
     const later = this.#history.readWriter[read] ?? 0;
@@ -64,7 +64,10 @@ export class CommitOrder {
     if (later === initialState(this.#history.table)) this.#add(later, earlier, 'initial', none);
   }
 
-  /** The transaction that reads commits before `later`, which wrote the same key and committed after what `read` saw. */
+  /**
+   * Records that the reader commits before `later`, which wrote the same key and committed after the writer that `read`
+   * saw.
+   */
   inferOverwritten(read: number, later: number): void {
     const { table, readPlace } = this.#history;
     const reader = table.transaction[readPlace[read] ?? 0] ?? 0;
@@ -77,12 +80,12 @@ export class CommitOrder {
     this.#demandedBy.push(read);
   }
 
-  /** The edges so far; the vertices are the transactions, and the initial state behind them. */
+  /** The edges so far. The vertices are the transactions, followed by the initial state. */
   get edges(): EdgeList {
     return this.#edges;
   }
 
-  /** A cycle, short where that is cheap; null: there is none. Linear in the edges. */
+  /** Finds a cycle, and a short one if that is cheap; null if there is none. Linear in the number of edges. */
   cycle(): readonly CommitStep[] | null {
     const count = initialState(this.#history.table) + 1;
     const graph = digraph(this.#edges, count, this.#effort);

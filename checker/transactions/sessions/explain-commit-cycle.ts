@@ -63,7 +63,7 @@ function reason(
   }
 }
 
-/** How `reader` comes to know of `writer`, as words between the two. */
+/** How `writer` is visible to `reader`, as a phrase to put between their names. */
 function acquaintance(history: SessionHistory, writer: number, reader: number, name: (t: number) => string): string {
   const { table, session } = history;
   if (writer === initialState(table)) return 'began from';
@@ -91,7 +91,7 @@ function readFrom(history: SessionHistory, writer: number, reader: number): unkn
   return null;
 }
 
-/** The transactions on a shortest way by sessions and reads from `first` to `last`, these left out; breadth first. */
+/** The transactions strictly between `first` and `last` on a shortest path of session and read edges. Breadth-first. */
 function wayBetween(
   { before, readStart, readWriter, table }: SessionHistory,
   first: number,

@@ -11,7 +11,7 @@ export function reachability(edges: EdgeList, vertexCount: number, effort?: Effo
   const bytes = 4 * words * vertexCount;
   effort?.reserve(bytes);
   const matrix = new Uint32Array(words * vertexCount);
-  effort?.release(bytes); // one is held at a time
+  effort?.release(bytes); // only one matrix is held at a time
   const bySource = rowsOf(edges.from.subarray(0, edges.size), vertexCount);
   const inOrder = topologicalOrder(edges, bySource, vertexCount);
   if (inOrder === null) return null;
@@ -21,7 +21,7 @@ export function reachability(edges: EdgeList, vertexCount: number, effort?: Effo
     for (let at = bySource.start[vertex] ?? 0; at < (bySource.start[vertex + 1] ?? 0); at++) {
       const target = edges.to[bySource.rows[at] ?? 0] ?? 0;
       const bit = row + (target >>> 5);
-      if (((matrix[bit] ?? 0) & (1 << (target & 31))) !== 0) continue; // and all that follows from there
+      if (((matrix[bit] ?? 0) & (1 << (target & 31))) !== 0) continue; // already reached, with all its successors
       effort?.spend(words);
       const other = target * words;
       for (let word = 0; word < words; word++)

@@ -8,23 +8,23 @@ import {
   type TransactionTable,
 } from '../transaction-table.ts';
 
-/** What reads saw. */
+/** The versions that reads saw. */
 export type SeenVersions = Readonly<{
-  /** Of each micro-operation that reads, the version it saw; of a list the last element. */
+  /** Per read micro-operation, the version it saw; for a list, its last element. */
   seen: Int32Array;
-  /** Versions that nobody wrote, and that are no anomaly all the same. `all`: none of them is one. */
+  /** Versions that were never written but do not count as anomalies. `all`: no such version counts. */
   excused: ReadonlySet<number> | 'all';
 }>;
 
 /**
- * Reads that no order of commits can explain, whatever the level (Møldrup & Pavlogiannis, PLDI 2025, section 2, "read
- * consistency"): of an aborted transaction (`G1a`), of what its writer overwrote itself (`G1b`), of what nobody wrote
- * (`garbage-read`), of what the same transaction writes only later (`future-read`), or of something else than what the
- * same transaction wrote last (`internal`). That a transaction reads a key twice and sees two values is not among them: read
- * committed allows it. Linear.
+ * Finds reads that no commit order can explain, at any level (Møldrup & Pavlogiannis, PLDI 2025, section 2, "read
+ * consistency"). These are reads of an aborted write (`G1a`), of a value that its writer overwrote (`G1b`), of a value
+ * that was never written (`garbage-read`), of the transaction's own later write (`future-read`), or of anything other
+ * than its own last write (`internal`). Reading two different values of one key is not included, because read committed
+ * allows it. Linear.
  *
- * @returns of each micro-operation that reads from elsewhere, the micro-operation that wrote what it saw; `none` for the
- * initial state, for what has no writer or several, and for all others
+ * @returns per external read, the micro-operation that wrote the value it saw; `none` for the initial state, for values
+ *   with no writer or several, and for all other micro-operations
  */
 export function findReadAnomalies(
   table: TransactionTable,
@@ -34,7 +34,7 @@ export function findReadAnomalies(
   const { kind, key, keys, version, versions, transaction, writer, failedWriter } = table;
   const writerOf = new Int32Array(kind.length).fill(none);
   const lastWrite = lastWrites(table);
-  const ownWrite = new Int32Array(keys.length).fill(none); // the last one so far of the present transaction, by key
+  const ownWrite = new Int32Array(keys.length).fill(none); // per key: the current transaction's last write so far
   for (let place = 0; place < kind.length; place++) {
     const k = key[place] ?? 0;
     if (kind[place] === microOperationKinds.write) ownWrite[k] = place;
@@ -53,7 +53,7 @@ export function findReadAnomalies(
     }
     if (saw === initialOf(table, k)) continue;
     const by = writer[saw] ?? none;
-    if (by === several) continue; // nobody knows from whom
+    if (by === several) continue; // the writer is ambiguous
     if (by === none) {
       const aborted = failedWriter[saw] ?? none;
       if (aborted === none) {
@@ -79,7 +79,7 @@ export function findReadAnomalies(
   return writerOf;
 }
 
-/** Of each write, the last write of the same transaction to the same key. */
+/** Per write, the last write of the same transaction to the same key. */
 function lastWrites({ kind, key, keys, transaction }: TransactionTable): Int32Array {
   const last = new Int32Array(kind.length).fill(none);
   const later = new Int32Array(keys.length).fill(none);

@@ -4,10 +4,11 @@ import type { CommitOrder } from './commit-order.ts';
 import { hasWritten, initialState, type SessionHistory } from './session-history.ts';
 
 /**
- * Read atomic (Biswas & Enea, OOPSLA 2019, figure 2): when a transaction reads x from T1 and also reads from T2, or T2 ran
- * before it in its session, and T2 wrote x too, then T2 committed before T1: of a transaction one sees all or nothing. Of
- * a session the last transaction that wrote x will do. For each transaction that is read from, its writes or the reads
- * are gone through, whichever are fewer: O(n^1.5) (Møldrup & Pavlogiannis, PLDI 2025, section 4).
+ * Read atomic (Biswas & Enea, OOPSLA 2019, figure 2): if a transaction reads x from T1, and T2 also wrote x, and the
+ * transaction reads from T2 or follows it in its session, then T2 committed before T1. In other words, a transaction is
+ * visible entirely or not at all. Within a session, the last transaction that wrote x is enough. For each transaction
+ * that is read from, iterates over its writes or over the reads, whichever are fewer: O(n^1.5) (Møldrup & Pavlogiannis,
+ * PLDI 2025, section 4).
  */
 export function inferReadAtomic(history: SessionHistory, order: CommitOrder, effort?: Effort): void {
   inferFromReads(history, order, effort);
@@ -16,7 +17,7 @@ export function inferReadAtomic(history: SessionHistory, order: CommitOrder, eff
 
 function inferFromReads(history: SessionHistory, order: CommitOrder, effort: Effort | undefined): void {
   const { table, readStart, readKey, readWriter, writeStart, writtenKeys } = history;
-  const firstRead = new Int32Array(table.keys.length).fill(none); // of each key, by the present transaction
+  const firstRead = new Int32Array(table.keys.length).fill(none); // per key, in the current transaction
   const lookedAtBy = new Int32Array(table.size + 1).fill(none);
   for (let t = 0; t < table.size; t++) {
     const start = readStart[t] ?? 0;
@@ -54,7 +55,7 @@ function inferFromReads(history: SessionHistory, order: CommitOrder, effort: Eff
   }
 }
 
-/** Sessions one after the other, since what each wrote last is held by key. */
+/** Processes one session at a time, because the last writer is stored per key. */
 function inferFromSessions(history: SessionHistory, order: CommitOrder): void {
   const { table, sessions, readStart, readKey, writeStart, writtenKeys, session } = history;
   const lastWriter = new Int32Array(table.keys.length).fill(none);

@@ -4,16 +4,16 @@ import type { CommitOrder } from './commit-order.ts';
 import { hasWritten, initialState, type SessionHistory } from './session-history.ts';
 
 /**
- * Read committed (Biswas & Enea, OOPSLA 2019, figure 2): when a transaction reads from T2 and after that reads x from T1, and
- * T2 wrote x too, then T2 committed before T1: a transaction does not go back in what it sees. Of reads of x after the first
- * one from T2 the next one will do, since each further one is ordered after it by what it read in turn. For each
- * transaction that is read from, its writes or the reads are gone through, whichever are fewer: O(n^1.5) (Møldrup &
- * Pavlogiannis, PLDI 2025, section 4).
+ * Read committed (Biswas & Enea, OOPSLA 2019, figure 2): if a transaction reads from T2 and later reads x from T1, and
+ * T2 also wrote x, then T2 committed before T1. In other words, a transaction's view never goes backwards. The next
+ * read of x after the first read from T2 is enough, since each later read of x is ordered after the previous one. For
+ * each transaction that is read from, iterates over its writes or over the reads, whichever are fewer: O(n^1.5)
+ * (Møldrup & Pavlogiannis, PLDI 2025, section 4).
  */
 export function inferReadCommitted(history: SessionHistory, order: CommitOrder, effort?: Effort): void {
   const { table, readStart, readKey, readWriter, writeStart, writtenKeys } = history;
-  const nextRead = new Int32Array(table.keys.length).fill(none); // of each key, the next read after the present one
-  const firstFrom = new Int32Array(table.size + 1).fill(none); // of each writer, its first read by the present transaction
+  const nextRead = new Int32Array(table.keys.length).fill(none); // per key: the next read after the current one
+  const firstFrom = new Int32Array(table.size + 1).fill(none); // per writer: the current transaction's first read from it
   for (let t = 0; t < table.size; t++) {
     const start = readStart[t] ?? 0;
     const end = readStart[t + 1] ?? 0;
@@ -23,7 +23,7 @@ export function inferReadCommitted(history: SessionHistory, order: CommitOrder, 
       const writer = readWriter[read] ?? 0;
       const key = readKey[read] ?? 0;
       const again = nextRead[key] ?? none;
-      // The same key once more: the chain through which further reads are ordered.
+      // The same key is read again. This chain orders all later reads of it.
       if (again !== none) order.infer(writer, again);
       if (writer !== initialState(table) && firstFrom[writer] === read) {
         const from = writeStart[writer] ?? 0;

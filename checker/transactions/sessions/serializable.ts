@@ -4,15 +4,15 @@ import type { CommitOrder } from './commit-order.ts';
 import { reachability } from './reachability.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
 
-/** More transactions have a matrix of more than 8 MB, and too many pairs; then what causal consistency infers has to do. */
+/** Above this, the matrix exceeds 8 MB and there are too many pairs, so only the causal inferences are used. */
 const transactionsMax = 8192;
 
 /**
- * What serializability of sessions demands (Biswas & Enea, OOPSLA 2019, figure 2), as far as it follows step by step: when a
- * transaction reads x from T1, and T2 wrote x too, then T2 commits before T1 or after the reader; so where T2 is known to
- * come before the reader it comes before T1, and where it is known to come after T1 it comes after the reader. This goes on
- * until nothing new follows. A cycle refutes the level; without one it may still not be kept, since whether it is, is
- * NP-complete. Each round: reads times writers of their keys, and a transitive closure.
+ * Infers step by step the commit order that serializable sessions require (Biswas & Enea, OOPSLA 2019, figure 2). If a
+ * transaction reads x from T1, and T2 also wrote x, then T2 commits before T1 or after the reader. So a T2 known to
+ * precede the reader precedes T1, and a T2 known to follow T1 follows the reader. This repeats until nothing new
+ * follows. A cycle refutes the level. Without one the level may still be violated, since deciding it is NP-complete.
+ * Each round costs reads times writers of their keys, plus a transitive closure.
  */
 export function inferSerializable(history: SessionHistory, order: CommitOrder, effort?: Effort): void {
   inferCausal(history, order, effort);

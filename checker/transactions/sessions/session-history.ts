@@ -5,13 +5,13 @@ import { initialOf, microOperationKinds, none, ok, several, type TransactionTabl
 import { findReadAnomalies, type SeenVersions } from './read-anomalies.ts';
 
 /**
- * Transactions as the levels of sessions see them: who ran them one after the other, which keys each wrote, and from which
- * transaction each of its reads has its value. Of crashed transactions those are in it of which something was read: they did
- * take effect. The others need not have, and failed ones did not.
+ * Transactions as the session levels see them: the sessions they ran in, the keys each one wrote, and the transaction
+ * that each read got its value from. A crashed transaction is included if one of its writes was read, because it then
+ * took effect. Other crashed ones need not have, and failed ones did not.
  */
 export type SessionHistory = Readonly<{
   table: TransactionTable;
-  /** The transactions of each session in order; session[t]: that of transaction t, `none` where t is not in it. */
+  /** The transactions of each session, in order. `session[t]` is the session of t, or `none` if t is not included. */
   sessions: Rows;
   session: Int32Array;
   /** The transaction before t in its session; `none`: it is the first. */
@@ -20,24 +20,25 @@ export type SessionHistory = Readonly<{
   writeStart: Int32Array;
   writtenKeys: Int32Array;
   /**
-   * The reads of t that come from elsewhere, in its order: those from `readStart[t]` to `readStart[t + 1] - 1`. `readPlace` is
-   * the micro-operation, `readWriter` the transaction whose value it saw; `initialState` for that.
+   * The external reads of t, in order, are `readStart[t]` to `readStart[t + 1] - 1`. `readPlace` is the
+   * micro-operation, and `readWriter` is the transaction whose value it saw, or `initialState`.
    */
   readStart: Int32Array;
   readPlace: Int32Array;
   readKey: Int32Array;
   readWriter: Int32Array;
-  /** How many reads saw a value that several transactions wrote; they are not in it. */
+  /** The number of reads that saw a value written by several transactions. They are not included. */
   untracedReads: number;
 }>;
 
-/** The vertex of the state that was there before all transactions, in the order of commits. */
+/** The vertex of the initial state in the commit order. */
 export function initialState({ size }: TransactionTable): number {
   return size;
 }
 
 /**
- * The sessions of a history. Reads that no order of commits can explain are told to `findings` and are not in it. Linear, but for sorting keys.
+ * The sessions of a history. Reads that no commit order can explain are reported to `findings` and excluded. Linear,
+ * except for sorting keys.
  */
 export function sessionHistory(
   table: TransactionTable,
@@ -52,7 +53,7 @@ export function sessionHistory(
   return { table, ...sessionsOf(table, isIn), ...writesOf(table, isIn), ...readsOf(table, versions.seen, writerOf) };
 }
 
-/** In the columns below and those that they are made with. */
+/** Memory for the columns below and for the temporary ones used to build them. */
 const bytesPerTransaction = 24;
 const bytesPerMicroOperation = 36;
 
@@ -69,8 +70,8 @@ function sessionsOf(
 ): Pick<SessionHistory, 'sessions' | 'session' | 'before'> {
   const session = new Int32Array(size).fill(none);
   const before = new Int32Array(size).fill(none);
-  const numberOf = new Map<number, number>(); // of each process
-  const last: number[] = []; // of each session
+  const numberOf = new Map<number, number>(); // the session of each process
+  const last: number[] = []; // the last transaction of each session
   for (let t = 0; t < size; t++) {
     if (isIn[t] !== 1) continue;
     const process = operations.process[t] ?? 0;
@@ -104,7 +105,7 @@ function writesOf(
   return { writeStart, writtenKeys: writtenKeys.slice(0, count) };
 }
 
-/** A read after a write of the same transaction sees that, or was told as an anomaly. */
+/** Skips reads that follow a write of the same transaction: they saw that write, or were reported as anomalies. */
 function readsOf(
   table: TransactionTable,
   seen: Int32Array,
@@ -142,7 +143,7 @@ function readsOf(
   };
 }
 
-/** Whether transaction `t` wrote `key`; by bisection. */
+/** Whether transaction `t` wrote `key`, by binary search. */
 export function hasWritten({ writeStart, writtenKeys }: SessionHistory, t: number, key: number): boolean {
   let low = writeStart[t] ?? 0;
   let high = writeStart[t + 1] ?? 0;

@@ -4,8 +4,9 @@ import { toldAnomalies } from '../transaction-verdict.ts';
 import type { SessionsResult } from './check-sessions.ts';
 
 /**
- * What sessions show as a verdict: why the weakest broken level is. The details have the names of the search for cycles:
- * `not` is the weakest model that is ruled out, `alsoNot` the stronger ones, as far as these heed sessions.
+ * Converts a session result to a verdict that explains the weakest broken level. The details use the same names as the
+ * cycle search: `not` is the weakest model ruled out, and `alsoNot` lists the stronger ones, as far as they respect
+ * sessions.
  */
 export function sessionVerdict(result: SessionsResult): Verdict {
   const { level, kept, broken, counts, anomalies, transactionCount, sessionCount, untracedReads, stopped } = result;
