@@ -4,9 +4,9 @@ export type FindingOptions = Readonly<Record<string, string | readonly string[]>
 /** A published finding that one command reproduces: plain data. */
 export type Finding = Readonly<{
   name: string;
-  /** What goes wrong, in one sentence. */
+  /** The problem, in one sentence. */
   sentence: string;
-  /** Who published it. */
+  /** The original publication. */
   published: Readonly<{ title: string; url: string }>;
   /**
    * `same version`: as in the report; `same mechanism`: the same thing in another version; `documented`: the vendor's documentation
@@ -17,7 +17,7 @@ export type Finding = Readonly<{
   version: string;
   workload: string;
   options: FindingOptions;
-  /** What differs in the control, the configuration that has to stay valid, and why it is right. */
+  /** The options that differ in the control (the configuration that must stay valid), and why it is correct. */
   control: FindingOptions;
   controlSentence: string;
 }>;
@@ -124,7 +124,7 @@ export const findings: readonly Finding[] = [
     workload: 'register',
     options: {
       system: 'zookeeper',
-      // n1 has the lowest id and does not win the first election. `sync` guards no reads at a leader that is cut off.
+      // n1 has the lowest id and does not win the first election. `sync` does not protect reads on an isolated leader.
       nemesis: 'partition:isolate@n1',
       // a server that is cut off serves reads for two more seconds, to clients that do not wait for a write
       'nemesis-interval': '5',

@@ -1,6 +1,6 @@
 import type { SystemDefinition } from './definition/definition.ts';
 
-/** The systems that come along, by the name that `--system` takes. Each is loaded when it is used. */
+/** The bundled systems, by the name that `--system` takes. Each is loaded when it is used. */
 export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinition>>> = {
   etcd: async () => (await import('./etcd/etcd.ts')).etcd,
   galera: async () => (await import('./galera/galera.ts')).galera,

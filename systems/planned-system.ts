@@ -19,7 +19,7 @@ export type SystemPlan = Readonly<{
   schedule: AuditedPaxosPlan['schedule'];
 }>;
 
-/** What the system itself adds to the judgement of a run. `files`: of its nodes; `record`: of the harness, to compare with them. */
+/** The system's own audit of a run. `files` come from its nodes, and are compared with the harness's `record`. */
 export async function auditRun(
   plan: SystemPlan,
   files: readonly CollectedNode[],
@@ -30,7 +30,7 @@ export async function auditRun(
   return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
 }
 
-/** How the instance came about that broke a promise, as a picture; null: the system has none. */
+/** A diagram of how the violation happened in the faulty instance; null if the system has none. */
 export function drawViolation(
   plan: SystemPlan,
   files: readonly CollectedNode[],
@@ -57,7 +57,7 @@ export function systemOptions(plan: SystemPlan): readonly GivenOption[] {
   ];
 }
 
-/** A command of the system's own that repeats the run; null: `run` does. */
+/** A system-specific command that repeats the run; null if `run` repeats it. */
 export function systemsCommand(
   plan: SystemPlan,
 ): Readonly<{ name: readonly string[]; given: readonly GivenOption[] }> | null {

@@ -6,9 +6,9 @@ import { journalGaps } from './gaps.ts';
 import { roundText } from './round-text.ts';
 
 /**
- * Each acceptor against its own journal, record by record: promises never go back, restarts included; a vote is never below a promise
- * (of all instances or of its own) nor in a round at or below the last vote, unless it repeats that vote. A damaged
- * journal is judged up to the damage, and the verdict is `unknown` at best.
+ * Checks each acceptor's journal, record by record. Promises never decrease, even across restarts. A vote is never below a
+ * promise (for all instances or for that instance), and never at or below the round of the last vote unless it repeats that
+ * vote. A damaged journal is checked up to the damage, and the verdict is `unknown` at best.
  *
  * ```ts
  * import { checkAcceptorRules } from 'ballotproof/checker';
@@ -43,10 +43,10 @@ export function checkAcceptorRules(run: ClaimedRun): Verdict {
   return findings.verdict([`${recordCount} records in ${run.journals.length} journals follow the acceptor rules.`]);
 }
 
-/** A round in a sentence. */
+/** Formats a round for a message. */
 type RoundName = (round: number) => string;
 
-/** What an acceptor has promised and voted, as its journal tells so far. Rounds are 0 where there is none. */
+/** An acceptor's promises and votes, from the journal records read so far. Round 0 means none. */
 type Memory = { promised: number; readonly raised: Map<number, number>; readonly votes: Map<number, VoteClaim> };
 
 function judgeJournal({ node, records }: JournalClaims, findings: Findings, nameOf: RoundName): void {
@@ -104,7 +104,7 @@ function faultOf(
   }
 }
 
-/** What an acceptor wrote down before a restart it knows after it. */
+/** Checks that an acceptor still has its persisted state after a restart. */
 function faultOfStart(
   { promised, votes }: Extract<JournalClaim, { kind: 'start' }>,
   memory: Memory,

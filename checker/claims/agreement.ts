@@ -6,9 +6,9 @@ import { roundText } from './round-text.ts';
 import { type Ballot, VoteIndex } from './vote-index.ts';
 
 /**
- * Agreement, from the journals of all nodes: in each instance at most one value has the votes of a phase-2 quorum in
- * some round, and a classic round carries one value only. A missing or damaged journal makes it `unknown`, and the
- * instances are named whose answer hangs on it.
+ * Checks agreement using the journals of all nodes: in each instance at most one value has the votes of a phase-2 quorum in
+ * some round, and a classic round carries one value only. A missing or damaged journal makes it `unknown`, and the affected
+ * instances are listed.
  *
  * ```ts
  * import { checkAgreement } from 'ballotproof/checker';

@@ -5,8 +5,8 @@ import { journalGaps, traceGaps } from './gaps.ts';
 import { VoteIndex } from './vote-index.ts';
 
 /**
- * All nodes execute the same value at the same instance (a node that starts again executes it again), and only values
- * that a quorum of journals voted for in one round.
+ * Checks that all nodes execute the same value in each instance (a restarted node executes it again), and only values that
+ * a quorum of journals voted for in one round.
  *
  * ```ts
  * import { checkAppliedValues } from 'ballotproof/checker';

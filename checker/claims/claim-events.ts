@@ -1,18 +1,18 @@
 import type { QuorumFamily } from '#quorums';
 
 /**
- * What the nodes of one run claim to have done, as plain data: decoded from the files of a system.
- * Rounds are whole numbers above 0, in their order; values are compared as strings.
+ * The claims of all nodes in one run, as plain data decoded from the system's files. Rounds are ordered positive integers;
+ * values are compared as strings.
  */
 export type ClaimedRun = Readonly<{
-  /** All acceptors, dead ones included. The place of a node here is its bit in the sets that `family` judges. */
+  /** All acceptors, including dead ones. A node's index here is its bit in the sets passed to `family`. */
   nodes: readonly string[];
   family: Phase2Family;
   /** The quorums of a round, if they were changed during the run. Default: `family`, for all rounds. */
   familyOf?: (round: number) => Phase2Family;
   journals: readonly JournalClaims[];
   traces: readonly TraceClaims[];
-  /** The name of a round for people, since the numbers may be an encoding: `round 7 of n3`. Default: the number. */
+  /** The display name of a round, since the numbers may be an encoding: `round 7 of n3`. Default: the number. */
   roundText?: (round: number) => string;
 }>;
 
@@ -20,8 +20,8 @@ export type ClaimedRun = Readonly<{
 export type Phase2Family = Pick<QuorumFamily, 'isClassic' | 'isFast'>;
 
 /**
- * A node's journal, in the order of the file. `missing` has no records; `damaged` has those before the damage (a torn
- * tail that recovery would cut is no damage: its records were never relied on).
+ * A node's journal, in the order of the file. `missing` has no records; `damaged` has those before the damage (a torn tail
+ * that recovery would cut does not count as damage: its records were never relied on).
  */
 export type JournalClaims = Readonly<{ node: string; state: FileState; records: readonly JournalClaim[] }>;
 
@@ -30,9 +30,9 @@ export type TraceClaims = Readonly<{ node: string; state: FileState; events: rea
 
 export type FileState = 'complete' | 'damaged' | 'missing';
 
-/** `record` is the number of the record in its journal, for people. */
+/** `record` is the record's number in its journal, for display. */
 export type JournalClaim = Readonly<{ record: number }> &
-  /** The process began; of what the journal held before, it took back this promise and so many instances' votes. */
+  /** The process started. It recovered this promise, and votes for `votes` instances, from the journal. */
   (
     | Readonly<{ kind: 'start'; node?: string; promised: number; votes: number }>
     | Readonly<{ kind: 'promise'; round: number }>

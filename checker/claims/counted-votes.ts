@@ -6,9 +6,9 @@ import { roundText } from './round-text.ts';
 import { VoteIndex } from './vote-index.ts';
 
 /**
- * What the learners say against what the voters wrote down: each vote that a learner counted is in its voter's journal,
- * the votes counted are a phase-2 quorum, what is known to be chosen has a quorum in the journals, and all nodes
- * know the same value of an instance. `unknown` when a journal that would be needed is missing or damaged.
+ * Compares the learners' claims with the voters' journals. Each vote that a learner counted must be in its voter's journal,
+ * the counted votes must form a phase-2 quorum, each value known to be chosen must have a quorum in the journals, and all
+ * nodes must know the same value for an instance. `unknown` when a required journal is missing or damaged.
  *
  * ```ts
  * import { checkCountedVotes } from 'ballotproof/checker';

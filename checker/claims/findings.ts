@@ -1,27 +1,27 @@
 import type { Verdict } from '../verdict.ts';
 
-/** Violations beyond this number are counted, not spelled out: after the first few they say the same. */
+/** Further violations are only counted, because they repeat the first few. */
 const spelledOutMax = 20;
 
-/** One violation: a sentence, and what it is about as JSON. */
+/** One violation: a message, and its details as JSON. */
 export type Finding = Readonly<{ sentence: string; instance?: number; node?: string; record?: number }>;
 
-/** Gathers what one check finds, and makes the verdict of it: a violation outranks what could not be judged. */
+/** Collects the findings of one check and derives the verdict. A violation takes priority over a gap. */
 export class Findings {
   readonly #violations: Finding[] = [];
   readonly #gaps: string[] = [];
 
-  /** The run broke a promise. */
+  /** Records a violation. */
   violation(finding: Finding): void {
     this.#violations.push(finding);
   }
 
-  /** Something could not be judged; a whole sentence. */
+  /** Records that something could not be checked. Pass a full sentence. */
   gap(sentence: string): void {
     this.#gaps.push(sentence);
   }
 
-  /** `evidence` says what was judged, for the verdict `valid`. */
+  /** `evidence` describes what was checked, for the verdict `valid`. */
   verdict(evidence: readonly string[]): Verdict {
     const violations = this.#violations.slice(0, spelledOutMax);
     if (violations.length > 0) {
@@ -37,7 +37,7 @@ export class Findings {
   }
 }
 
-/** `4, 9 and 11 and 30 more`: enough numbers to look them up, and how many there are. */
+/** Lists the first few items and counts the rest: `4, 9 and 11 and 30 more`. */
 export function listed(items: readonly (string | number)[], shownMax = 8): string {
   const shown = items.slice(0, shownMax);
   const more = items.length - shown.length;

@@ -4,7 +4,7 @@ import { JsonReader, parseJsonText } from '#foundation';
 import { HistoryError } from '../history/history-error.ts';
 import type { JournalClaim, JournalClaims, RoundKind, TraceClaim, TraceClaims } from './claim-events.ts';
 
-/** What the nodes of any implementation of Paxos claim, from a file of events. */
+/** The claims of the nodes of any Paxos implementation, read from an event file. */
 export type ReadClaims = Readonly<{
   /** The nodes that the file names. */
   nodes: readonly string[];
@@ -17,7 +17,8 @@ type NodeClaims = Readonly<{ records: JournalClaim[]; events: TraceClaim[] }>;
 const roundKinds: readonly RoundKind[] = ['classic', 'fast'];
 
 /**
- * Reads a file with one event a line, as docs/claims.md describes it: promises, votes and choices, in the order of each node.
+ * Reads a file with one event per line, as described in docs/claims.md: promises, votes and choices, in the order of each
+ * node.
  * @throws HistoryError with the line that is no event
  */
 export async function readClaims(path: string): Promise<ReadClaims> {

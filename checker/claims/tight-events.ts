@@ -5,21 +5,21 @@ import { VoteIndex } from './vote-index.ts';
 /** A coordinator picked a value for `instance` in `round` from one report of each of `reporters`. */
 export type PickClaim = Readonly<{ kind: 'pick'; instance: number; round: number; reporters: readonly string[] }>;
 
-/** Something that a trace tells, with its time; the times of all nodes have to be of one clock. */
+/** A trace event with its time. All nodes must use the same clock. */
 export type TimedClaim = (DecidedClaim | PickClaim) & Readonly<{ atNs: number }>;
 
-/** What tight events are counted in. */
+/** The input for counting tight events. */
 export type TightRun = Omit<ClaimedRun, 'family' | 'familyOf'> &
   Readonly<{ family: Family; familyOf?: (round: number) => Family; timed: readonly TimedClaim[] }>;
 
 type Family = Omit<QuorumFamily, 'nodes'>;
 
 /**
- * How often a decision could only just be found: a coordinator picked from the reports of a phase-1 quorum of which no
- * member could be missing, after a decision in a lower round by a phase-2 quorum of which no member could be missing, and
- * no phase-1 quorum meets those voters in fewer of the members that both have. A pick counts once for each kind of round in
- * which its instance was decided so. A vote that is not in the journals read makes a decision count for nothing, and so does a
- * change of the quorums between both rounds, because the next leader then needs reports for the old and the new ones.
+ * Counts the decisions that a later coordinator only just found. Such a decision was made by a minimal phase-2 quorum, a
+ * coordinator in a higher round picked from the reports of a minimal phase-1 quorum, and no phase-1 quorum meets those
+ * voters in fewer of the shared members. A pick counts once for each kind of round in which its instance was decided this
+ * way. A decision does not count if one of its votes is missing from the journals. It also does not count if the quorums
+ * changed between the two rounds, because the next leader then needs reports for both the old and the new quorums.
  *
  * ```ts
  * import { countTightEvents } from 'ballotproof/checker';
@@ -79,7 +79,7 @@ function isTight(
   );
 }
 
-/** Whether `set` is a quorum and would be none without any one of `members`. */
+/** Whether `set` is a quorum, and stops being one if any one of `members` is removed. */
 function isSmallest(set: number, members: number, isQuorum: (set: number) => boolean): boolean {
   if (!isQuorum(set)) return false;
   for (let left = members; left !== 0; left &= left - 1) if (isQuorum(set & ~(left & -left))) return false;

@@ -1,16 +1,16 @@
 /** An acceptor's report for one instance: its highest vote below the round in question, or null when it never voted. */
 export type UniversalReport = Readonly<{ round: number; value: string }> | null;
 
-/** A round in which votes may exist, and whose equal votes choose a value there: sets of acceptor indices. */
+/** A round that may have votes, with the quorums that choose a value in it, as sets of acceptor indices. */
 export type RoundBelow = Readonly<{ round: number; quorums: readonly (readonly number[])[] }>;
 
-/** What may have been chosen, or may yet be, below a round: `anything`, or one of the values. */
+/** The values that may have been chosen, or may still be chosen, below a round: `anything`, or a set of values. */
 export type PossiblyChosen = 'anything' | ReadonlySet<string>;
 
 /**
- * The universal picking rule, by enumeration of every quorum of every lower round: a coordinator may send 2a(v) only
- * if what is returned is empty or holds v alone. It knows nothing of the case distinctions by which
- * coordinators pick, and so can judge them. Distributed Consensus Revised; protocol.md 2.5.
+ * The universal picking rule, by enumeration of every quorum of every lower round: a coordinator may send 2a(v) only if the
+ * result is empty or contains only v. It is independent of the case analysis that coordinators use, so it can check their
+ * picks. Distributed Consensus Revised; protocol.md 2.5.
  *
  * ```ts
  * import { possiblyChosen } from 'ballotproof/checker';
@@ -39,7 +39,7 @@ export function possiblyChosen(
 
 type Possible = Readonly<{ kind: 'nothing' } | { kind: 'anything' } | { kind: 'value'; value: string }>;
 
-/** What `quorum` may have chosen in `round`. */
+/** The values that `quorum` may have chosen in `round`. */
 function possibleInQuorum(
   quorum: readonly number[],
   round: number,

@@ -1,10 +1,10 @@
 import { invariant } from '#foundation';
 import type { ClaimedRun, Phase2Family, RoundKind } from './claim-events.ts';
 
-/** The votes of all journals for one value in one round of one instance; `voters` has one bit a node. */
+/** The votes of all journals for one value in one round of one instance; `voters` has one bit per node. */
 export type Ballot = { readonly round: number; readonly roundKind: RoundKind; readonly value: string; voters: number };
 
-/** The nodes of a run as the bits of a set. */
+/** Maps the nodes of a run to the bits of a set. */
 export class NodeBits {
   readonly #nodes: readonly string[];
   readonly #bits: ReadonlyMap<string, number>;
@@ -16,7 +16,7 @@ export class NodeBits {
     this.#bits = new Map(nodes.map((node, place) => [node, 1 << place]));
   }
 
-  /** Nodes that are not of the run count for nothing. */
+  /** Ignores nodes that are not part of the run. */
   setOf(nodes: readonly string[]): number {
     return nodes.reduce((set, node) => set | (this.#bits.get(node) ?? 0), 0);
   }
@@ -86,7 +86,7 @@ export class VoteIndex {
     return isPossible ? 'unread' : 'no';
   }
 
-  /** The nodes without a known journal are a quorum by themselves, so that they may have chosen anything. */
+  /** Whether the nodes with unreadable journals form a quorum by themselves, and so may have chosen anything. */
   get canUnreadChoose(): boolean {
     if (this.unread === 0) return false;
     return [...this.#families].some((family) => family.isClassic(this.unread) || family.isFast(this.unread));

@@ -6,8 +6,8 @@ import { type ScheduleVersion1, scenarioOfSchedule } from '../replay/break/sched
 import type { PaxosRunPlan } from './paxos-run-plan.ts';
 
 /**
- * Brings the fields of the built-in node in an older plan up to date: quorum sizes become a quorum system, a message schedule
- * becomes a scenario, and nodes without a version of their rules had the first one.
+ * Brings the fields of the built-in node in an older plan up to date: quorum sizes become a quorum system, a message
+ * schedule becomes a scenario, and a missing rules version means the first version.
  */
 export function withCurrentFields(plan: RunPlan): RunPlan {
   if (!('quorums' in plan)) return plan;

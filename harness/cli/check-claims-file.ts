@@ -4,7 +4,7 @@ import { checkClaims } from '#systems';
 import { exitStatus } from '../judge/exit-status.ts';
 import { askedSystem } from './quorum/asked-system.ts';
 
-/** Checks what nodes claim against their quorums, prints the verdicts and returns the exit status. */
+/** Checks the nodes' claims against their quorums, prints the verdicts and returns the exit status. */
 export async function checkClaimsFile(
   file: string,
   quorums: string | undefined,

@@ -32,7 +32,7 @@ export async function defaultEnvironment(): Promise<Readonly<{ name: string; rea
 }
 
 /**
- * The environment with this name. `faults`: what it has to inject, as `kind` or `kind:variant`.
+ * The environment with this name. `faults`: the faults that it must support, as `kind` or `kind:variant`.
  * @throws UsageError when it cannot run here, or cannot inject one of them
  */
 export async function environmentNamed(name: string, faults: readonly string[] = []): Promise<Environment> {
@@ -56,7 +56,7 @@ export function refuseMissingFaults(
   }
 }
 
-/** What the environment of a run has to inject. */
+/** The faults that the run's environment must support. */
 export function faultsOfPlan({ schedule }: Pick<RunPlan, 'schedule'>): readonly string[] {
   return [...new Set(schedule.flatMap(({ plan }) => plannedWords(plan)))];
 }

@@ -32,7 +32,7 @@ export type RunExecution = Readonly<{
   startedAt: string;
   /** Ends the workload early; the run is still healed, collected and judged. */
   stop: AbortSignal;
-  /** Aborts the run at once; nothing is left running. */
+  /** Aborts the run immediately; nothing is left running. */
   abandon: AbortSignal;
   observe: RunObserver;
 }>;

@@ -4,8 +4,8 @@ import { clustersOfThisHost } from '../environments/docker/index.ts';
 import { liveRunDirectories, orphans } from '../environments/left-overs/index.ts';
 
 /**
- * Looks for what dead runs have left on this machine, in words: processes, mounts, loop devices, containers and
- * networks of runs in `store`. It shares nothing with the code that removes them.
+ * Describes the resources that dead runs in `store` left on this machine: processes, mounts, loop devices, containers and
+ * networks. Shares no code with the cleanup.
  */
 export async function findLeftOvers(store: string): Promise<readonly string[]> {
   const clusters = await clustersOfThisHost();

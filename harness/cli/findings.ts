@@ -34,7 +34,7 @@ Exit status: 0 every finding was detected and every control valid, 1 a control w
 was inconclusive, 254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof findings etcd-stale-reads`;
 
-/** Lists the findings, or reproduces those that `name` means. Returns the exit status. */
+/** Lists the findings, or reproduces those that `name` selects. Returns the exit status. */
 export async function findingsCommand(
   name: string | undefined,
   { tries, store, json }: FindingsOptions,
@@ -96,7 +96,7 @@ async function tryOnce(finding: Finding, isControl: boolean, { store, interrupts
   }
 }
 
-/** The options of `run`, as commander would make them of the finding's command line. */
+/** The `run` options that commander would parse from the finding's command line. */
 function optionsOf(finding: Finding, isControl: boolean, store: string): RunCommandOptions {
   const named = Object.entries(findingOptions(finding, isControl)).map(([name, value]) => [
     name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),

@@ -40,7 +40,7 @@ async function measure({ linkDelayMs, down }: (typeof cases)[number]): Promise<r
   }
 }
 
-/** Each pair begins at two nodes at once, as soon as the last one is answered. */
+/** Each pair starts on two nodes simultaneously, as soon as the previous pair is answered. */
 async function writePairs(cluster: Cluster, down: readonly string[]): Promise<readonly number[]> {
   await using connections = new AsyncDisposableStack();
   const homes = cluster.nodes

@@ -16,7 +16,7 @@ import { Interrupts } from './interrupts.ts';
 
 export type NightlyOptions = Readonly<{ store: string; timeLimit?: string; shard?: string; json?: boolean }>;
 
-/** Runs a suite for a limited time. Returns 0 if nobody has to look at it, else 1; 2 if it was interrupted or proved nothing. */
+/** Runs a suite for a limited time. Returns 0 if nothing needs attention, else 1; 2 if it was interrupted or proved nothing. */
 export async function nightlyCommand(path: string, options: NightlyOptions): Promise<number> {
   const shard = parseShard(options.shard ?? '1/1');
   const suite = suiteOf(path, shard, options);
@@ -43,7 +43,7 @@ export async function nightlyCommand(path: string, options: NightlyOptions): Pro
       return shrinkFinding(record, { store, leftMs, signal });
     },
     record: (record) => {
-      if (signal.aborted) return; // it was cut off, and is done again
+      if (signal.aborted) return; // interrupted; it will be run again
       files.add(record);
       say(progressLine(record, suite.timeLimitMs - nowMs()));
     },
@@ -53,7 +53,7 @@ export async function nightlyCommand(path: string, options: NightlyOptions): Pro
   return finishNight(files, records, { suite, store, started, shard, isJson: options.json === true });
 }
 
-/** Joins the last nights of several stores to one. Returns its exit status. */
+/** Merges the latest nights of several stores into one. Returns its exit status. */
 export function mergeCommand(stores: readonly string[], options: NightlyOptions): number {
   const store = resolve(options.store);
   const { suitePath, records } = readShards(stores, store);

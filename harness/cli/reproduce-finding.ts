@@ -1,8 +1,8 @@
 import type { VerdictKind } from '#checker';
 
 /**
- * One run of a finding or of its control. `seconds`: from its start to the verdict. `directory`: null if it failed. `repeated`: why
- * the same run, tried before it, ended unknown.
+ * One run of a finding or of its control. `seconds`: from its start to the verdict. `directory`: null if it failed.
+ * `repeated`: why the previous attempt of this run ended as unknown.
  */
 export type Try = Readonly<{
   verdict: VerdictKind | 'failed';
@@ -23,7 +23,7 @@ export type Reproduction = Readonly<{
   tryOnce: (isControl: boolean) => Promise<Try>;
 }>;
 
-/** Runs a finding and its control by turns. A run that ends unknown has proved nothing, and is repeated once. */
+/** Alternates between runs of a finding and of its control. A run that ends unknown has proved nothing, and is repeated once. */
 export async function reproduceFinding(
   name: string,
   { count, signal, say, tryOnce }: Reproduction,

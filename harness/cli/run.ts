@@ -145,7 +145,7 @@ async function runOnce(test: PlannedTest, { store, isJson, interrupts }: Surroun
   }
 }
 
-/** What a log has to say when the results go elsewhere. */
+/** A short summary for the log, used when the results go elsewhere. */
 function briefLines({ verdict, sentence, reproduce }: RunResults, { report }: RunFiles): readonly string[] {
   return [`${verdict.toUpperCase()}: ${visibleText(sentence)}`, `page: ${report.html}`, `reproduce: ${reproduce}`];
 }
@@ -159,7 +159,7 @@ async function inDefaultEnvironment(tests: readonly PlannedTest[]): Promise<read
   return tests.map(({ plan, system }) => ({ plan: { ...plan, environment: name }, system }));
 }
 
-/** Where `test` runs if nobody says. @throws UsageError when this machine cannot run its system */
+/** The default environment for `test`. @throws UsageError when this machine cannot run its system */
 async function environmentFor({ plan, system }: PlannedTest): Promise<Readonly<{ name: string; reason: string }>> {
   if (plan.system === undefined) return defaultEnvironment();
   const { name: title } = plan.system;

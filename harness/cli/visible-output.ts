@@ -3,8 +3,8 @@ import { visibleText } from '#foundation';
 type Output = Pick<NodeJS.WriteStream, 'write'>;
 
 /**
- * Until it is disposed, everything written to `output` has its control characters and direction marks as escapes: results
- * quote histories, names and scenarios that anybody may have written. For stdout; progress on stderr moves the cursor.
+ * Escapes control characters and direction marks in everything written to `output`, until disposed. Results quote
+ * histories, names and scenarios, which are untrusted. Only for stdout, because progress on stderr moves the cursor.
  */
 export function withVisibleText(output: Output): Disposable {
   const { write } = output;

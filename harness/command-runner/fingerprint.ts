@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 
 /**
- * Identifies the kind of a violation by its sentence, without keys, values, numbers and the names of nodes. Equal ones are told once.
+ * Identifies the kind of a violation by its sentence, without keys, values, numbers and the names of nodes. Duplicates are
+ * reported once.
  */
 export function fingerprintOfSentence(sentence: string): string {
   const words = sentence
@@ -16,8 +17,8 @@ export function fingerprintOfSentence(sentence: string): string {
 }
 
 /**
- * Identifies the violation of a run by its system and by the check that objected. The details are left out, because one bug shows in many
- * ways, such as a stale read in one run and a lost write in the next. `system`: null for the built-in node.
+ * Identifies the violation of a run by its system and by the check that failed. The details are left out, because one bug
+ * shows in many ways, such as a stale read in one run and a lost write in the next. `system`: null for the built-in node.
  */
 export function fingerprintOfRun(sentence: string, system: string | null): string {
   const [check = '', reason = ''] = sentence.split(': ');

@@ -26,7 +26,7 @@ export class AdminPorts implements Disposable {
   }
 }
 
-/** The administration ports of the run in `runDirectory`, by node. Empty if it has ended; old ones if its controller was killed. */
+/** The administration ports of the run in `runDirectory`, by node. Empty if it has ended; stale if its controller was killed. */
 export function adminPortsOf(runDirectory: string): ReadonlyMap<string, number> {
   let text: string;
   try {

@@ -1,7 +1,7 @@
 /** How the harness has ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
 
-/** As in a shell, the status after a signal is 128 and its number. */
+/** As in a shell, the status after a signal is 128 plus the signal number. */
 const firstSignalStatus = 128;
 
 const askedStatus: Readonly<Record<AskedEnd, readonly string[]>> = {

@@ -5,13 +5,13 @@ import { createInterface } from 'node:readline';
 import { pipeline } from 'node:stream/promises';
 import { hiddenSecrets, type Secrets } from '#foundation';
 
-/** Replaces the secrets in a log by their names. A log that is not there is no error. */
+/** Replaces the secrets in a log by their names. A missing log is not an error. */
 export async function hideSecretsInLog(path: string, secrets: Secrets): Promise<void> {
   if (Object.keys(secrets).length === 0) return;
   const cleaned = `${path}.cleaned`;
   try {
     const input = createReadStream(path);
-    // Without a log, the new file must not be begun: it could appear after it was removed.
+    // If the log is missing, do not create the new file: it could appear after it was removed.
     await once(input, 'open');
     const lines = createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY });
     await pipeline(hiddenLines(lines, secrets), createWriteStream(cleaned));

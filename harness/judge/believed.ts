@@ -1,15 +1,18 @@
 import type { NamedVerdict, SystemAudit } from '#ports';
 
-/** What the checkers found, and where the record of the run is wrong. */
+/** The checkers' verdicts, and the contradictions in the run's record. */
 export type Testimony = Readonly<{
-  /** Of the history of the clients. */
+  /** The verdict on the clients' history. */
   history: NamedVerdict;
   audit: Pick<SystemAudit, 'verdicts' | 'alarms' | 'witness'>;
   /** Contradictions in the record itself. */
   contradictions: readonly string[];
 }>;
 
-/** The same without accusations that the record does not support. `alarms`: of the nodes, as evidence or not. */
+/**
+ * The same without violations that the record does not support. `alarms`: the nodes' alarms, whether or not they count as
+ * evidence.
+ */
 export type Believed = Readonly<{
   verdicts: readonly NamedVerdict[];
   contradictions: readonly string[];
@@ -17,8 +20,8 @@ export type Believed = Readonly<{
 }>;
 
 /**
- * If the record of the harness is wrong, a violation in the history says nothing about the system, and that verdict becomes `unknown`. What
- * the nodes themselves wrote down still convicts them, unless the harness mistreated them.
+ * If the record of the harness is wrong, a violation in the history says nothing about the system, and that verdict becomes
+ * `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
  */
 export function believed({ history, audit, contradictions }: Testimony): Believed {
   const { contradictions: seen = [], mistreatedNodes = [], explainsHistory = null } = audit.witness ?? {};

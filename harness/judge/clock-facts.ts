@@ -28,13 +28,13 @@ export function clockFacts(
   };
 }
 
-/** Between the first and the last probe. A node that did not answer both counts as zero. */
+/** Counts lease reads between the first and the last probe. A node that did not answer both counts as zero. */
 function leaseReadsBetween(looks: FaultWindow['clocks']): number {
   const last = looks.at(-1) ?? [];
   return (looks[0] ?? []).reduce((sum, { node, leaseReads }) => sum + served(leaseReads, leaseReadsOf(last, node)), 0);
 }
 
-/** A counter that fell was reset by a restart of its node. */
+/** A counter that decreased was reset by a node restart. */
 function served(from: number | null, to: number | null): number {
   if (from === null || to === null) return 0;
   return to >= from ? to - from : to;

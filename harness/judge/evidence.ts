@@ -3,7 +3,7 @@ import type { FaultKind } from '#ports';
 import { faultKindText } from './fault-kind-text.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/** What a run has shown, in sentences: the evidence for `valid`, and context for any other verdict. */
+/** Describes the run's evidence, which supports `valid` and gives context for any other verdict. */
 export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly string[] {
   const { ops, final, digests, system, verdicts, selfTests, faultKinds, clocks, lists } = facts;
   const sentences = [

@@ -12,7 +12,7 @@ const strength: Readonly<Record<RunOutcome, number>> = { valid: 0, unknown: 1, f
 /** The outcome of several runs: invalid > failed > unknown > valid; `unknown` when nothing ran. */
 export function strongestOutcome(outcomes: readonly RunOutcome[]): RunOutcome {
   const [strongest = 'unknown'] = outcomes.toSorted((a, b) => strength[b] - strength[a]);
-  // said again without the table, so that an error in it cannot hide a run
+  // checked again without the table, so that a bug in the table cannot hide an invalid run
   invariant(strongest === 'invalid' || !outcomes.includes('invalid'), 'an invalid run decides', { outcomes });
   invariant(
     strongest !== 'valid' || outcomes.every((outcome) => outcome === 'valid'),

@@ -16,14 +16,14 @@ export type FaultCoverage = Readonly<{
   effective: number;
   /** Injected, but the effect was not observed. */
   withoutEffect: number;
-  /** Planned but not injected, because nobody led or the run was interrupted. */
+  /** Planned but not injected, because there was no leader or the run was interrupted. */
   skipped: number;
 }>;
 
 type AskedFault = ReturnType<typeof partsOf>[number];
 type Place = Pick<FaultCoverage, 'kind' | 'fault' | 'target'>;
 
-/** Every fault that `--nemesis` can name, on every target, with what became of it in this run. */
+/** Every fault that `--nemesis` can name, on every target, with its outcome in this run. */
 export function faultCoverage(
   { schedule, nemesis, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'nodes'>,
   windows: readonly Pick<WindowFacts, 'number' | 'outcome'>[],
@@ -49,7 +49,7 @@ export function faultCoverage(
   });
 }
 
-/** Faults that overlap count one by one. */
+/** Overlapping faults are counted separately. */
 function placesOf(plan: FaultPlan): readonly Place[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(placesOf);
   if (plan.on === 'quorums') return [{ kind: 'quorum', fault: `quorum ${plan.choice.variant}`, target: null }];

@@ -1,7 +1,7 @@
 import type { FaultKind } from '#ports';
 import type { WindowFacts } from './run-facts.ts';
 
-/** A kind of fault in a sentence. The faults that a definition adds go by their names. */
+/** Formats a kind of fault for a sentence. Custom faults use their own names. */
 export function faultKindText(kind: FaultKind, windows: readonly Pick<WindowFacts, 'kind' | 'text'>[]): string {
   if (kind !== 'own') return kind;
   const names = windows.filter((window) => window.kind === kind).map(({ text }) => text.split(' ')[0]);

@@ -141,7 +141,7 @@ function skewText(skew: ClockSkew): string {
   }
 }
 
-/** The event of a nemesis line; null for other lines. The recorder wrote it, so that it is not validated. */
+/** The event of a nemesis line; null for other lines. The recorder wrote it, so it is not validated. */
 export function nemesisEvent(op: Op): NemesisEvent | null {
   return op.process === 'nemesis' ? (op.value as NemesisEvent) : null;
 }

@@ -30,7 +30,7 @@ export type GatheredRun = Readonly<{
 }> &
   Believed;
 
-/** Facts for the verdict table, and the summary for people. */
+/** Facts for the verdict table, and the human-readable summary. */
 export type Gathered = Readonly<{ facts: RunFacts; summary: OperationSummary }>;
 
 /** Derives the facts of a run from its files. Pure. */

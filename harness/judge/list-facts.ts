@@ -2,7 +2,7 @@ import type { Operation } from '#checker';
 import { keysOfTransaction } from '#workloads';
 import type { ListFacts } from './run-facts.ts';
 
-/** What successful transactions have shown. Linear in the size of all lists read. */
+/** Derives facts from the successful transactions. Linear in the size of all lists read. */
 export function listFacts(operations: readonly Operation[]): ListFacts {
   const answered = operations.filter(({ f, type }) => f === 'txn' && type === 'ok');
   const appendedBy = new Map<string, Operation>();

@@ -6,8 +6,8 @@ import type { ClockSkew, Fault, WindowFault } from '#ports';
 type NodeLine = Readonly<{ nodes: readonly string[]; words: string }>;
 
 /**
- * The faults that begin or end with an event of the nemesis. Probes have no text, and kills neither, because the
- * diagram shows the nodes crash and restart.
+ * The faults that begin or end with an event of the nemesis. Probes and kills have no text, because the diagram shows the
+ * nodes crash and restart.
  */
 export function nemesisLines(event: NemesisEvent, all: readonly string[]): readonly NodeLine[] {
   switch (event.phase) {

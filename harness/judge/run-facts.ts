@@ -15,7 +15,7 @@ export type WindowFacts = Readonly<{
   targets: string;
   /** `no-target`: there was no leader to hit; `not-effective`: injected, but the probe saw no effect. */
   outcome: 'effective' | 'not-effective' | 'no-target' | 'failed';
-  /** What the probe observed, or why nothing was injected. */
+  /** The probe's observation, or why nothing was injected. */
   evidence: string;
   startMs: number;
   endMs: number;
@@ -43,7 +43,7 @@ export type ClockFacts = Readonly<{
   leaseReads: number | null;
 }>;
 
-/** What transactions over lists have shown. The position of an append is unknown until another transaction reads it. */
+/** Facts about transactions over lists. The position of an append is unknown until another transaction reads it. */
 export type ListFacts = Readonly<{
   /** Acknowledged appends, and those of them that another transaction read. */
   appends: number;
@@ -69,7 +69,7 @@ export type SystemFacts = Pick<
 
 /** The input of the verdict table: plain data, derived from the files of a run. */
 export type RunFacts = Readonly<{
-  /** What the system tells of itself and of this run. */
+  /** The system's own facts about itself and this run. */
   system: SystemFacts;
   /** The requested kinds of fault. */
   faultKinds: readonly FaultKind[];
@@ -80,7 +80,7 @@ export type RunFacts = Readonly<{
   /** The final reads, one per key and node: how many were wanted, how many succeeded, and the time spent. */
   final: Readonly<{ wanted: number; ok: number; waitedMs: number }> | null;
   windows: readonly WindowFacts[];
-  /** What became of each fault on each target. */
+  /** The outcome of each fault on each target. */
   coverage: readonly FaultCoverage[];
   /** Faults that could not be healed at the end, in sentences. */
   notHealed: readonly string[];
@@ -91,15 +91,15 @@ export type RunFacts = Readonly<{
   /** The state digests of the nodes that answered after the final reads; null: not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   recorderLagP99Ms: number | null;
-  /** By how much the host's wall clock moved against its monotonic clock; null: not recorded. */
+  /** How far the host's wall clock moved against its monotonic clock; null: not recorded. */
   hostClockMovedMs: number | null;
-  /** How many tasks wanted each processor of the host; null: not recorded. */
+  /** The host's load average per processor; null: not recorded. */
   hostLoad: number | null;
   /** Null: there was no clock fault. */
   clocks: ClockFacts | null;
   /** Null: the workload has no lists. */
   lists: ListFacts | null;
-  /** Of the clients' history, and of the protocol's claims. */
+  /** The verdicts on the clients' history and on the protocol's claims. */
   verdicts: readonly NamedVerdict[];
   selfTests: readonly SelfTestFacts[];
   /** Where the record of the harness contradicts itself or the files of the nodes, in sentences. */

@@ -48,7 +48,7 @@ async function convict(
   }
 }
 
-/** `key` between two others, if there are any: a checker that leaves out some keys has to miss the violation. */
+/** `key` and its two neighbours, if any, so that a checker that skips some keys misses the violation. */
 function keysAround(ops: readonly Op[], key: string | number | null): ReadonlySet<string | number | null> {
   const keys = [...new Set(ops.flatMap((op) => op.key ?? []))];
   const place = keys.findIndex((each) => each === key);

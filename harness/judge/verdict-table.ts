@@ -22,7 +22,7 @@ export const stallMs = 20_000;
 export const recorderLagMaxMs = 250;
 /** More than clocks drift within a run, and less than any jump of the nemesis. */
 export const hostClockMovedMaxMs = 100;
-/** With more tasks for each processor, nodes wait noticeably. */
+/** Above this load per processor, nodes wait noticeably. */
 export const hostLoadUsual = 3;
 /** An election alone may fill a shorter window. */
 export const demandingWindowMs = 3000;
@@ -254,7 +254,7 @@ export const verdictTable: readonly VerdictRow[] = [
   },
 ];
 
-/** Every row that applies to `facts`, in the table's order, and then what the system objects to. */
+/** Every row that applies to `facts`, in the table's order, and then the system's own findings. */
 export function findings(facts: RunFacts): readonly Finding[] {
   const found = verdictTable.flatMap(({ name: row, verdict, find }) =>
     find(facts).map((sentence) => ({ row, verdict, sentence })),
@@ -267,12 +267,12 @@ export function findings(facts: RunFacts): readonly Finding[] {
   }));
 }
 
-/** The strongest verdict of `found`; `valid` when no row objects. */
+/** The strongest verdict of `found`; `valid` when there is no other. */
 export function combinedVerdict(found: readonly Pick<Finding, 'verdict'>[]): VerdictKind {
   return strongestVerdict(['valid', ...found.map(({ verdict }) => verdict)]);
 }
 
-/** Only a run with a true record shows that everything was healed. */
+/** Recovery is required only if the record is consistent and shows that everything was healed. */
 function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): boolean {
   return system.promisesRecovery && contradictions.length === 0 && notHealed.length === 0;
 }
@@ -336,7 +336,7 @@ function isNothing({ reads, writes }: Successes): boolean {
   return reads + writes === 0;
 }
 
-/** Whether something of each kind of operation succeeded that clients do. */
+/** Whether each kind of operation that the clients issue succeeded at least once. */
 function isEach({ reads, writes }: Successes, hasReads: boolean): boolean {
   return writes > 0 && (reads > 0 || !hasReads);
 }

@@ -1,14 +1,14 @@
 import type { NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 
-/** What a run takes besides its workload: start, final reads, judging. */
+/** The overhead of a run: startup, final reads and judging. */
 const overheadMs = 20_000;
 const runDefaultMs = 60_000;
 const huntMs = 10_000;
 
 /**
- * The next test of a night: of those that fit into the rest of the time, the one that has had the least of it for its weight; of equal ones
- * the longest, which will not fit much longer. Null: none fits.
+ * Chooses the next test of a night. Among the tests that fit in the remaining time, it picks the one with the least time
+ * used relative to its weight. Ties go to the longest test, because it will soon stop fitting. Null if none fits.
  */
 export function chooseTest(
   tests: readonly SuiteTest[],
@@ -24,7 +24,7 @@ export function chooseTest(
   return next;
 }
 
-/** How long a command will take: as long as it took before, or as its options say. */
+/** The expected duration of a command, from its earlier runs or else from its options. */
 export function expectedMs(command: string, records: readonly NightRecord[]): number {
   const before = records.filter((record) => record.command === command).map(({ tookMs }) => tookMs);
   if (before.length > 0) return Math.max(...before);

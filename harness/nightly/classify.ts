@@ -12,7 +12,7 @@ export type NightResults = Readonly<{
   tookMs: number;
 }>;
 
-/** Groups what a night has found, and decides whether somebody has to look at it. Pure. */
+/** Groups the findings of a night, and decides whether it needs attention. Pure. */
 export function summarizeNight(results: NightResults): NightSummary {
   const { suite, records, earlier, shrunk, startedAt, tookMs } = results;
   const violations = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid');

@@ -15,7 +15,7 @@ import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
 
 const nightsName = 'nights';
 
-/** The nights of a store, one directory each, named after their beginning. */
+/** The nights of a store, one directory each, named after their start time. */
 export class NightFiles {
   readonly directory: string;
   readonly #store: string;
@@ -55,7 +55,7 @@ export class NightFiles {
     return readNight(this.directory);
   }
 
-  /** The commands that have ended so far. A line that was not written to its end is left out. */
+  /** The commands that have ended so far. An incomplete line is skipped. */
   get records(): readonly NightRecord[] {
     return (readText(join(this.directory, 'night.jsonl')) ?? '').split('\n').flatMap((line) => {
       try {

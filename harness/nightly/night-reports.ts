@@ -4,8 +4,8 @@ import { htmlPage } from '../report/page/html-page.ts';
 import { type Finding, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 
 /**
- * For the pages of CI servers. It fits the schemas of Ant's reports (JUnit.xsd) and of Jenkins (junit-10.xsd); the first wants the empty
- * elements.
+ * A JUnit report for CI servers. It matches the schemas of Ant (JUnit.xsd) and Jenkins (junit-10.xsd); Ant's requires the
+ * empty elements.
  */
 export function junitXml({ records, startedAt, tookMs, findings }: NightSummary): string {
   const known = new Set(findings.filter(({ state }) => state === 'known').map(({ fingerprint }) => fingerprint));
@@ -38,7 +38,7 @@ function testCase(record: NightRecord, known: ReadonlySet<string>): string {
   return `${open}><failure message="${why}" type="${fingerprint ?? verdict}">${escapedXml(reproduce)}</failure></testcase>`;
 }
 
-/** For the log of a CI job, which may be all that is left of it. */
+/** The summary for a CI job's log, which may be the only output that is kept. */
 export function summaryForLog(
   { verdict, reasons, notes = [], findings, gone, records }: NightSummary,
   store: string,
@@ -68,7 +68,7 @@ function pageOf({ command, directory }: NightRecord): string | null {
   return directory === null || command.startsWith('hunt') ? null : `${directory}/report.html`;
 }
 
-/** For the page of a CI job. */
+/** The Markdown summary for a CI job's page. */
 export function summaryMarkdown(summary: NightSummary): string {
   const { verdict, findings, gone, records, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
@@ -133,12 +133,12 @@ function seconds(ms: number): string {
   return (ms / 1000).toFixed(3);
 }
 
-/** A command in a cell of a table. */
+/** Formats a command for a table cell. */
 function code(text: string): string {
   return `\`\` ${text.replaceAll('`', "'").replaceAll('|', String.raw`\|`)} \`\``;
 }
 
-/** What people typed must not become markup. */
+/** Escapes user input, so that it does not become markup. */
 function plain(text: string): string {
   return text.replaceAll(/[\\`*_{}[\]<>|#]/g, String.raw`\$&`).replaceAll('\n', ' ');
 }

@@ -6,7 +6,7 @@ export type NightRecord = CommandOutcome &
     kind: 'test' | 'control' | 'regression';
     command: string;
     seed: number;
-    /** Of a regression: the fingerprint that it had in an earlier night. */
+    /** For a regression: its fingerprint from an earlier night. */
     expects?: string;
     /** Whether it repeats an `unknown` one. */
     isRepetition?: boolean;
@@ -25,18 +25,18 @@ export type Finding = Readonly<{
   shrunk: string | null;
 }>;
 
-/** What is left of a night: `summary.json`. */
+/** The content of a night's `summary.json`. */
 export type NightSummary = Readonly<{
   version: 1;
   startedAt: string;
   tookMs: number;
-  /** `unknown`: no test has come to a verdict. */
+  /** `unknown`: no test reached a verdict. */
   verdict: keyof typeof nightVerdicts;
   /** Tests that were flaky, stayed unknown or had no time, in sentences (default: none). */
   notes?: readonly string[];
   /** Default: the whole suite. */
   shard?: Shard;
-  /** Why it is red, in sentences. */
+  /** The reasons why the night failed. */
   reasons: readonly string[];
   findings: readonly Finding[];
   /** Fingerprints of the last night that were tried again and did not occur. */
@@ -47,7 +47,7 @@ export type NightSummary = Readonly<{
 /** One of several machines that share a night. `part` counts from 1. */
 export type Shard = Readonly<{ part: number; parts: number }>;
 
-/** The verdicts of a night, each with that of a run that has the same exit status. */
+/** The verdicts of a night, each mapped to the run verdict with the same exit status. */
 export const nightVerdicts = {
   green: { kind: 'valid', sentence: 'nothing needs attention' },
   red: { kind: 'invalid', sentence: 'this needs attention' },

@@ -5,7 +5,7 @@ import type { Suite, SuiteTest } from './suite.ts';
 
 export type NightPerformance = Readonly<{
   suite: Suite;
-  /** What a night that was interrupted had done. */
+  /** The records from before an interruption. */
   done: readonly NightRecord[];
   /** Failures of earlier nights, which are tried again. */
   regressions: readonly NightRecord[];
@@ -21,8 +21,8 @@ export type NightPerformance = Readonly<{
 }>;
 
 /**
- * Performs a night within its time: first the controls, then the failures of earlier nights, then the tests by their weights. It goes on
- * after a failure, and repeats once what was `unknown`. Returns all records.
+ * Performs a night within its time: first the controls, then the failures of earlier nights, then the tests by their
+ * weights. It continues after a failure, and retries each `unknown` command once. Returns all records.
  */
 export async function performNight(performance: NightPerformance): Promise<readonly NightRecord[]> {
   const { suite, done, regressions, nowMs, newSeed, run, shrink, record, signal } = performance;

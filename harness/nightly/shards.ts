@@ -18,7 +18,7 @@ export function testsOfShard(tests: readonly SuiteTest[], { part, parts }: Shard
 }
 
 /**
- * The last nights of several stores: their suite, and all records, with their runs as `store` finds them.
+ * The last nights of several stores: their suite, and all records, with run paths relative to `store`.
  * @throws UsageError if a shard is missing or unfinished, because the rest could look like a green night
  */
 export function readShards(

@@ -16,7 +16,7 @@ export type Suite = Readonly<{
 /** A command of Ballotproof. Those with a greater weight get more of the time. */
 export type SuiteTest = Readonly<{ command: string; weight: number }>;
 
-/** A finding that somebody takes care of. It makes no night red before `until`. */
+/** A finding that is being worked on. It does not fail a night before `until`. */
 export type KnownFinding = Readonly<{ fingerprint: string; ticket: string; until: string | null }>;
 
 const commands = ['run', 'hunt'] as const;

@@ -160,7 +160,7 @@ function refuseEnvironment(
   }
 }
 
-/** Registers get new keys in each run. Other workloads would find what earlier runs have written to the same containers. */
+/** Registers get new keys in each run. Other workloads would find data from earlier runs in the same containers. */
 function refuseOldData(
   workload: string = runDefaults.workload,
   { name, definition }: Pick<LoadedDefinition, 'name' | 'definition'>,

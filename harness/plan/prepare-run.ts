@@ -27,7 +27,7 @@ export type AskedRun = Partial<RunRequest> &
 
 type Zones = NonNullable<FaultNames['zones']>;
 
-/** What a system decides about a run. `Own`: the fields that it adds to the plan. */
+/** The system's part of a run's plan. `Own`: the fields that it adds to the plan. */
 export type PlannedSystem<Own> = Readonly<{
   nodes: readonly string[];
   quorums: QuorumFamily;
@@ -41,7 +41,7 @@ export type PlannedSystem<Own> = Readonly<{
   append?: AppendOptions;
   /** The consistency model that the system promises for transactions; absent: strict-serializable. */
   consistency?: string;
-  /** The most nodes that the simulator takes; null: the system cannot be simulated. */
+  /** The maximum number of simulated nodes; null: the system cannot be simulated. */
   simulatedNodesMax: number | null;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
@@ -55,7 +55,7 @@ export type PlannedSystem<Own> = Readonly<{
   workloads: readonly string[];
   /** Operations that it does not have, such as `cas` (default: none). */
   without?: readonly string[];
-  /** Whether its nodes tell who leads (default: true). */
+  /** Whether its nodes report the leader (default: true). */
   hasLeader?: boolean;
   /** Whether an operation that is sent twice with the same id takes effect once. */
   canResend: boolean;
@@ -149,7 +149,7 @@ function workloadNamed(name: string, { workloads: offered }: PlannedSystem<unkno
   throw new UsageError(`--workload ${workload}: this system has clients only for ${offered.join(', ')}.`);
 }
 
-/** The model to which transactions are held: the one asked for, else what the system promises. */
+/** The consistency model for transactions: the requested one, or else the one that the system promises. */
 function consistencyOf(
   workload: RunPlan['workload'],
   { consistency: asked }: RunRequest,
@@ -188,7 +188,7 @@ function resendFraction(text: string, { canResend }: PlannedSystem<unknown>): nu
 const clientsPerKey = 3;
 const opsPerKey = 300;
 
-/** A node tells another one up to 512 values at once, in a frame of at most 16 MB. */
+/** A node sends up to 512 values to another in one frame of at most 16 MB. */
 const valueBytesMax = 16_384;
 const pipelineMax = 100;
 const clientsMax = 10_000;

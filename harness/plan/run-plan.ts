@@ -56,7 +56,7 @@ export type RunPlan = Readonly<{
   /** The value of --nemesis. */
   nemesis: string;
   nemesisIntervalMs: number;
-  /** What clock faults change; null if there are none. */
+  /** The clock mode of clock faults; null if there are none. */
   clock: ClockMode | null;
   faultKinds: readonly FaultKind[];
   schedule: readonly FaultStep[];

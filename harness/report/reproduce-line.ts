@@ -2,7 +2,7 @@ import { shellQuoted } from '#foundation';
 import { type GivenOption, systemOptions, systemsCommand } from '#systems';
 import type { RunPlan } from '../plan/run-plan.ts';
 
-/** The command that repeats a run. `commit`: of the sources; null: unknown. */
+/** The command that repeats a run. `commit`: the source commit; null: unknown. */
 export function reproduceLine(plan: RunPlan, commit: string | null): string {
   const { name, given } = systemsCommand(plan) ?? { name: ['run', plan.scenario], given: optionsOf(plan) };
   const line = ['npx ballotproof', ...name.map(shellQuoted), ...given.flatMap(optionText)].join(' ');

@@ -9,7 +9,7 @@ export class RunProgress {
   #fail = 0;
   #info = 0;
   #fault: string | null = null;
-  /** Null until a node has led: some systems do not tell. */
+  /** Null until a node has led: some systems do not report leaders. */
   #leader: string | null = null;
 
   get phase(): RunPhase {

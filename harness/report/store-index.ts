@@ -16,7 +16,7 @@ export type IndexedRun = Readonly<{
   commit: string | null;
 }>;
 
-/** Adds a run to the list of its store, and writes the page of all runs anew. */
+/** Adds a run to the list of its store, and rewrites the index page. */
 export function addToIndex(store: string, results: RunResults): void {
   const { verdict, sentence, directory, commit, plan, facts } = results;
   const run: IndexedRun = {
@@ -30,10 +30,10 @@ export function addToIndex(store: string, results: RunResults): void {
   appendFileSync(join(store, 'index.jsonl'), `${JSON.stringify(run)}\n`);
   const path = join(store, 'index.html');
   writeFileSync(`${path}.${process.pid}`, indexPage(indexedRuns(store)));
-  renameSync(`${path}.${process.pid}`, path); // others may write it at the same time
+  renameSync(`${path}.${process.pid}`, path); // other runs may write it concurrently
 }
 
-/** The runs that are still there, the latest first. Of a run that was judged again, the latest verdict counts. */
+/** The runs that still exist, latest first. If a run was judged again, its latest verdict is used. */
 function indexedRuns(store: string): readonly IndexedRun[] {
   const lines = readFileSync(join(store, 'index.jsonl'), 'utf8').split('\n');
   const runs = new Map<string, IndexedRun>();
@@ -46,7 +46,7 @@ function indexedRuns(store: string): readonly IndexedRun[] {
   return [...runs.values()].filter(({ directory }) => existsSync(join(store, directory, 'report.html'))).reverse();
 }
 
-/** Null for a line that was not written to its end. */
+/** Null for an incomplete line. */
 function parsedRun(line: string): IndexedRun | null {
   try {
     return JSON.parse(line) as IndexedRun;

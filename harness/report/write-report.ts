@@ -74,7 +74,7 @@ export async function writeReport(
   return { results, summary };
 }
 
-/** The instance at fault as a picture; null: no instance broke a promise, or the system draws none. */
+/** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */
 function drawingOf(files: RunFiles, { plan, facts }: Judgement, ops: readonly Op[]): SystemDrawing | null {
   const { violation } = facts.system;
   if (violation === null) return null;
@@ -98,7 +98,10 @@ function operationsOf(explanation: Explanation): readonly Operation[] {
   return operations.filter(({ role }) => role === 'blamed');
 }
 
-/** Writes the explanation of a wrong history and returns its page. Null: the history is right, and older explanations are removed. */
+/**
+ * Writes the explanation of an invalid history and returns its page. Null: the history is not invalid, and older
+ * explanations are removed.
+ */
 function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null): string | null {
   if (forms === null) {
     for (const file of Object.values(violation)) rmSync(file, { force: true });

@@ -13,8 +13,8 @@ export type ClientsOptions = Readonly<{
   /** Whether a process gives up its operations after a second at most (default: none does). */
   isImpatient?: (process: number) => boolean;
   /**
-   * Whether a client goes on with the next node when its own takes no connection, as drivers of databases do (default: its operations
-   * fail until the node is back).
+   * Whether a client fails over to the next node when its own refuses connections, as database drivers do (default: its
+   * operations fail until the node is back).
    */
   findsOtherNodes?: boolean;
   /** The size of the values that the system gets for registers (default: numbers as they are). */
@@ -63,7 +63,7 @@ export class Clients implements AsyncDisposable {
     if (!findsOtherNodes || op.node !== undefined) return client.perform(op, attempts, timeoutMs);
     const nextNode = (failed: string): string => this.#nodeInstead(op, failed);
     return client.perform(op, attempts, timeoutMs, nextNode).then((completion) => {
-      // These have no condition that could fail, so the node does not serve clients.
+      // Reads and writes have no condition that could fail, so a rejection means that the node does not serve clients.
       if (completion.kind === 'rejected' && (op.f === 'read' || op.f === 'write')) nextNode(home);
       return completion;
     });
@@ -79,7 +79,7 @@ export class Clients implements AsyncDisposable {
     return next;
   }
 
-  /** Ends `process`, which is never used again, and its client unless that goes on with other processes. */
+  /** Ends `process`, which is never used again, and its client unless that also serves other processes. */
   async retire(process: number): Promise<void> {
     if (this.#options.clientOf === undefined) await this.#close(process);
   }

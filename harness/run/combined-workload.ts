@@ -14,7 +14,7 @@ export function combinedWorkload(parts: ReadonlyMap<string, RunWorkload>, concur
   const placeOf = (process: number): number => (process % concurrency) % workloads.length;
   const opsOf = (ops: readonly Op[], place: number): readonly Op[] =>
     ops.filter(({ process }) => process !== 'nemesis' && placeOf(process) === place);
-  /** Keys have the place of their workload in front: `1/r0`. */
+  /** Keys are prefixed with the index of their workload: `1/r0`. */
   const keysOf = (keys: readonly string[], place: number): readonly string[] =>
     keys.filter((key) => key.startsWith(`${place}/`)).map((key) => key.slice(key.indexOf('/') + 1));
   return {

@@ -3,13 +3,13 @@ import type { Clock } from '#ports';
 
 const everyMs = 1000;
 
-/** How many tasks wanted each processor of this machine during a run, on average over a minute. */
+/** The load average per processor of this machine during a run, averaged over one minute. */
 export class HostLoad {
   readonly #clock: Clock;
   readonly #tasks: () => number;
   #highest = 0;
 
-  /** `tasks`: the number of tasks that want a processor, on average over the last minute; 0 where that is unknown. */
+  /** `tasks` returns the one-minute load average; 0 where it is unknown. */
   constructor(clock: Clock, tasks: () => number = () => loadavg()[0] ?? 0) {
     this.#clock = clock;
     this.#tasks = tasks;

@@ -147,7 +147,7 @@ class Interpreter {
   }
 }
 
-/** The reason of an abort that nobody reads. By default each abort makes an error with a stack, which takes longer than a step. */
+/** An abort reason that is never read. By default each abort creates an error with a stack, which takes longer than a step. */
 const isAwake = 'awake';
 
 /** Rejections are handled here, because nothing else may be awaiting this promise. */

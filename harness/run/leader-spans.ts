@@ -3,7 +3,7 @@ import type { StatusReport } from '#ports';
 /** From the first to the last time at which a leader was seen, in milliseconds of the run. */
 export type LeaderSpan = Readonly<{ text: string; startMs: number; endMs: number }>;
 
-/** Who led when, from the reports of the nodes. */
+/** Tracks the leaders over time, from the nodes' reports. */
 export class LeaderSpans {
   readonly #spans: LeaderSpan[] = [];
   #last: string | null = null;
@@ -22,7 +22,7 @@ export class LeaderSpans {
   }
 }
 
-/** For example `n2 in fast round 3`; null: nobody leads. Leaders of lower rounds were deposed and do not know it yet. */
+/** For example `n2 in fast round 3`; null: there is no leader. Leaders of lower rounds were deposed and do not know it yet. */
 export function leaderText(reports: readonly StatusReport[]): string | null {
   const [first] = reports
     .filter(({ leads }) => leads)

@@ -7,7 +7,7 @@ import type { RunWorkload } from './workloads.ts';
 
 const finalAttemptsMax = 1000;
 
-/** The workload of a definition, as the harness runs and judges it. */
+/** Adapts a definition's workload for the harness to run and judge. */
 export function ownWorkload(
   name: string,
   { next, final = [], check, plant }: WorkloadDefinition,

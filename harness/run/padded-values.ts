@@ -8,15 +8,16 @@ export function isOnRegister({ f, key = '' }: Pick<PlannedOp, 'f' | 'key'>): boo
   return ofRegisters.includes(f) && /^r\d+$/.test(key);
 }
 
-/** The operation as the system gets it: its numbers are texts of `bytes` bytes. */
+/** The operation as sent to the system: its numbers become strings of `bytes` bytes. */
 export function withPadding(op: PlannedOp, bytes: number): PlannedOp {
   const padded = (value: unknown): unknown => (typeof value === 'number' ? paddedNumber(value, bytes) : value);
   return { ...op, value: Array.isArray(op.value) ? op.value.map(padded) : padded(op.value) };
 }
 
 /**
- * The outcome as the history has it: a whole text is its number again, and a damaged one is a value that nobody wrote. A number cannot be
- * trusted: the client of the system has converted the text, whether it was whole or not.
+ * The outcome as recorded in the history: an intact string becomes its number again, and a damaged one becomes a value that
+ * was never written. A number cannot be trusted, because the system's client converted the string whether it was intact or
+ * not.
  */
 export function withoutPadding(completion: Completion, { f }: Pick<PlannedOp, 'f'>): Completion {
   if (f !== 'read' || completion.kind !== 'ok') return completion;

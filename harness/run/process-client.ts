@@ -11,7 +11,7 @@ export type ProcessClientOptions = Readonly<{
 /** The time between two connections of a client that looks for a node. */
 const reconnectAfterMs = 20;
 
-/** What an operation sends each time; the client adds what it has got answers for by then. */
+/** The part of an operation that every attempt sends. The client adds its current acknowledgements. */
 type Request = Omit<Attempt, 'acknowledged'>;
 
 /**
@@ -30,9 +30,9 @@ export class ProcessClient implements AsyncDisposable {
   }
 
   /**
-   * Makes the planned attempts and returns the first definite answer. No attempt begins after it. Without a definite answer the
-   * operation is indefinite, and `sent` if any attempt was sent. `nextNode`: where to go on while no node takes the operation, from the
-   * one that failed (default: nowhere).
+   * Makes the planned attempts and returns the first definite answer. No attempt begins after it. Without a definite answer
+   * the operation is indefinite, and `sent` if any attempt was sent. `nextNode`: the node to try after a failed one, while
+   * no node accepts the operation (default: none).
    */
   perform(
     op: PlannedOp,
@@ -59,7 +59,7 @@ export class ProcessClient implements AsyncDisposable {
     await Promise.all([...this.#endpoints.values()].map((endpoint) => endpoint[Symbol.asyncDispose]()));
   }
 
-  /** Sends `request` to one node after the other until one takes it. The time is that of the whole operation. */
+  /** Sends `request` to each node in sequence until one accepts it. The time limit covers the whole operation. */
   async #goOn(
     request: Request,
     attempts: readonly PlannedAttempt[],

@@ -27,7 +27,7 @@ export type RunObservations = Readonly<{
   recorderLagP99Ms: number;
   /** How far the host's wall clock moved relative to its monotonic clock. */
   hostClockMovedMs: number;
-  /** How many tasks wanted each processor of the host, at most, on average over a minute. Absent: simulated, or an older run. */
+  /** The host's peak one-minute load average per processor. Absent: simulated, or an older run. */
   hostLoad?: number;
   /** Paths are relative to the run directory. */
   collected: readonly CollectedNode[];

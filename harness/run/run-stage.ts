@@ -41,8 +41,8 @@ export class RunStage implements AsyncDisposable {
       observe({ kind: 'op', op });
     });
     const { resendFraction, opTimeoutMs, valueBytes } = plan;
-    // Client names are part of commands, and a simulated run must repeat byte for byte. Real nodes get a letter of two bytes, in case they
-    // confuse bytes with characters.
+    // Client names are part of commands, and a simulated run must repeat byte for byte. Real nodes get a two-byte letter,
+    // in case they confuse bytes with characters.
     const runId = plan.environment === 'sim' ? `sim-${plan.seed}` : `${run.id}é`;
     this.clients = new Clients({
       runId,

@@ -84,7 +84,7 @@ export function openRun({ storeDirectory, plan, startedAt }: OpenRunRequest): St
   }
 }
 
-/** A system that comes along has no file to keep: the commit of the run names its definition. */
+/** A bundled system has no file to keep: the run's commit identifies its definition. */
 function keepDefinition(source: string, directory: string): void {
   if (statSync(source, { throwIfNoEntry: false })?.isFile() !== true) return;
   copyFileSync(source, join(directory, `definition${extname(source)}`));

@@ -71,7 +71,7 @@ export async function tryClients(
   if (error !== null) fail('no write', error);
 }
 
-/** Writes through one node after the other until one succeeds; returns null then, or the last error. */
+/** Writes through each node in sequence until one succeeds; returns null then, or the last error. */
 async function errorOfWrite(
   write: Pick<PlannedOp, 'f' | 'key' | 'value'>,
   { clients, cluster, timeLimitMs }: Readonly<{ clients: Clients; timeLimitMs: number }> & Pick<ClientTrial, 'cluster'>,

@@ -120,13 +120,13 @@ const workloadsOfOthers: Readonly<Record<string, RunWorkload>> = {
   },
 };
 
-/** As many as take most of the time for final reads. */
+/** Enough reads to use most of the time for final reads. */
 const finalReadsMax = 12_000;
 
 /** Planted violations that only models with real-time order forbid. */
 const violatesRealTime: readonly string[] = ['stale read of a list', 'lost append', 'stale read of a register'];
 
-/** The part of a plan that decides about the workload. Without a system it is the built-in node. */
+/** The part of a plan that determines the workload. Without a system it is the built-in node. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency' | 'system'> &
   Partial<Pick<RunPlan, 'concurrency'>>;
 
@@ -161,7 +161,10 @@ function heldTo(consistency: string, workload: RunWorkload): RunWorkload {
   };
 }
 
-/** After hours there are more keys than can be read at the end. Then some are left out, at equal distances, but never the last one. */
+/**
+ * After a run of several hours there are too many keys to read at the end. Some are then skipped, evenly spaced, but never
+ * the last one.
+ */
 function withinTime(workload: RunWorkload): RunWorkload {
   const someOf = (keys: readonly string[], nodes: readonly string[]): readonly string[] => {
     const step = Math.ceil((keys.length * nodes.length) / finalReadsMax);
@@ -174,7 +177,7 @@ function withinTime(workload: RunWorkload): RunWorkload {
   };
 }
 
-/** Violations of a model can be planted if a workload of this project has it, too. */
+/** Violations of a model can be planted if a built-in workload uses the same model. */
 function plantingsOf({ check }: WorkloadDefinition): RunWorkload['plantings'] {
   const sameModel = [...Object.values(workloadsOfOthers), ...Object.values(workloads)].find(
     ({ question }) => typeof question !== 'function' && question.model === check,

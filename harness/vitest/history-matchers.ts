@@ -1,7 +1,7 @@
 import { checkHistory, explanationForms, type HistoryEvent, type HistoryVerdict } from '#checker';
 import { shellQuoted } from '#foundation';
 
-/** What `expect(events)` can do in addition. The events are those that `checkHistory` takes. */
+/** Additional matchers for `expect(events)`. The events are those that `checkHistory` takes. */
 export type HistoryMatchers<Result> = Readonly<{
   /** `model`: one of `historyModels`. Default: inferred from the operations. */
   toBeLinearizable(model?: string): Result;

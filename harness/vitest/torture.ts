@@ -11,7 +11,7 @@ const timeLimitUsualMs = 15 * 60_000;
 const endMs = 90_000;
 
 /**
- * A test that passes if a run is `valid`. `run`: what follows `npx ballotproof run`.
+ * A test that passes if a run is `valid`. `run`: the arguments after `npx ballotproof run`.
  *
  * ```ts
  * import { torture } from 'ballotproof/vitest';
@@ -23,7 +23,7 @@ export function torture(name: string, run: string, { timeLimitMs = timeLimitUsua
   test(`${name}`, { timeout: timeLimitMs + endMs }, ({ signal }) => expectValid(run, { timeLimitMs, signal }));
 }
 
-/** @throws Error that tells what is wrong, where the page of the run is, and how to repeat it */
+/** @throws Error with the problem, the path of the run's page, and the command that repeats it */
 export async function expectValid(
   run: string,
   { timeLimitMs, signal }: Readonly<{ timeLimitMs: number; signal: AbortSignal }>,

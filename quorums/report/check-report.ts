@@ -47,7 +47,7 @@ export type CheckReport = Readonly<{
   nearestSafe: readonly Readonly<{ system: object; text: string }>[];
   /** Null unless safe. */
   price: Price | null;
-  /** What the loss of one zone stops; null unless the system is safe and zones are known. */
+  /** The paths that the loss of one zone stops; null unless the system is safe and zones are known. */
   zones: ZonesKept | null;
   /** Safe settings with smaller quorums and no larger one; null for systems without sizes, and for unsafe ones. */
   dominatedBy: readonly DominatingSetting[] | null;

@@ -36,7 +36,7 @@ export function delayTable(value: unknown, zones: readonly Zone[] = []): DelayTa
   return { nodes, ms, leader, clients };
 }
 
-/** A table of zones as one of their nodes. The delay from a zone to itself is that between two of its nodes. */
+/** Expands a table of zones into a table of nodes. The delay from a zone to itself is that between two of its nodes. */
 function betweenNodes(
   { zones: names, ms, ...others }: Readonly<Record<string, unknown>>,
   zones: readonly Zone[],

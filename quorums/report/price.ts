@@ -26,7 +26,7 @@ export type PathPrice = Readonly<{
   crashesSurvived: number | null;
   /** A smallest set of nodes whose crash stops the path. */
   stoppedBy: readonly string[] | null;
-  /** Whether the path goes on whichever zone is lost; null: no zones are known. */
+  /** Whether the path survives the loss of any one zone; null: no zones are known. */
   survivesAnyZone: boolean | null;
   /** The probability that enough nodes are up. */
   available: number | null;

@@ -18,7 +18,7 @@ export type ListedSetting = Readonly<{
   /** Whether it is on the Pareto front: no quorum can shrink unless another one grows. */
   isOnFront: boolean;
   price: Price;
-  /** What goes on today while a zone is down, and would stop; null: no zones are known. */
+  /** The paths that survive a zone loss today but would stop with this setting; null: no zones are known. */
   lost: readonly StoppedPath[] | null;
 }>;
 

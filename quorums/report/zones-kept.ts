@@ -16,14 +16,14 @@ import type { Circumstances } from './circumstances.ts';
 /** A path that stops while a zone is down. */
 export type StoppedPath = Readonly<{ path: QuorumPath; zone: string }>;
 
-/** What the loss of one zone does to a system, compared with the quorums of today. */
+/** The effect of losing one zone, compared with the current quorums. */
 export type ZonesKept = Readonly<{
   zones: readonly Readonly<{ name: string; nodes: readonly string[]; stops: readonly QuorumPath[] }>[];
-  /** The yardstick. `isAssumed`: nobody named it, so it is the majorities of classic Paxos. */
+  /** The baseline. `isAssumed`: none was given, so the majorities of classic Paxos are used. */
   today: Readonly<{ text: string; isAssumed: boolean }>;
-  /** What goes on today, and would stop. */
+  /** The paths that survive today but would stop. */
   lost: readonly StoppedPath[];
-  /** The nearest safe sizes that lose nothing, and what stops with them; null: nothing is lost, or there are none. */
+  /** The nearest safe sizes that lose nothing, and the paths that stop with them; null: nothing is lost, or there are none. */
   keeping: Readonly<{ system: object; text: string; stops: readonly StoppedPath[] }> | null;
 }>;
 
@@ -41,7 +41,7 @@ export function zonesKept(system: QuorumSystem, circumstances: Circumstances): Z
   };
 }
 
-/** Those of the question, or of the system itself. */
+/** The zones from the circumstances, or else the system's own. */
 export function zonesOf(system: QuorumSystem, { zones }: Circumstances): readonly Zone[] | null {
   return zones ?? (system.kind === 'zones' ? system.zones : null);
 }
@@ -51,7 +51,7 @@ export function todayOf(system: QuorumSystem, { today }: Circumstances): QuorumS
   return today ?? { kind: 'cardinality', ...majority(nodeNames(system).length), fast: null };
 }
 
-/** What goes on with the quorums of `today` while a zone is down, and stops with those of `system`. */
+/** The paths that survive a zone loss with the quorums of `today`, but not with those of `system`. */
 export function lostPaths(system: QuorumSystem, today: QuorumSystem, zones: readonly Zone[]): readonly StoppedPath[] {
   return zones.flatMap((zone) => {
     const stopsToday = stoppedWithout(today, zone);

@@ -5,7 +5,7 @@ import { pathNames } from './price.ts';
 import { section } from './section.ts';
 import type { StoppedPath, ZonesKept } from './zones-kept.ts';
 
-/** What the loss of a zone stops, for the first line of an answer; null: nothing that goes on today. */
+/** A headline for the paths that a zone loss stops; null if no path that survives today would stop. */
 export function lostHeadline(kept: ZonesKept | null): string | null {
   if (kept === null || kept.lost.length === 0) return null;
   return `Before you change: ${pathsText(kept.lost)}. With ${todayText(kept)}, this keeps working.`;
@@ -25,7 +25,7 @@ function keepingText({ text, stops }: NonNullable<ZonesKept['keeping']>): string
   return `${text} keeps everything that works today${stops.length === 0 ? '' : `, but ${pathsText(stops)}`}`;
 }
 
-/** What each zone takes with it, as a table, and the nearest quorums that lose nothing. */
+/** A table of the paths that stop with each zone, and the nearest quorums that lose nothing. */
 export function zonesText(kept: ZonesKept | null, paths: readonly QuorumPath[]): readonly string[] {
   if (kept === null) return [];
   const { zones, lost, keeping } = kept;

@@ -17,7 +17,7 @@ export async function checkClaims(file: string, system: QuorumSystem): Promise<r
   });
 }
 
-/** All nodes of the system. Where only sizes count, they may have any names. */
+/** All nodes of the system. If the system has only sizes, any names are allowed. */
 function nodesOf(system: QuorumSystem, named: readonly string[]): readonly string[] {
   const known = nodeNames(system);
   if (named.every((node) => known.includes(node))) return known;

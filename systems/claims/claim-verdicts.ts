@@ -9,12 +9,12 @@ import {
 import type { NamedVerdict } from '#ports';
 import { testJudges } from './test-judges.ts';
 
-/** What the judges get wrong in their test; null: they were not tested yet. */
+/** The checkers' mistakes in their self-test; null: not tested yet. */
 let mistakes: readonly string[] | null = null;
 
 /**
- * The verdicts on what nodes say that they promised, voted, counted and applied. Judges that fail their own test neither convict nor
- * acquit.
+ * The verdicts on the nodes' claimed promises, votes, counted votes and applied values. Checkers that fail their self-test
+ * give neither `valid` nor `invalid`.
  */
 export function claimVerdicts(run: ClaimedRun): readonly NamedVerdict[] {
   mistakes ??= testJudges(judgeClaims);
@@ -32,7 +32,7 @@ export function judgeClaims(run: ClaimedRun): readonly NamedVerdict[] {
   ];
 }
 
-/** Only some systems tell what they execute. */
+/** Only some systems report the values that they execute. */
 function hasApplied({ events }: TraceClaims): boolean {
   return events.some(({ kind }) => kind === 'applied');
 }

@@ -15,7 +15,7 @@ const fast = { instance: 2, round: 11, roundKind: 'fast', value: 'b' } as const;
 type Story = Readonly<{
   voting: readonly Readonly<{ vote: Ballot; voters: number }>[];
   counted: readonly Readonly<{ vote: Ballot; voters: number }>[];
-  /** What every node promises before it votes. */
+  /** The round that every node promises before it votes. */
   promised?: number;
 }>;
 
@@ -41,7 +41,7 @@ const broken: Readonly<Record<string, Story>> = {
   },
 };
 
-/** Tries the judges on small runs that were made up, one sound and others broken. Returns what they get wrong. */
+/** Tests the checkers on small synthetic runs, one correct and the others broken. Returns their mistakes. */
 export function testJudges(judges: Judges): readonly string[] {
   const accuse = (story: Story): boolean => judges(runOf(story)).some(({ verdict }) => verdict.kind === 'invalid');
   return [

@@ -7,7 +7,7 @@ import type { PlannedDefinition } from './planned-definition.ts';
 
 type Alarm = Readonly<{ node: string; message: string }>;
 
-/** What the logs of a defined system show, and what the system does not tell. */
+/** Audits the logs of a defined system, and notes what the system does not report. */
 export async function auditDefined(
   system: PlannedDefinition,
   nodes: readonly string[],

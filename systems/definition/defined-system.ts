@@ -13,7 +13,7 @@ export type DefinedSystemParts = Readonly<{
   settings: Settings;
   nodes: readonly string[];
   workload: string;
-  /** Replaces the image of the definition; null: does not. */
+  /** Overrides the image of the definition; null: no override. */
   image: string | null;
 }>;
 
@@ -27,7 +27,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
   const settings = { ...parts.settings, ...secrets };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   const at = ({ node, client, ports, hasGivenPort }: NodeAddress): ClusterNode => {
-    // Drivers connect to this very machine when they get no address.
+    // Drivers connect to localhost when they get no address.
     if (client.host === '') throw new Error(`${node} has no address`);
     return {
       name: node,
@@ -159,7 +159,7 @@ export function canRunInContainers(definition: SystemDefinition): boolean {
   return [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined);
 }
 
-/** The nodes that a definition finds elsewhere; null: it brings an image. */
+/** The externally defined nodes of a definition; null if it provides an image. */
 export function foreignNodes({ compose, containers, services }: SystemDefinition): ForeignNodes | null {
   const selected = services === undefined ? {} : { services };
   if (compose !== undefined) return { compose, ...selected };

@@ -41,12 +41,12 @@ export type SystemDefinition = Readonly<{
   packages?: readonly string[];
   image?: string;
   dockerfile?: string;
-  /** Or nodes that are defined elsewhere: a Compose file, or the label of containers that run already, as `name=value`. */
+  /** Alternatively, externally defined nodes: a Compose file, or the label of running containers, as `name=value`. */
   compose?: string;
   containers?: string;
-  /** Which services are the nodes (default: those with the same image; of running containers all). */
+  /** Which services are the nodes (default: those with the same image; for running containers, all of them). */
   services?: readonly string[];
-  /** How many nodes a cluster has, unless `--nodes` says otherwise. Nodes that are defined elsewhere are counted there. */
+  /** How many nodes a cluster has, unless `--nodes` says otherwise. Externally defined nodes determine their own count. */
   nodes?: number;
   /** The zones of the nodes, unless `--zones` says otherwise: `2,1`, or `a=n1,n2;b=n3`. Faults can aim at them. */
   zones?: string;
@@ -75,29 +75,30 @@ export type SystemDefinition = Readonly<{
   /** The directories with the data of a node, for the faults `power` and `disk`. */
   data?: readonly string[];
   /**
-   * For systems whose nodes do not find together again after all have died: a shell command that prints how far the data of a stopped node
-   * got, as a number. The node with the greatest one then starts alone, with the occasion `after-all-died`. The others follow with
-   * `restart` when it is ready. Absent: all start together, each with `after-all-died`.
+   * For systems whose nodes cannot re-form a cluster after all have died: a shell command that prints the progress of a
+   * stopped node's data, as a number. The node with the highest number then starts alone, with the occasion
+   * `after-all-died`. The others follow with `restart` when it is ready. Absent: all start together, each with
+   * `after-all-died`.
    */
   progress?: (at: ClusterNode, s: Settings) => string;
   /** `first-alone`: the others start when the first node is ready. */
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
-  /** Whether the node serves clients. Asked again until it returns something true. */
+  /** Whether the node serves clients. Polled until it returns a truthy value. */
   ready: (at: ClusterNode, s: Settings) => Promise<unknown>;
   /** Called once when all nodes are ready, for example to create tables. */
   prepare?: (at: ClusterNode, s: Settings) => Promise<unknown>;
   /** Whether the node believes that it leads. */
   leader?: (at: ClusterNode, s: Settings) => Promise<boolean>;
-  /** How many nodes that reach each other are enough to go on; absent: nobody promises progress during a fault. */
+  /** The number of connected nodes needed for progress; absent: no progress is promised during a fault. */
   needs?: 'majority' | number;
   /**
    * The consistency model that the documentation of the system promises for the transactions of `append`, by a name that `check
    * --consistency` knows (default: strict-serializable).
    */
   promises?: (s: Settings) => string;
-  /** The load that suits the system, where the command line does not say another. */
+  /** The default load for the system. The command line overrides it. */
   load?: Load;
   /** Operations that the system does not have, such as `cas`. The workloads do without them. */
   without?: readonly string[];
@@ -108,9 +109,9 @@ export type SystemDefinition = Readonly<{
   promisesRecovery?: boolean;
   /** Texts in a node's log that mean that it has noticed damage. */
   alarms?: readonly string[];
-  /** Faults of your own, for `--nemesis NAME`. */
+  /** Custom faults, for `--nemesis NAME`. */
   ownFaults?: Readonly<Record<string, OwnFault>>;
-  /** Workloads of your own. Their clients are in `workloads`, under the same name. */
+  /** Custom workloads. Their clients are in `workloads`, under the same name. */
   ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Opens a session of a client at a node, by the name of the workload. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;

@@ -4,8 +4,9 @@ import { pathToFileURL } from 'node:url';
 import { UsageError } from '#foundation';
 
 /**
- * Loads the npm package with which the clients of a system speak to it. Such drivers are no dependencies of Ballotproof. They are looked
- * for in the user's project first, and then where `import()` finds packages. pnpm keeps a project's packages from those places.
+ * Loads the npm package that a system's clients use to connect. Such drivers are not dependencies of Ballotproof. They are
+ * looked for in the user's project first, and then where `import()` finds packages. pnpm keeps a project's packages from
+ * those places.
  *
  * Call it when the module of a definition is loaded, so that a missing driver is reported before anything starts:
  *
@@ -17,7 +18,7 @@ export async function loadDriver<Driver>(name: string, project: string = process
   const path = pathIn(project, name);
   try {
     const module = (await import(path === null ? name : pathToFileURL(path).href)) as object;
-    // What a CommonJS package exports is the default of its module.
+    // A CommonJS package's exports are the default export of its module.
     return ('default' in module ? module.default : module) as Driver;
   } catch (error) {
     if (!isMissing(error, name)) throw new UsageError(`the npm package ${name} does not load`, { cause: error });
@@ -34,13 +35,13 @@ function pathIn(project: string, name: string): string | null {
   }
 }
 
-/** Not a package that the driver itself misses. */
+/** Whether the driver itself is missing, rather than one of its dependencies. */
 function isMissing(error: unknown, name: string): boolean {
   if (!(error instanceof Error) || !('code' in error)) return false;
   return error.code === 'ERR_MODULE_NOT_FOUND' && error.message.includes(`'${name}'`);
 }
 
-/** For the package manager that started this program. */
+/** The install command for the package manager that started this program. */
 function installCommand(name: string): string {
   const [manager = 'npm'] = /^(?:pnpm|yarn)/.exec(process.env['npm_config_user_agent'] ?? '') ?? [];
   return `${manager} ${manager === 'npm' ? 'install' : 'add'} ${name}`;

@@ -5,11 +5,11 @@ import { knownSystems } from '../known-systems.ts';
 import type { SystemDefinition } from './definition.ts';
 import { moduleDefinition } from './module-definition.ts';
 
-/** A definition with its name. `source` finds it again. */
+/** A definition with its name. `source` can be used to load it again. */
 export type LoadedDefinition = Readonly<{ name: string; source: string; definition: SystemDefinition }>;
 
 /**
- * The definition that `--system` names: a system that comes along (`etcd`, also `systems/etcd`), or a file.
+ * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file.
  * @throws UsageError that says what is wrong with it
  */
 export async function loadDefinition(source: string): Promise<LoadedDefinition> {

@@ -55,7 +55,7 @@ async function imported(path: string, file: string): Promise<Readonly<{ definiti
   }
 }
 
-/** `:12` when the error comes from line 12 of the file. Only `node --check` tells the place of a mistake in JavaScript. */
+/** `:12` when the error comes from line 12 of the file. Only `node --check` reports the location of an error in JavaScript. */
 function lineIn(file: string, error: unknown): string {
   if (!(error instanceof Error)) return '';
   const options = { encoding: 'utf8', timeout: checkTimeoutMs } as const;
@@ -102,7 +102,7 @@ const keys: Readonly<Record<keyof SystemDefinition, true>> = {
   workloads: true,
 };
 
-/** What a definition lacks; null: it can be tried. */
+/** Why a definition is incomplete; null if it is usable. */
 function objectionTo(definition: unknown): string | null {
   if (typeof definition !== 'object' || definition === null) {
     return 'it has to export its definition: "export default defineSystem({ ... })".';
@@ -127,7 +127,7 @@ function objectionTo(definition: unknown): string | null {
   return processesObjection(definition);
 }
 
-/** Keys that are texts in YAML and functions in a module, each with an example. */
+/** Keys that are strings in YAML and functions in a module, each with an example. */
 const functionExamples: Readonly<Record<string, string>> = {
   command: "(node, settings) => 'exec my-store'",
   process: "(node, settings) => 'exec ./my-store'",

@@ -1,6 +1,6 @@
 import type { SystemDefinition } from './definition.ts';
 
-/** A defined system in the plan of a run: what repeats and judges the run without the definition. */
+/** A defined system in the plan of a run: the data needed to repeat and judge the run without the definition. */
 export type PlannedDefinition = Readonly<{
   name: string;
   /** The value of `--system`. */

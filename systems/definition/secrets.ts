@@ -14,7 +14,10 @@ export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinitio
   );
 }
 
-/** What a command gets in place of secrets. The shell in the container inserts them, because commands are kept with the run. */
+/**
+ * Shell variable references that replace secrets in a command. The container's shell expands them, because commands are
+ * kept with the run.
+ */
 export function shellReferences(secrets: Secrets): Settings {
   return Object.fromEntries(Object.keys(secrets).map((variable) => [variable, `\${${variable}}`]));
 }

@@ -11,7 +11,7 @@ export class SessionEndpoint implements Endpoint {
   readonly #explain: (error: unknown) => string;
   #session: Session | null = null;
 
-  /** `explain` puts errors into words. */
+  /** `explain` formats errors. */
   constructor(node: string, open: OpenSession, explain: (error: unknown) => string = textOf) {
     this.node = node;
     this.#open = open;
@@ -50,7 +50,7 @@ export class SessionEndpoint implements Endpoint {
   }
 }
 
-/** Whether a number is missing in a value: `Number` of an error message is NaN, and histories would have null for it. */
+/** Whether a value contains NaN. `Number` of an error message is NaN, which the history would store as null. */
 function hasNoNumber(value: unknown): boolean {
   return Array.isArray(value) ? value.some(hasNoNumber) : Number.isNaN(value);
 }
@@ -79,7 +79,7 @@ function isNotConnected(error: unknown): boolean {
   return isDefinite(error) && error instanceof Error && 'isSent' in error && error.isSent === false;
 }
 
-/** In one line, with the cause, which `fetch` hides. */
+/** Formats an error on one line, with its cause, which `fetch` hides. */
 export function textOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { cause } = error;
@@ -87,7 +87,7 @@ export function textOf(error: unknown): string {
   return `${error.message}${why}`.replaceAll(/\s+/g, ' ').trim() || error.name;
 }
 
-/** @throws Error `timeout` when `promise` takes longer; what it becomes later goes to `late` */
+/** @throws Error `timeout` when `promise` takes longer; a late result is passed to `late` */
 export async function within<T>(
   promise: Promise<T>,
   timeoutMs: number,

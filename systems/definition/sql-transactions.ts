@@ -8,7 +8,7 @@ export type SqlConnection = Readonly<{
   /** The elements of a list, joined by commas; null: there is no such list. */
   read: (key: string) => Promise<string | null>;
   append: (key: string, element: number) => Promise<unknown>;
-  /** Whether this answer to `commit` means that the transaction was undone. */
+  /** Whether this answer to `commit` means that the transaction was rolled back. */
   isUndone: (error: unknown) => boolean;
   close: () => unknown;
 }>;

@@ -12,8 +12,8 @@ const connectTimeoutMs = 2_000;
 const silenceMaxMs = 10_000;
 
 /**
- * A connection for small clients of our own. It sends each request once and never connects again: after the first error each request
- * fails. Answers that nobody waits for are dropped.
+ * A connection for Ballotproof's own small clients. It sends each request once and never reconnects: after the first error
+ * every request fails. Unexpected responses are dropped.
  */
 export class TcpConnection<T> {
   readonly #socket: Socket;
@@ -33,7 +33,7 @@ export class TcpConnection<T> {
 
   /** @throws NotConnected when there is no connection, so that nothing was sent */
   static async open<T>(host: string, port: number, read: ReadAnswer<T>): Promise<TcpConnection<T>> {
-    if (host === '') throw new NotConnected('no address'); // Node would connect to this very machine
+    if (host === '') throw new NotConnected('no address'); // Node would connect to localhost
     const socket = connect({ host, port, noDelay: true });
     try {
       await once(socket, 'connect', { signal: AbortSignal.timeout(connectTimeoutMs) });
@@ -58,7 +58,7 @@ export class TcpConnection<T> {
     return answer.promise;
   }
 
-  /** Sends what nobody answers. */
+  /** Sends a message that has no response. */
   tell(message: string | Buffer): void {
     if (this.#end === null) this.#socket.write(message);
   }

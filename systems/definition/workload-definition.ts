@@ -4,10 +4,10 @@ import type { Rng } from '#ports';
 /** An operation of a client. `key` is for operations on one of several objects. */
 export type Operation = Readonly<{ f: string; key?: string; value?: unknown }>;
 
-/** What a function says about a history: what is wrong with it, a sentence each. Nothing: it is as it should be. */
+/** Checks a history and returns one sentence per problem. An empty result means that the history is valid. */
 export type HistoryJudge = (history: readonly Op[]) => readonly string[] | Promise<readonly string[]>;
 
-/** Operations of your own, and how their history is judged. The clients are those of the definition's `workloads`. */
+/** Custom operations, and how their history is judged. The clients are those of the definition's `workloads`. */
 export type WorkloadDefinition = Readonly<{
   /** The next operation; `number` counts from 0. Everything random comes from `random`, so that a seed repeats the operations. */
   next: (number: number, random: Rng) => Operation;
@@ -16,8 +16,8 @@ export type WorkloadDefinition = Readonly<{
   /** The name of a data model that `check --model` knows, or a function. */
   check: string | HistoryJudge;
   /**
-   * Returns a copy of a good history that is wrong, or null if there is no place for that. `check` has to notice it, else the run proves
-   * nothing. For models it may be absent.
+   * Returns a copy of a valid history with a planted violation, or null if none can be planted. `check` must detect it, or
+   * the run proves nothing. Optional for models.
    */
   plant?: (history: readonly Op[], random: Rng) => readonly Op[] | null;
 }>;

@@ -1,7 +1,7 @@
 import type { ClusterNode } from '#ports';
 import { NotConnected } from '../definition/definition.ts';
 
-/** The response of etcd's gateway, which takes JSON over HTTP. Numbers of 64 bits come as texts. */
+/** The response of etcd's gateway, which takes JSON over HTTP. 64-bit numbers are strings. */
 export type Answer = Readonly<Record<string, unknown>>;
 
 /** Sends a request to a node. @throws NotConnected if no connection was made, else an error that leaves the outcome open */

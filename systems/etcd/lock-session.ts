@@ -26,7 +26,7 @@ export function lockSession(at: ClusterNode, { lease: seconds, renewal: isRenewe
       held = { key, lease, renewal };
     } catch (error) {
       clearInterval(renewal);
-      // The request would go on waiting in the server's queue, and get the lock for nobody.
+      // Otherwise the request would stay in the server's queue and acquire the lock with no client to release it.
       await askEtcd(at, 'lease/revoke', { ID: lease }).catch(() => undefined);
       throw error;
     }

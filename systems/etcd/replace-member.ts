@@ -8,8 +8,8 @@ const changeTimeoutMs = 5000;
 const patienceMs = 20_000;
 
 /**
- * Replaces members one after the other, as operators do after the loss of a disk: the old one is removed from the cluster, and a new one
- * without data takes its name and address. While the fault is in force, the new member has not started.
+ * Replaces members one at a time, as operators do after the loss of a disk: the old one is removed from the cluster, and a
+ * new one without data takes its name and address. While the fault is in force, the new member has not started.
  */
 export const replaceMember: OwnFault = {
   inject: async ({ nodes, kill }, victims) => {

@@ -1,6 +1,6 @@
 import type { OwnFault } from '#ports';
 
-/** A rolling upgrade: one member after the other gets the image of the setting `upgrade` and keeps its data. The heal rolls back. */
+/** A rolling upgrade: one member at a time gets the image of the setting `upgrade` and keeps its data. The heal rolls back. */
 export const upgrade: OwnFault = {
   objection: ({ upgrade: image = '' }) => (image === '' ? 'specify the new image with --set upgrade=IMAGE' : null),
   inject: async ({ replaceImage, settings: { upgrade: image = '' } }, victims) => {

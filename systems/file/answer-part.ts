@@ -1,4 +1,4 @@
-/** Where an answer has a value: in a header, or in its body, all of it or what a path such as `0.Value` leads to. */
+/** The location of a value in a response: a header, the whole body, or a path in the body such as `0.Value`. */
 export type AnswerPart = Readonly<{ header: string } | { path: readonly string[]; isBase64: boolean }>;
 
 export type HttpAnswer = Readonly<{
@@ -18,7 +18,7 @@ export function parseAnswerPart(text: string): AnswerPart | null {
   return { path: path.split(/[.[\]]+/).filter((step) => step !== ''), isBase64: base64 !== undefined };
 }
 
-/** The value in this part of an answer; null when there is none. Texts that are whole numbers are numbers. */
+/** The value in this part of an answer; null when there is none. Integer strings become numbers. */
 export function valueIn(answer: HttpAnswer, part: AnswerPart): unknown {
   if ('header' in part) return answer.headers[part.header] ?? null;
   const found = part.path.reduce<unknown>(
@@ -36,7 +36,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-/** JSON if it is JSON, else the text; nothing is null. */
+/** Parses the text as JSON if possible, otherwise returns it unchanged. Empty text is null. */
 function fromText(text: string): unknown {
   if (text.trim() === '') return null;
   try {

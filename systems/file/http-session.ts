@@ -19,13 +19,13 @@ export type HttpRegister = Readonly<{
   write: RequestLine;
   /** Null: the system has none. */
   cas: RequestLine | null;
-  /** Where the answer to a read has the version of the value, if `cas` names the version instead of the old value. */
+  /** The location of the version in a read response, if `cas` names the version instead of the old value. */
   version: AnswerPart | null;
   /** Statuses that say that a request had no effect, besides those of `refusals`. */
   fail: readonly number[];
   /** Statuses with which a node refuses a request because it does not lead. */
   notLeader: readonly number[];
-  /** Says whether a node leads; null: the system does not tell. */
+  /** The request that checks whether a node leads; null if the system does not report it. */
   leader: RequestLine | null;
 }>;
 
@@ -34,14 +34,14 @@ export type Addresses = ReadonlyMap<string, string>;
 
 type Place = Readonly<{ host: string; port: number; target: string }>;
 
-/** These say that another value was there: not found, conflict, precondition failed. */
+/** These statuses mean that the value did not match: not found, conflict, precondition failed. */
 const refusals: readonly number[] = [404, 409, 412];
 const redirects: readonly number[] = [301, 302, 307, 308];
 const redirectsMax = 5;
 
 /** A client of a register behind HTTP. */
 export class HttpSession implements Session {
-  /** The body of the last answer, for people. */
+  /** The body of the last answer, for error messages. */
   lastAnswer = '';
   readonly #register: HttpRegister;
   readonly #at: ClusterNode;

@@ -39,7 +39,7 @@ const nodesDefault = 3;
 const nodesMax = 31;
 const startSecondsMax = 3_600;
 
-/** What a definition file says about the nodes. Paths in it are relative to `folder`. @throws UsageError */
+/** Parses the node fields of a definition file. Paths are relative to `folder`. @throws UsageError */
 export function nodeFields(file: YamlValue, fields: Fields, folder: string): NodePart {
   const settings = settingsIn(fields);
   const secrets = secretsIn(fields);
@@ -192,7 +192,7 @@ function placesOf({ name, port, peers, data, all }: LocalNode): Placeholders {
   return { port: String(port), nodes: list(all), peers: list(all.filter((other) => other !== name)), data };
 }
 
-/** These say how a node is started, and foreign nodes are started by somebody else. */
+/** These keys control how a node starts, so they do not apply to external nodes. */
 const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
 
 function isAboutForeignNodes(fields: Fields): boolean {
@@ -242,7 +242,7 @@ function originIn(
   return { [origin]: name, ...(services !== undefined && { services }) };
 }
 
-/** The folder of a Dockerfile, which is named itself or by its folder. */
+/** The folder of a Dockerfile, given the path of the file or of the folder. */
 function folderOf(value: YamlValue, folder: string): string {
   const path = resolve(folder, value.text());
   const isFile = (file: string): boolean => statSync(file, { throwIfNoEntry: false })?.isFile() === true;

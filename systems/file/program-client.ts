@@ -16,7 +16,7 @@ type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'work
 
 const workloadNames = ['register', 'append', 'set', 'queue', 'lock'];
 
-/** What a definition file says about a client program. @throws UsageError */
+/** Parses the client program fields of a definition file. @throws UsageError */
 export function programClient(file: YamlValue, client: YamlValue, fields: Fields, folder: string): ClientPart {
   const port = portIn(file, fields);
   const template = templateIn(client, ['node', 'address', 'port', ...namesIn(fields)]);
@@ -27,7 +27,7 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
   }
   const names = fields.get('workloads')?.textsAmong(workloadNames) ?? ['register'];
   const without = fields.get('without')?.textsAmong(['cas']) ?? [];
-  // The shell inserts secrets, so that no list of processes shows them.
+  // The shell expands secrets, so that they do not appear in process lists.
   const references = Object.fromEntries(secretsIn(fields).map((secret) => [secret, `\${${secret}}`]));
   const open = (at: ClusterNode, s: Settings): ProgramSession => {
     const place = { node: at.name, address: at.address, port: String(clientPort(port, at)) };
@@ -37,14 +37,14 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
   let hasWorked = false;
   return {
     ready: async (at, s) => {
-      await connected(at.address, clientPort(port, at)); // much cheaper than the program, for the time until the node listens
+      await connected(at.address, clientPort(port, at)); // much cheaper than polling with the program until the node listens
       const read = names.map((name) => harmlessReads[name]).find((operation) => operation !== undefined);
       if (read === undefined) return true;
       try {
         await answersInTime(open(at, s), (session) => session.perform(...read));
         hasWorked = true;
       } catch (error) {
-        // The node listens, and the program may be broken. "prepare" finds that out, and tells it with its line.
+        // The node listens, so the program may be broken. "prepare" detects that and reports it with its line.
         const isOfProgram = error instanceof EndedError || error instanceof NonsenseError;
         if (hasWorked || !isOfProgram) throw error;
       }

@@ -9,7 +9,7 @@ export type ClientProgram = Readonly<{
   environment?: Readonly<Record<string, string>>;
 }>;
 
-/** What the program wrote is not a result. */
+/** The program's output is not a valid result. */
 export class NonsenseError extends Error {
   override readonly name = 'NonsenseError';
 }
@@ -24,8 +24,8 @@ type Result = Readonly<{ type: 'ok' | 'fail' | 'info'; value?: unknown; error?: 
 const quotedMax = 200;
 
 /**
- * A client in any language. It reads operations from its standard input and writes their results to its standard output, one JSON object a
- * line. docs/your-own-system.md describes both.
+ * A client in any language. It reads operations from its standard input and writes their results to its standard output,
+ * one JSON object per line. docs/your-own-system.md describes both.
  */
 export class ProgramSession implements Session {
   readonly #child: ChildProcessWithoutNullStreams;
@@ -34,13 +34,13 @@ export class ProgramSession implements Session {
   #end: Error | null = null;
 
   constructor({ command, folder, environment = {} }: ClientProgram) {
-    // Its group of processes can be ended as one, and Ctrl-C reaches only this program.
+    // Its process group can be killed as a whole, and Ctrl-C reaches only this program.
     this.#child = spawn('/bin/sh', ['-c', `exec ${command}`], {
       cwd: folder,
       env: { ...process.env, PYTHONUNBUFFERED: '1', ...environment },
       detached: true,
     });
-    this.#child.stdin.on('error', () => undefined); // it has ended, which is told below
+    this.#child.stdin.on('error', () => undefined); // its exit is reported below
     this.#child.on('error', (error) => this.#stop(error));
     this.#child.on('close', (status, signal) => {
       const how = status === null ? `was ended by ${signal}` : `ended with status ${status}`;

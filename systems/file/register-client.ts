@@ -14,7 +14,7 @@ export const registerKeys = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLe
 
 type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'without' | 'workloads'>;
 
-/** What a definition file says about the clients of a register behind HTTP. @throws UsageError */
+/** Parses the fields of a definition file that describe an HTTP register client. @throws UsageError */
 export function registerClient(file: YamlValue, fields: Fields, folder: string): ClientPart {
   const given = fields.get('register');
   if (given === undefined) {
@@ -79,7 +79,7 @@ function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<H
   };
 }
 
-/** A request as one line, or with headers of its own: `{ request: …, headers: { … } }`. */
+/** A request as one line, or with its own headers: `{ request: …, headers: { … } }`. */
 function requestIn(value: YamlValue, known: readonly string[], headers: RequestLine['headers']): RequestLine {
   const parts = value.isMap ? value.fields(['request', 'headers']) : null;
   const line = parts === null ? value : parts.get('request');

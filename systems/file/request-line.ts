@@ -10,7 +10,7 @@ export type RequestLine = Readonly<{
   headers: Readonly<Record<string, string>>;
 }>;
 
-/** Reads a line of the form `METHOD PATH [BODY] [-> PART]`. Returns what is wrong with it as a text. */
+/** Reads a line of the form `METHOD PATH [BODY] [-> PART]`. Returns an error message if it is invalid. */
 export function parseRequestLine(line: string, headers: RequestLine['headers'] = {}): RequestLine | string {
   const [, before = '', after] = /^(.*?)(?:\s+->\s*([^"]*))?$/s.exec(line) ?? [];
   const [, method, target = '', body = ''] =

@@ -1,6 +1,6 @@
 import { suggestion } from '#foundation';
 
-/** What a placeholder stands for. `form` is the text after its colon, as in `{peers:http://@:80}`. */
+/** The value of a placeholder. `form` is the text after its colon, as in `{peers:http://@:80}`. */
 export type PlaceholderValue = string | ((form: string | null) => string);
 
 /** `{name}`, `{name:form}` and `{name|base64}`. `${name}` belongs to the shell, and JSON has quotes after its braces. */
@@ -21,7 +21,7 @@ export function filled(
   });
 }
 
-/** What is wrong with the placeholders of `template`; null: nothing. */
+/** The error in the placeholders of `template`; null if there is none. */
 export function placeholderObjection(template: string, known: readonly string[]): string | null {
   for (const { groups } of template.matchAll(placeholder)) {
     const name = groups?.['name'] ?? '';

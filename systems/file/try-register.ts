@@ -11,7 +11,7 @@ export type RegisterTrial = Readonly<{
   timeoutMs?: number;
 }>;
 
-/** An operation of the trial that went wrong. `isWrong`: it did something else than asked, and did not merely fail. */
+/** An operation of the trial that went wrong. `isWrong`: it had a wrong result, rather than just failing. */
 export type FailedTrial = Readonly<{ f: 'read' | 'write' | 'cas'; what: string; isWrong: boolean }>;
 
 const answerTimeoutMs = 3_000;

@@ -6,7 +6,7 @@ export type Fields = ReadonlyMap<string, YamlValue>;
 
 type YamlFile = Readonly<{ path: string; document: Document; lines: LineCounter }>;
 
-/** A value in a YAML file. What is wrong with it is told with the file and the line. */
+/** A value in a YAML file. Errors include the file and the line. */
 export class YamlValue {
   readonly #file: YamlFile;
   readonly #name: string;

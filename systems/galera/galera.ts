@@ -8,7 +8,7 @@ type ServerSettings = Readonly<Record<string, string>>;
 
 const dataDirectory = '/var/lib/mysql';
 
-/** A server that joins the cluster of `all`, or begins one. */
+/** A server that joins the cluster of `all`, or bootstraps one. */
 function nodeCommand({ name, all }: ClusterNode, settings: ServerSettings, options: readonly string[] = []): string {
   return serverCommand(settings, [
     '--binlog-format=ROW --innodb-autoinc-lock-mode=2',
@@ -26,7 +26,7 @@ function recoverPosition(at: ClusterNode, settings: ServerSettings): string {
   return `${nodeCommand(at, settings, ['--wsrep-recover'])} 2>&1 | sed -n 's/.*Recovered position: *//p'`;
 }
 
-/** A node refuses to begin a cluster unless its state says that it was the last one. */
+/** A node refuses to bootstrap a cluster unless its state says that it was the last one running. */
 const allowToBegin = `sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' ${dataDirectory}/grastate.dat`;
 
 /** https://mariadb.com/docs/galera-cluster */

@@ -8,16 +8,16 @@ const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb
 
 const connectTimeoutMs = 2000;
 
-/** Makes the user and the database of the clients. The server reads one statement a line. */
+/** Creates the clients' user and database. The server reads one statement per line. */
 export const initialStatements = `create database if not exists test;
 create or replace user ballotproof;
 grant all on *.* to ballotproof;
 `;
 
-/** Deadlock, lock wait timeout, changed record, and in a cluster: no majority. The transaction is undone. */
+/** Deadlock, lock wait timeout, changed record, and in a cluster: no majority. The transaction is rolled back. */
 const undone: readonly unknown[] = [1213, 1205, 1020, 1047];
 
-/** Whether the server says that it has undone the transaction. */
+/** Whether the server says that it has rolled back the transaction. */
 export function isUndone(error: unknown): boolean {
   return error instanceof Error && 'errno' in error && undone.includes(error.errno);
 }
@@ -34,7 +34,7 @@ export async function connect({ address: host }: ClusterNode): Promise<Connectio
   return connection;
 }
 
-/** Runs `act` with a connection of its own. */
+/** Runs `act` with a new connection. */
 export async function withConnection<T>(at: ClusterNode, act: (connection: Connection) => Promise<T>): Promise<T> {
   const connection = await connect(at);
   try {

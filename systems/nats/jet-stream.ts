@@ -37,7 +37,10 @@ export class JetStream {
     );
   }
 
-  /** Whether the stream has a leader and all its nodes. Without a stream: whether the cluster has a leader, which is the one to answer. */
+  /**
+   * Whether the stream has a leader and all its nodes. Without a stream: whether the cluster has a leader, since only the
+   * leader responds.
+   */
   async isReady(): Promise<boolean> {
     const { error, cluster } = await this.#ask('INFO');
     if (error !== undefined) return error.err_code === errors.noStream;

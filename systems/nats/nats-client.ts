@@ -5,7 +5,7 @@ import { messageIn, newline } from './message.ts';
 
 const port = 4222;
 
-/** Asks one NATS server, in its text protocol. It stays at this server, whatever others the cluster has. */
+/** A client of one NATS server, using the text protocol. It never switches to another server of the cluster. */
 export class NatsClient {
   readonly #connection: TcpConnection<string>;
   /** The subject under which answers to this client arrive. */
@@ -29,7 +29,7 @@ export class NatsClient {
     return client;
   }
 
-  /** Sends a message and returns the text of its answer. @throws DefiniteFailure when nobody listens to `subject` */
+  /** Sends a message and returns the text of its answer. @throws DefiniteFailure when `subject` has no subscriber */
   async ask(subject: string, text: string): Promise<string> {
     this.#asked += 1;
     const reply = `${this.#inbox}.${this.#asked}`;

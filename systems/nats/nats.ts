@@ -8,7 +8,7 @@ const directory = '/data';
 const createAttemptsMax = 40;
 const createAgainAfterMs = 500;
 
-/** NATS with JetStream, which keeps messages on as many nodes as there are. https://docs.nats.io/nats-concepts/jetstream */
+/** NATS with JetStream, which keeps messages on every node. https://docs.nats.io/nats-concepts/jetstream */
 export const nats: SystemDefinition = defineSystem({
   packages: ['nats-server'],
   nodes: 3,
@@ -37,7 +37,7 @@ export const nats: SystemDefinition = defineSystem({
     }),
   leader: (at) => withStream(at, async (stream) => (await stream.leader()) === at.name),
   needs: 'majority',
-  // The first fault comes at once, and has to find messages that it can lose.
+  // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {
     set: async (at) => {

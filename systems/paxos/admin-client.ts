@@ -11,7 +11,7 @@ export function askAdmin(admin: Address, path: string, timeoutMs: number): Promi
   return exchange({ ...admin, path, method: 'GET' }, '', timeoutMs);
 }
 
-/** The JSON response to a GET request; null for another status than 200, another format, or no response. */
+/** The JSON response to a GET request; null for a status other than 200, another format, or no response. */
 export async function askAdminJson(admin: Address, path: string, timeoutMs: number): Promise<unknown> {
   const answer = await askAdmin(admin, path, timeoutMs);
   if (answer?.status !== 200) return null;

@@ -17,7 +17,7 @@ export function completionOf(outcome: ClientOutcome, attempt: Attempt): Completi
   }
 }
 
-/** What the client returns: the answer itself, unless the node performed the operation as a transaction. */
+/** The client's return value: the answer itself, unless the node performed the operation as a transaction. */
 function answerOf(answer: Answer, attempt: Attempt): unknown {
   const transaction = asTransaction(attempt);
   if (transaction === null || !Array.isArray(answer)) return answer;

@@ -37,8 +37,8 @@ export type QuorumsClaim = Readonly<{ node: string; number: number; system: Quor
 export type KindOfRound = (round: Round) => RoundKind;
 
 /**
- * Reads the journals and traces of all nodes, including dead ones. A missing file is no error. `kindOf`: the kinds of rounds; default:
- * those of a cluster whose coordinators recover collisions.
+ * Reads the journals and traces of all nodes, including dead ones. A missing file is not an error. `kindOf`: the kinds of
+ * rounds; default: those of a cluster whose coordinators recover collisions.
  */
 export async function readPaxosFiles(
   nodes: readonly CollectedNode[],

@@ -18,7 +18,7 @@ export const paxosQuorumControl: QuorumControl = {
   },
 };
 
-/** What the built-in node with this administration port knows about the quorums; null: no such node answers within `timeoutMs`. */
+/** The quorums known to the built-in node with this administration port; null: no such node answers within `timeoutMs`. */
 async function askQuorums(admin: Address, timeoutMs: number): Promise<KnownQuorums | null> {
   const status = await askAdminJson(admin, '/status', timeoutMs);
   if (!isObject(status)) return null;

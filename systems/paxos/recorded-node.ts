@@ -13,7 +13,7 @@ import {
 } from '#cluster-node';
 import { type PaxosSettings, paxosSystem } from './paxos-system.ts';
 
-/** The journal of a real node, from which each of its lives is replayed. */
+/** The journal of a real node, from which each of its incarnations is replayed. */
 export class RecordedNode {
   readonly #journal: string;
   readonly #options: NodeOptions;
@@ -28,18 +28,18 @@ export class RecordedNode {
     this.#starts = this.#frames.flatMap(({ records }, index) => (records[0]?.kind === 'start' ? [index] : []));
   }
 
-  /** How often it started. */
+  /** The number of times the node started. */
   get lives(): number {
     return this.#starts.length;
   }
 
-  /** What the node was given in a life, counted from 1; null: nobody recorded it. @throws InputsDamage */
+  /** The node's inputs in one incarnation, counted from 1; null if they were not recorded. @throws InputsDamage */
   inputsOf(incarnation: number): DecodedInputs | null {
     const file = join(dirname(this.#journal), inputsDirectory, String(incarnation));
     return existsSync(file) ? decodeInputs(readFileSync(file)) : null;
   }
 
-  /** Does everything again that the node did in a life, by the rules that it had, broken or not. */
+  /** Replays one incarnation with the rules that the node had, broken or not. */
   replay(inputs: DecodedInputs): Generator<ReplayedBatch> {
     const start = this.#starts[inputs.incarnation - 1] ?? 0;
     const records = this.#frames.slice(0, start).flatMap((frame) => frame.records);

@@ -33,7 +33,7 @@ export const postgresReplicated: SystemDefinition = defineSystem({
     const promise = isolationLevels[isolation] ?? 'serializable';
     return promise === 'serializable' && reads === 'standby' ? 'snapshot-isolation' : promise;
   },
-  // A long fork takes transactions that read several lists on both nodes, while others append to one at a time.
+  // A long fork needs transactions that read several lists on both nodes, while others append to one at a time.
   load: {
     concurrency: '16',
     rate: '1000',

@@ -6,11 +6,11 @@ import { elementsIn, type Micro, sqlTransactions } from '../definition/sql-trans
 
 const pg = await loadDriver<typeof import('pg')>('pg');
 
-/** Many clients connect at once, and each takes a process of the server. */
+/** Many clients connect simultaneously, and each needs a server process. */
 const connectTimeoutMs = 5000;
 const defaultPort = 5432;
 
-/** Serialization failure, and deadlock. The transaction is undone. */
+/** Serialization failure, and deadlock. The transaction is rolled back. */
 const undone: readonly unknown[] = ['40001', '40P01'];
 
 /** Connects a client. An idle connection that breaks is noticed by its next statement. */
@@ -27,7 +27,7 @@ export async function connect({ address: host }: ClusterNode, port: number = def
   return client;
 }
 
-/** Runs `act` with a connection of its own. */
+/** Runs `act` with a new connection. */
 export async function withConnection<T>(at: ClusterNode, act: (client: Client) => Promise<T>): Promise<T> {
   const client = await connect(at);
   try {
@@ -37,7 +37,7 @@ export async function withConnection<T>(at: ClusterNode, act: (client: Client) =
   }
 }
 
-/** Makes the table of `append`. */
+/** Creates the table for `append`. */
 export function createLists(at: ClusterNode): Promise<unknown> {
   return withConnection(at, (client) => client.query('create table lists (id text primary key, elements text)'));
 }

@@ -16,13 +16,13 @@ export const postgresPackages: readonly string[] = ['postgresql-15'];
 /** Where Debian's package keeps the data. */
 export const dataDirectory = '/var/lib/postgresql/15/main';
 
-/** A shell command that becomes a server. `options` are settings of the server, such as `fsync=off`. */
+/** A shell command that starts a server. `options` are settings of the server, such as `fsync=off`. */
 export function serverCommand(options: readonly string[] = []): string {
   const settings = [
     'config_file=/etc/postgresql/15/main/postgresql.conf',
     'hba_file=/etc/postgresql/clients.conf',
     'listen_addresses=*',
-    // The default of a second leaves most clients in a deadlock most of the time, as few lists as they share.
+    // The clients share few lists, so the default of one second leaves most of them deadlocked most of the time.
     'deadlock_timeout=10ms',
     ...options,
   ];

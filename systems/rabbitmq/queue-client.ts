@@ -9,12 +9,12 @@ const { connect } = await loadDriver<typeof import('amqplib')>('amqplib');
 const connectTimeoutMs = 2_000;
 /** Less than the timeout of an operation, so that a drain that takes too long has certainly taken nothing. */
 const drainTimeoutMs = 4_000;
-/** Messages that a broken client held come back within this time. */
+/** Messages held by a failed client are requeued within this time. */
 const quietMs = 1_000;
 
 type Client = Readonly<{ connection: ChannelModel; channel: ConfirmChannel }>;
 
-/** Makes a queue of this type, which outlives restarts. */
+/** Creates a durable queue of this type. */
 export async function createQueue(address: string, type: string): Promise<void> {
   const client = await openClient(address);
   try {
@@ -25,8 +25,8 @@ export async function createQueue(address: string, type: string): Promise<void> 
 }
 
 /**
- * A client of the queue. It acknowledges a message when it has it, and not before. The server hands out all others again, so no message is
- * lost because a client breaks.
+ * A client of the queue. It acknowledges a message only after receiving it. The server redelivers all others, so no message
+ * is lost because a client breaks.
  */
 export async function queueSession(address: string): Promise<Session> {
   const client = await openClient(address);
@@ -49,7 +49,7 @@ export async function queueSession(address: string): Promise<Session> {
   };
 }
 
-/** Resolves when the queue has confirmed the element. A refused element may still come out. */
+/** Resolves when the queue has confirmed the element. A rejected element may still be delivered. */
 async function enqueue(channel: ConfirmChannel, element: unknown): Promise<unknown> {
   const confirmed = Promise.withResolvers<unknown>();
   channel.removeAllListeners('return');

@@ -2,7 +2,7 @@ import { defineSystem, type SystemDefinition } from '../definition/definition.ts
 import { mirrorQueues, queueLeader, seesWholeCluster } from './management.ts';
 import { createQueue, queueSession } from './queue-client.ts';
 
-/** After this time without a sign, a node takes another one for dead. The default is a minute. */
+/** A node considers another dead after this much silence. The default is a minute. */
 const silenceMaxSeconds = 5;
 
 /** https://www.rabbitmq.com */
@@ -37,7 +37,7 @@ export const rabbitmq: SystemDefinition = defineSystem({
     await createQueue(address, queue);
   },
   leader: async ({ address, name }) => (await queueLeader(address)) === `rabbit@${name}`,
-  // So that many messages wait in the queue when it loses them.
+  // Keeps many messages in the queue, so that a fault has some to lose.
   load: { concurrency: '4n', rate: '500' },
   workloads: { queue: ({ address }) => queueSession(address) },
 });

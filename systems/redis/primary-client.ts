@@ -4,8 +4,8 @@ import { ports, primaryName } from './sentinel.ts';
 const askedAgainAfterMs = 500;
 
 /**
- * Finds the primary through the sentinel of one node, as drivers do. So a client beside a primary that is cut off goes on using it,
- * until its sentinel learns that there is another one.
+ * Finds the primary through the sentinel of one node, as drivers do. So a client beside a primary that is cut off keeps
+ * using it, until its sentinel learns that there is another one.
  */
 export class PrimaryClient {
   readonly #address: string;

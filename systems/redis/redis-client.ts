@@ -2,7 +2,7 @@ import { DefiniteFailure } from '../definition/definition.ts';
 import { type Answer, TcpConnection } from '../definition/tcp-connection.ts';
 import { Refusal, type Reply, replyIn } from './reply.ts';
 
-/** The server sends these before it does anything. */
+/** The server returns these errors before it executes the command. */
 const refusedAtOnce = /^(READONLY|MASTERDOWN|LOADING|NOREPLICAS|MISCONF) /;
 
 /** Sends commands to one Redis server or sentinel, in the protocol RESP. */

@@ -9,7 +9,7 @@ const directory = '/data';
 const templates = '/etc/redis-templates';
 const toSentinel = `redis-cli -p ${ports.sentinel}`;
 const acknowledgeTimeoutMs = 2_000;
-/** Sets a key if it has the expected value. An empty text stands for a key that does not exist. */
+/** Sets a key if it has the expected value. An empty string stands for a key that does not exist. */
 const exchange = `
   if (redis.call('GET', KEYS[1]) or '') ~= ARGV[1] then return 0 end
   redis.call('SET', KEYS[1], ARGV[2])

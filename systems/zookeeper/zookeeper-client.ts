@@ -4,12 +4,12 @@ import { type Answer, TcpConnection } from '../definition/tcp-connection.ts';
 export type FoundNode = Readonly<{ data: Buffer; version: number }>;
 
 const clientPort = 2181;
-/** The cluster forgets a client after this time. Clients that rest need not tell that they live. */
+/** The session expires after this time. It is long enough that idle clients need no heartbeats. */
 const sessionTimeoutMs = 600_000;
 const operations = { create: 1, getData: 4, setData: 5, sync: 9 } as const;
 const errors = { noNode: -101, badVersion: -103, nodeExists: -110 } as const;
 const anyVersion = -1;
-/** Everybody may do everything with a new node. */
+/** An ACL that gives everyone all permissions on a new node. */
 const openToAll = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
 
 /** The four requests that a test needs, in ZooKeeper's binary protocol. */
@@ -26,7 +26,7 @@ export class ZooKeeperClient {
     const connection = await TcpConnection.open<Buffer>(address, port, (received): Answer<Buffer> | null => {
       const packet = packetIn(received);
       if (packet === null) return null;
-      // The first answer is a greeting without a number.
+      // The first answer is a greeting without an id.
       const id = isGreeted ? packet.readInt32BE(0) : 'greeting';
       isGreeted = true;
       return { id, answer: packet, bytes: 4 + packet.length };
@@ -43,7 +43,7 @@ export class ZooKeeperClient {
     const answer = await this.#ask(operations.getData, [text(path), Buffer.alloc(1)], [errors.noNode]);
     if (answer === null) return null;
     const length = answer.readInt32BE(0);
-    // Before the version of the data come two transaction ids and two times.
+    // Two transaction ids and two timestamps precede the data version.
     return { data: answer.subarray(4, 4 + length), version: answer.readInt32BE(4 + length + 4 * 8) };
   }
 
@@ -59,7 +59,7 @@ export class ZooKeeperClient {
     return (await this.#ask(operations.create, request, [errors.nodeExists])) !== null;
   }
 
-  /** Waits until the server of this client knows all that the leader knew. */
+  /** Waits until this client's server has caught up with the leader. */
   async sync(path: string): Promise<void> {
     await this.#ask(operations.sync, [text(path)], []);
   }
@@ -79,7 +79,7 @@ export class ZooKeeperClient {
   }
 }
 
-/** What the server says about itself, in lines. */
+/** The server's status report, as lines of text. */
 export async function askServer(address: string): Promise<string> {
   const connection = await TcpConnection.open(address, clientPort, (received) => {
     const answer = received.toString();

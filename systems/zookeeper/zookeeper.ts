@@ -33,7 +33,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   ready: async ({ address }) => /^Mode: /m.test(await askServer(address)),
   leader: async ({ address }) => /^Mode: leader/m.test(await askServer(address)),
   needs: 'majority',
-  // The servers lag for moments only, so that clients have to read and write often to see it.
+  // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {
     register: async ({ address }, { sync }) => {
@@ -60,7 +60,7 @@ function valueOf(found: FoundNode | null): unknown {
   return found === null ? null : JSON.parse(found.data.toString());
 }
 
-/** Nobody deletes nodes, so that one that exists can be changed. */
+/** Nodes are never deleted, so an existing node can always be updated. */
 async function write(client: ZooKeeperClient, path: string, data: string): Promise<void> {
   const isDone = (await client.set(path, data)) || (await client.create(path, data)) || (await client.set(path, data));
   if (!isDone) throw new Error(`${path} neither exists nor can be created`);

@@ -1,13 +1,13 @@
 import { cardinalityFamily } from '#quorums';
 import type { ClaimedRun, JournalClaim, TraceClaim, VoteClaim } from '../claim-events.ts';
 
-/** Journals and traces of a test, in the order of its sentences; five nodes n1 to n5, quorums R=3, F=4. */
+/** Builds journals and traces for a test, in call order. Five nodes n1 to n5, quorums R=3, F=4. */
 export class RunStory {
   readonly nodes: readonly string[] = ['n1', 'n2', 'n3', 'n4', 'n5'];
   readonly #journals = new Map(this.nodes.map((node) => [node, new Array<JournalClaim>()]));
   readonly #traces = new Map(this.nodes.map((node) => [node, new Array<TraceClaim>()]));
 
-  /** Whoever is named votes `value`. Rounds that end in 1 are fast. */
+  /** Each of `voters` votes for `value`. Rounds that end in 1 are fast. */
   vote(voters: string, { instance = 1, round = 10, value = 'a' }: Partial<Omit<VoteClaim, 'kind'>> = {}): this {
     for (const node of voters.split(' ')) {
       this.record(node, { kind: 'vote', instance, round, roundKind: round % 10 === 1 ? 'fast' : 'classic', value });
@@ -36,7 +36,7 @@ export class RunStory {
     return this;
   }
 
-  /** The run; of the nodes in `lost` the journal is missing. */
+  /** Builds the run. The nodes in `lost` have no journal. */
   run(lost: readonly string[] = []): Omit<ClaimedRun, 'familyOf'> {
     return {
       nodes: this.nodes,

@@ -1,6 +1,6 @@
 import type { MessageFate } from '#simulator';
 
-/** `delaysMs`: of each arrival; null: the link is good. */
+/** `delaysMs` has the delay of each arrival; null if the link is good. */
 export function fateOnBadLink(delaysMs: readonly number[] | null): MessageFate | null {
   if (delaysMs === null) return null;
   const [first, second] = delaysMs;

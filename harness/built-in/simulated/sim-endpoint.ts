@@ -4,7 +4,7 @@ import type { VirtualTime } from '#simulator';
 import { completionOf, operationOf } from '#systems';
 import type { VirtualClock } from './virtual-clock.ts';
 
-/** The node of an endpoint. */
+/** The node behind an endpoint. */
 export interface SimPort {
   readonly node: string;
   /** False when the clients are cut from this node. */

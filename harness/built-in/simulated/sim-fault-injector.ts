@@ -23,7 +23,10 @@ export interface SimFaultTarget {
   readonly nodeNamed: (name: string) => SimNode;
   readonly quorumNodes: readonly QuorumNode[];
   readonly badLinks: BadLinks;
-  /** Performs a change that oracles check: a crash may leave a whole record on the disk, and a resumed node acts at once. */
+  /**
+   * Applies a change that the oracles check: a crash may leave a complete record on disk, and a resumed node acts
+   * immediately.
+   */
   readonly guarded: (act: () => void) => void;
 }
 

@@ -4,7 +4,7 @@ import type { SimNode } from '#simulator';
 import type { FaultyNode, NodeLife } from '../../environments/faults/faulty-node.ts';
 import { waitOnClock } from '../../environments/faults/wait-on-clock.ts';
 
-/** A simulated node for faults that kill, start and stop nodes again and again. */
+/** A simulated node for faults that kill, start and stop nodes repeatedly. */
 export class SimFaultyNode implements FaultyNode {
   readonly node: string;
   readonly #simulated: SimNode;

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { isQuietMessage, RunRecorder, type SimEvent, type SimMoment } from '#simulator';
 import { eventsBytes, eventsFile } from '#systems';
 
-/** The number of events that are kept, about as many as a minute has. A longer run forgets its first ones. */
+/** The number of events to keep, about one minute's worth. A longer run drops its oldest events. */
 const eventsMax = 400_000;
 
-/** Remembers the messages of a run, so that the report can draw how a violation came about. */
+/** Remembers the messages of a run, so that the report can draw how a violation happened. */
 export class SimRecordedEvents {
   #isWhole = true;
   readonly #recorder = new RunRecorder({
@@ -28,7 +28,7 @@ export class SimRecordedEvents {
   }
 }
 
-/** Heartbeats and executed commands are many, and say nothing about the votes in an instance. */
+/** Heartbeats and executed commands are numerous, and say nothing about the votes in an instance. */
 function isForNoDiagram(event: SimEvent): boolean {
   if (event.kind === 'delivered' || event.kind === 'missed') return isQuietMessage(event.message);
   return event.kind === 'trace' && event.trace.kind === 'applied';

@@ -57,9 +57,9 @@ const inOrder = { delayMinMs: 0.5, delayMaxMs: 0.5, straggling: 0, lost: 0, dupl
 type SimPlace = Pick<RunPlace, 'directory' | 'steered' | 'linkDelayMs' | 'linkDelaysMs' | 'seed'>;
 
 /**
- * Adapts a simulated cluster to the interface of all clusters. When an oracle objects, the cluster ends at that event, and the
- * objection is reported as an alarm of a node. A steered cluster continues until the end of its schedule, and collects the
- * objections.
+ * Adapts a simulated cluster to the interface of all clusters. When an oracle finds a violation, the cluster stops at that
+ * event, and the violation is reported as a node alarm. A steered cluster continues until the end of its schedule, and
+ * collects the violations.
  */
 export class SimRunCluster implements Cluster {
   readonly nodes: readonly string[];
@@ -77,7 +77,7 @@ export class SimRunCluster implements Cluster {
   readonly #exits: UnexpectedExit[] = [];
   readonly #alarms = new Map<string, string[]>();
   readonly #objections = new Set<string>();
-  /** Null after the run, whose events do not include the end of its nodes. */
+  /** Null after the run, so that node shutdown is not reported as events. */
   #observer: SimObserver | null;
 
   constructor(
@@ -131,7 +131,7 @@ export class SimRunCluster implements Cluster {
     this.#sim.start();
   }
 
-  /** The objections of the oracles of a steered cluster, each once, in order. */
+  /** The distinct oracle violations of a steered cluster, in order. */
   get objections(): readonly string[] {
     return [...this.#objections];
   }
@@ -241,7 +241,7 @@ export class SimRunCluster implements Cluster {
     if (trace.kind === 'alarm') this.#alarmsOf(this.#name(node)).push(trace.message);
   }
 
-  /** Performs a change outside of an event of virtual time. Oracles may object to it too. */
+  /** Applies a change outside of a virtual-time event. The oracles check it too. */
   #guarded(act: () => void): void {
     try {
       act();
@@ -255,7 +255,7 @@ export class SimRunCluster implements Cluster {
     this.#tellViolation(error);
     const { message } = error;
     const [first = ''] = this.nodes;
-    const named = this.nodes.find((name) => message.startsWith(`${name} `)); // most objections begin with the node
+    const named = this.nodes.find((name) => message.startsWith(`${name} `)); // most messages start with the node name
     const seconds = (this.clock.nowNs() / 1e9).toFixed(2);
     this.#alarmsOf(named ?? first).push(
       `the ${error.oracle} oracle objects: ${sentenceWords(message)} (at ${seconds} s)`,
@@ -263,7 +263,7 @@ export class SimRunCluster implements Cluster {
     this.#end();
   }
 
-  /** A steered cluster may get the same objection at many events. */
+  /** A steered cluster may report the same violation at many events. */
   #keepObjection(violation: OracleViolation): void {
     if (this.#objections.has(violation.message)) return;
     this.#objections.add(violation.message);
@@ -276,7 +276,7 @@ export class SimRunCluster implements Cluster {
     this.#events.observe(violation, this.#sim);
   }
 
-  /** Drops all unfinished writes, so that no oracle can object to them later. */
+  /** Drops all unfinished writes, so that they cannot cause an oracle violation later. */
   #end(): void {
     this.#observer = null;
     for (const node of this.#sim.nodes) node.crash(0);
@@ -295,7 +295,7 @@ export class SimRunCluster implements Cluster {
     for (const listener of listeners) listener(outcome);
   }
 
-  /** The connections of a process end with it. */
+  /** A process's connections close when it exits. */
   #loseClients(node: string): void {
     const byValue = this.#listeners.get(node);
     this.#listeners.delete(node);

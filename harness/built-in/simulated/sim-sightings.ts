@@ -4,7 +4,7 @@ import type { NodeOptions } from '#cluster-node';
 import type { SimEvent } from '#simulator';
 import { SightingCollector, sightingsFile, sightingsText } from '#systems';
 
-/** Writes down what each simulated node sees, for the judge. It uses neither the clients nor the fault injector of the run. */
+/** Records what each simulated node sees, for the judge. It uses neither the clients nor the fault injector of the run. */
 export class SimSightings {
   readonly #nodes: readonly string[];
   readonly #started: Pick<NodeOptions, 'quorums' | 'settings'>;

@@ -41,8 +41,8 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * A delay of a fraction of a nanosecond can leave `nowNs` as it was. Whoever waits for the next nanosecond would sleep as long
-   * again, up to 100 000 times: this is the sum of these delays, to the bit, so that stored runs replay.
+   * A delay of less than a nanosecond can leave `nowNs` unchanged. A caller that waits for the next nanosecond would repeat
+   * the sleep up to 100 000 times. This returns the bit-exact sum of those delays, so that stored runs still replay.
    */
   #noticeable(delayMs: number): number {
     const { nowMs } = this.#time;
@@ -57,7 +57,7 @@ export class VirtualClock implements Clock {
     return endMs - nowMs;
   }
 
-  /** A promise that events settle. Time passes until then. */
+  /** Returns a promise that an event settles. Time advances until then. */
   waitFor<T>(begin: (resolve: (value: T) => void, reject: (reason: unknown) => void) => void): Promise<T> {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     let isSettled = false;
@@ -96,7 +96,7 @@ export class VirtualClock implements Clock {
   }
 }
 
-/** A clock without other events than the end of sleeps, for tests. */
+/** A clock for tests, whose only events are the ends of sleeps. */
 export function standaloneClock(): VirtualClock {
   return new VirtualClock(new VirtualTime(), (error) => {
     throw error;

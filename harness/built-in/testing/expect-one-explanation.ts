@@ -27,7 +27,7 @@ export function expectOneExplanation({ name, history, verdict }: ConvictedRun): 
   const marked = rows.filter(([, , why]) => why === 'cannot be left out').map(([, position]) => Number(position));
   expect(marked, name).toEqual(ascending(named));
 
-  // The minimal history has the operations of the page. It is illegal, and each that is named is needed for that.
+  // The minimal history has the operations of the page. It is illegal, and every named operation is needed to make it illegal.
   const all = Array.from({ length: history.size }, (_, row) => operationOfRow(history, row));
   const few = all.filter(({ invokeIndex }) => positionsOfInvocations(minimal).includes(invokeIndex));
   expect(
@@ -43,7 +43,7 @@ export function expectOneExplanation({ name, history, verdict }: ConvictedRun): 
     name,
   ).toEqual(ascending(named));
 
-  // Whatever the other operations did, these have no legal order; without any one of them they have.
+  // These operations have no legal order, whatever the others did. Removing any one of them makes them legal.
   const key = few[0]?.key;
   const ofKey = all.filter((each) => each.key === key);
   const contradicting = ofKey.filter(({ invokeIndex }) => named.includes(invokeIndex));
@@ -54,7 +54,7 @@ export function expectOneExplanation({ name, history, verdict }: ConvictedRun): 
     expect(hasOrderOf(contradicting.filter((each) => each !== operation)), `${name}: ${sentence}`).toBe(true);
   }
 
-  // A write only does what it is asked: the sentence begins with one that saw something.
+  // A write observes nothing, so the sentence must start with an operation that observed a value.
   expect(ofKey.find(({ invokeIndex }) => invokeIndex === named[0])?.f, sentence).not.toBe('write');
 }
 

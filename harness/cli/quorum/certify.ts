@@ -28,8 +28,8 @@ export type CertifyOptions = AskedCircumstances &
   Readonly<{ environment?: string; system?: string; timeLimit: string; store: string; json?: boolean }>;
 
 /**
- * Examines a change of the quorums, and writes a page for the change request. Returns 0 if nothing speaks against it, 1 if something does,
- * and 2 if the evidence is not enough.
+ * Examines a change of the quorums, and writes a page for the change request. Returns 0 if no problem was found, 1 if one
+ * was, and 2 if the evidence is insufficient.
  */
 export async function certifyCommand(file: string, options: CertifyOptions): Promise<number> {
   const candidate = askedSystem(file, {});

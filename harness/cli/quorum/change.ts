@@ -14,7 +14,7 @@ export type ChangeResults = Readonly<{
   version: 1;
   from: object;
   to: object;
-  /** How often the quorums of the cluster were changed, with this change. */
+  /** The number of quorum changes in the cluster, including this one. */
   number: number;
   /** The time from the request until a node led with the new quorums. */
   inForceAfterMs: number;
@@ -84,7 +84,7 @@ function print(results: ChangeResults, text: string, { json }: ChangeOptions): n
   return exitStatus.valid;
 }
 
-/** @throws UsageError unless both systems have the same nodes. Sizes fit all nodes of their number. */
+/** @throws UsageError unless both systems have the same nodes. Plain sizes fit any cluster with that number of nodes. */
 function refuseOtherNodes(to: QuorumSystem, from: QuorumSystem): void {
   const [wanted, present] = [nodeNames(to), nodeNames(from)];
   if (wanted.length !== present.length) {
@@ -92,7 +92,7 @@ function refuseOtherNodes(to: QuorumSystem, from: QuorumSystem): void {
   }
 }
 
-/** Whole milliseconds from `startMs` until `isTrue` of one node; null: too long. */
+/** Whole milliseconds from `startMs` until `isTrue` holds for some node; null on timeout. */
 async function elapsedUntil(
   nodes: readonly QuorumNode[],
   startMs: number,

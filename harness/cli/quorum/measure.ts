@@ -25,7 +25,7 @@ export type MeasureResults = Readonly<{
   seed: number;
   outcome: 'agrees' | 'contradicted' | 'unmeasured';
   rows: readonly AvailabilityRow[];
-  /** What the loss of one zone stops, computed from the quorums; null: no zones are known. */
+  /** The paths that the loss of one zone stops, computed from the quorums; null: no zones are known. */
   zones: ZonesKept | null;
   /** The directories of the clusters, one per path. */
   directories: readonly string[];

@@ -5,7 +5,7 @@ import type { Address, QuorumNode } from '#ports';
 import { paxosContact } from '#systems';
 import { adminPortsOf } from '../../environments/admin-ports.ts';
 
-/** The built-in nodes of a running cluster that answer. `name`: the cluster for people. */
+/** The built-in nodes of a running cluster that answer. `name`: the cluster's display name. */
 export type RunningCluster = Readonly<{ name: string; nodes: readonly QuorumNode[] }>;
 
 const answerTimeoutMs = 2_000;

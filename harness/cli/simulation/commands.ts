@@ -6,7 +6,7 @@ import { type ReplayOptions, replayCommand } from './replay.ts';
 import { scenarioFlags } from './scenario-options.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
 
-/** Gives the command `hunt` its options and its action. */
+/** Adds options and the action to the `hunt` command. */
 export function addHunt(hunt: Command, end: (status: number) => void): void {
   hunt
     .argument('[scenario]', 'scenario file to run with each seed (default: each seed draws its own scenario)')
@@ -27,7 +27,7 @@ export function addHunt(hunt: Command, end: (status: number) => void): void {
     .action(async (file: string | undefined, options: HuntOptions) => end(await huntCommand(file, options)));
 }
 
-/** Gives the command `replay` its options and its action. */
+/** Adds options and the action to the `replay` command. */
 export function addReplay(replay: Command, end: (status: number) => void): void {
   replay
     .argument('<run>', runHelp)
@@ -42,7 +42,7 @@ export function addReplay(replay: Command, end: (status: number) => void): void 
     .action(async (run: string, options: ReplayOptions) => end(await replayCommand(run, options)));
 }
 
-/** Gives the command `shrink` its options and its action. */
+/** Adds options and the action to the `shrink` command. */
 export function addShrink(shrink: Command, end: (status: number) => void): void {
   shrink
     .argument('<run>', `${runHelp}; must be a failing run`)
@@ -69,7 +69,7 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
 
 const runHelp = 'directory of a run, scenario file, or seed (with the options that "hunt" had)';
 
-/** Options for the scenarios that seeds draw. */
+/** Adds the options for scenarios generated from seeds. */
 function withScenarioOptions(command: Command): Command {
   command.optionsGroup('Scenarios drawn from a seed:');
   for (const [, flags, help] of scenarioFlags) command.option(flags, help);

@@ -16,7 +16,7 @@ export type NearRunRequest = Readonly<{
   observe(line: string): void;
 }>;
 
-/** The workloads whose operations scenarios have. */
+/** The workloads that scenarios support. */
 const shrinkable: ReadonlySet<string> = new Set(['register', 'append']);
 
 /** Findings about the protocol. Others, such as a stall, cannot be reproduced near the run. */

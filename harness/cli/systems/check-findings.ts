@@ -7,7 +7,7 @@ export type CheckFinding = Readonly<{ kind: 'ok' | 'problem' | 'skipped'; text: 
 const good = (text: string): CheckFinding => ({ kind: 'ok', text });
 const problem = (text: string): CheckFinding => ({ kind: 'problem', text });
 
-/** Fewer may all have failed by chance: a cas often meets another value. */
+/** With fewer attempts, all may fail by chance: a cas often finds a different value. */
 const triesMin = 5;
 
 /** One finding for each kind of operation: how many succeeded, or why none did. */
@@ -32,7 +32,7 @@ export function operationFindings(ops: readonly Op[]): readonly CheckFinding[] {
   });
 }
 
-/** What a cut connection shows about the driver. */
+/** The finding about the driver's behaviour on a cut connection. */
 export function cutFinding(outcome: CutOutcome): CheckFinding | null {
   if (outcome === 'no-value') return null;
   if (outcome === 'unseen') {

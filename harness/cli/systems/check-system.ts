@@ -20,14 +20,14 @@ export type SystemCheck = Readonly<{
   tell(finding: CheckFinding): void;
 }>;
 
-/** Operations go on for the first time, and up to the second while there are too few of them, for example because clients start slowly. */
+/** The workload runs for `min`, and up to `max` while there are too few operations, for example because clients start slowly. */
 const workloadMs = { min: 3_000, max: 20_000 } as const;
 const opsWanted = 80;
 const readsMs = 15_000;
 const ratePerSecond = 50;
 const judgeMs = 30_000;
 
-/** Starts a system and tries everything once that a run needs. Tells each finding when it is made. @throws UsageError */
+/** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError */
 export async function checkSystem(check: SystemCheck, signal: AbortSignal): Promise<void> {
   const { test, workload, environment, directory, runId, tell } = check;
   const { plan, system } = test;
@@ -66,7 +66,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   if (cut !== null) tell(cut);
 }
 
-/** Kills and restarts one node after the other. Returns false if one does not start again. */
+/** Kills and restarts each node in sequence. Returns false if one does not start again. */
 async function killEach(
   { test: { plan }, tell }: SystemCheck,
   cluster: Cluster,

@@ -13,7 +13,7 @@ import { checkSystem } from './check-system.ts';
 /** The options of `systems check` as parsed by commander. */
 export type CheckSystemOptions = Readonly<{ workload?: string; set?: readonly string[] }>;
 
-/** Tries everything once that a run needs, and prints what it found. Returns the exit status. */
+/** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
   { workload: named, set }: CheckSystemOptions,

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { CheckSystemOptions } from './check.ts';
 
-/** Adds the subcommands to `systems`. Without one, it lists the systems that come along. */
+/** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
 export function addSystems(systems: Command, end: (status: number) => void): void {
   systems
     .addHelpText('after', '\nExample: ballotproof systems new my-kv')

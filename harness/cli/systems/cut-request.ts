@@ -3,14 +3,14 @@ import { CuttingProxy } from './cutting-proxy.ts';
 
 export type CutRequest = Readonly<{ system: System; cluster: Cluster; node: string; workload: string }>;
 
-/** What happened to a request whose connection was cut; `unseen`: the client did not send it through the proxy. */
+/** The outcome of a request whose connection was cut; `unseen`: the client did not send it through the proxy. */
 export type CutOutcome = Readonly<{ arrivals: number; completion: Completion }> | 'unseen' | 'no-value';
 
-/** An address of this machine that nothing else uses: all of 127.0.0.0/8 leads to it. */
+/** An unused loopback address: all of 127.0.0.0/8 is local. */
 const proxyHost = '127.77.66.55';
 const value = 1_718_394_013;
 const timeLimitMs = 6_000;
-/** A driver that sends again may wait first. */
+/** A driver may wait before it retries. */
 const lateMs = 1_500;
 
 /** Operations that write `value`. */

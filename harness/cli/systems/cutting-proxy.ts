@@ -10,8 +10,8 @@ export type CuttingProxyParts = Readonly<{
 }>;
 
 /**
- * Stands between a client and its node. It passes on everything, except that it closes a connection as soon as the request with a certain
- * value has been passed on, before any answer. It counts how often this request arrives.
+ * A proxy between a client and its node. It forwards everything, but closes a connection right after forwarding the request
+ * with a given value, before any response. It counts how often that request arrives.
  */
 export class CuttingProxy implements AsyncDisposable {
   /** How many connections clients have made. */

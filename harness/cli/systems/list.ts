@@ -1,7 +1,7 @@
 import { textTable, UsageError } from '#foundation';
 import { knownSystems, type SystemDefinition } from '#systems';
 
-/** Prints the systems that come along. */
+/** Prints the bundled systems. */
 export async function listSystems(): Promise<number> {
   const rows = await Promise.all(
     Object.entries(knownSystems).map(async ([name, load]) => [name, await describe(load)]),

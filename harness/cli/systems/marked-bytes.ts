@@ -1,7 +1,4 @@
-/**
- * How a whole number may look in the bytes of a request: as digits, as these digits in base64, or as a binary number. Returns the forms to
- * look for.
- */
+/** Returns the possible encodings of an integer in a request: decimal digits, those digits in base64, and binary. */
 export function markedBytes(number: number): readonly Buffer[] {
   const digits = Buffer.from(String(number));
   const binary = Buffer.alloc(4);
@@ -9,7 +6,7 @@ export function markedBytes(number: number): readonly Buffer[] {
   return [digits, ...base64Forms(digits), binary, Buffer.from(binary).reverse()];
 }
 
-/** Base64 depends on what comes before; the characters that also depend on the neighbours are left out. */
+/** Base64 output depends on the preceding bytes, so characters that also depend on neighbouring bytes are omitted. */
 function base64Forms(text: Buffer): readonly Buffer[] {
   return [0, 1, 2].map((offset) => {
     const encoded = Buffer.concat([Buffer.alloc(offset), text]).toString('base64');

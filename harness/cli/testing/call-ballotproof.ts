@@ -3,8 +3,8 @@ import type { Ended } from './start-ballotproof.ts';
 
 /**
  * Runs a command line in this process and returns what it printed. The result is that of `startBallotproof`, without the
- * time that the start of a process takes. Commands that react to signals need the latter, and long simulations run faster
- * there, from bundles.
+ * process startup time. Commands that react to signals need the latter, and long simulations run faster there, from
+ * bundles.
  */
 export async function callBallotproof(...args: readonly string[]): Promise<Ended> {
   using stdout = captured(process.stdout);

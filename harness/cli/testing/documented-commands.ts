@@ -9,7 +9,7 @@ export type DocumentedCommand = Readonly<{
 }>;
 
 /**
- * Every command line in a text: a line of its own (also after `$`, `Example:`, `Reproduce:` or `Repeat:`) and inline code.
+ * Every command line in a text: a whole line (also after `$`, `Example:`, `Reproduce:` or `Repeat:`) and inline code.
  * `npm start -- …` counts as `ballotproof run register …`.
  */
 export function documentedCommands(file: string, text: string): DocumentedCommand[] {

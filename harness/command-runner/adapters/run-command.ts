@@ -8,7 +8,7 @@ import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
   command: string;
-  /** Default: the command draws one. */
+  /** Default: random. */
   seed?: number;
   /** Default: `store` in the working directory. */
   store?: string;
@@ -19,10 +19,10 @@ export type CommandRequest = Readonly<{
 
 /** How a command ended. */
 export type CommandOutcome = Readonly<{
-  /** `failed`: Ballotproof itself could not do it. */
+  /** `failed`: an error in Ballotproof itself. */
   verdict: VerdictKind | 'failed';
   sentence: string;
-  /** Of the kind of violation; null: there is none. */
+  /** Identifies the kind of violation; null if there is none. */
   fingerprint: string | null;
   /** The run, relative to the store; null: there is none. */
   directory: string | null;
@@ -31,7 +31,7 @@ export type CommandOutcome = Readonly<{
   tookMs: number;
 }>;
 
-/** The part of `--json` that runs and hunts have in common, and what each adds. */
+/** The `--json` fields that runs and hunts share, and those specific to each. */
 type Printed = Readonly<{
   verdict: VerdictKind;
   sentence?: string;
@@ -45,7 +45,7 @@ const program = fileURLToPath(new URL('bin/ballotproof.mjs', packageRoot));
 /** After an interrupt a run heals and judges for half a minute. */
 const graceMs = 60_000;
 
-/** Runs one command in a process of its own, so that nothing that goes wrong in it ends this one. */
+/** Runs one command in a separate process, so that its failure cannot end this one. */
 export async function runCommand({
   command,
   seed,
@@ -71,12 +71,12 @@ export async function runCommand({
   return { ...outcomeOf(printed, { store, reproduce }), tookMs };
 }
 
-/** What a command of Ballotproof printed, and its exit status; null: a signal ended it. */
+/** Runs a Ballotproof command and returns its output and exit status (null if a signal ended it). */
 export async function runProgramOf(
   args: readonly string[],
   { timeLimitMs, signal }: Pick<CommandRequest, 'timeLimitMs' | 'signal'>,
 ): Promise<Readonly<{ status: number | null; output: string; complaint: string }>> {
-  // of a session of its own, so that Ctrl-C in the terminal reaches it once
+  // in its own session, so that Ctrl-C in the terminal reaches it only once
   const child = spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
   const interrupt = (): void => void child.kill('SIGINT');
   const timers = [setTimeout(interrupt, timeLimitMs), setTimeout(() => child.kill('SIGKILL'), timeLimitMs + graceMs)];
@@ -97,7 +97,7 @@ export async function runProgramOf(
   return { status, output: Buffer.concat(output).toString(), complaint };
 }
 
-/** What a command printed with `--json`; null: nothing, and `complaint` says why. */
+/** Returns the `--json` output of a command; null if there is none, and `complaint` says why. */
 export async function runForJson<Value>(
   args: readonly string[],
   limits: Pick<CommandRequest, 'timeLimitMs' | 'signal'>,
@@ -143,13 +143,13 @@ function lastJson<Value>(text: string): Value | null {
     try {
       return JSON.parse(line) as Value;
     } catch {
-      // another line may be one
+      // try the next line
     }
   }
   return null;
 }
 
-/** Splits a command like a shell, with quotes and without anything else that shells do. */
+/** Splits a command into words like a shell. Only quotes are supported. */
 export function words(command: string): readonly string[] {
   return Array.from(command.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g), ([word]) =>
     word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'),

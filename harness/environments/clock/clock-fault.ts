@@ -28,8 +28,8 @@ const readingsMax = 10;
 const goodBoundMs = 3;
 
 /**
- * Changes clocks of nodes. The proof is the time that the nodes themselves read. Healing sets wall clocks right again, and gives
- * clocks with a wrong rate their normal rate.
+ * Changes clocks of nodes. The proof is the time that the nodes themselves read. Healing corrects wall clocks and restores
+ * the normal rate.
  */
 export class ClockFault implements PreparedFault {
   readonly fault: Extract<Fault, { kind: 'clock' }>;

@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import { isCheckout, UsageError } from '#foundation';
 
-/** The Compose of this machine: the plugin of the `docker` command, or the program of its own. */
+/** The installed Compose: the `docker` plugin or the standalone program. */
 export type ComposeCommand = Readonly<{ file: string; args: readonly string[]; version: string }>;
 
 const candidates = [
@@ -13,10 +13,10 @@ const candidates = [
 const answerTimeoutMs = 10_000;
 const forceMs = 5_000;
 
-/** What to do without Compose. */
+/** How to install Compose. */
 export const composeRemedy: string = `Install the plugin "docker compose"${isCheckout() ? ', or run "npm run docker:setup" on Debian and Ubuntu' : ', or docker-compose 1.28 or newer'}.`;
 
-/** The Compose of this machine; null without one. */
+/** Finds the installed Compose; null if there is none. */
 export async function findCompose(): Promise<ComposeCommand | null> {
   for (const { file, args } of candidates) {
     const found = await promisify(execFile)(file, [...args, 'version', '--short'], { timeout: answerTimeoutMs }).catch(
@@ -36,7 +36,7 @@ export async function composeOrThrow(): Promise<ComposeCommand> {
 
 export type ComposeCall = Readonly<{
   args: readonly string[];
-  /** What it reads from its standard input (default: nothing). */
+  /** Standard input for the command (default: empty). */
   input?: string;
   environment?: Readonly<Record<string, string>>;
   timeoutMs: number;
@@ -45,7 +45,7 @@ export type ComposeCall = Readonly<{
   onStart?(pid: number): void;
 }>;
 
-/** Runs Compose and returns what it prints. @throws ComposeFailure with its complaint */
+/** Runs Compose and returns its output. @throws ComposeFailure with its error message */
 export async function runCompose(
   { file, args }: ComposeCommand,
   { args: more, input = '', environment = {}, timeoutMs, signal, onStart }: ComposeCall,
@@ -57,7 +57,7 @@ export async function runCompose(
   const complaints: Buffer[] = [];
   child.stdout.on('data', (chunk: Buffer) => output.push(chunk));
   child.stderr.on('data', (chunk: Buffer) => complaints.push(chunk));
-  child.stdin.on('error', () => {}); // it ended before it had read everything, and its status shows why
+  child.stdin.on('error', () => {}); // it exited before reading all input; its exit status shows why
   child.stdin.end(input);
   const { promise, resolve, reject } = Promise.withResolvers<number | null>();
   child.on('error', reject);
@@ -69,7 +69,7 @@ export async function runCompose(
   throw new ComposeFailure(complaintIn(Buffer.concat([...output, ...complaints]).toString()));
 }
 
-/** After an abort it waits for the end, so that Compose creates nothing while its containers are removed. */
+/** After an abort, waits for the process to exit, so that Compose creates nothing while its containers are removed. */
 async function endedOrAborted<End>(child: ChildProcess, end: Promise<End>, signal?: AbortSignal): Promise<End> {
   let force: NodeJS.Timeout | undefined;
   const stop = (): void => {
@@ -92,10 +92,10 @@ export class ComposeFailure extends Error {
 
 const linesMax = 4;
 
-/** Advice about the versions of files, which follows every complaint about a file. */
+/** Boilerplate about file versions, which Compose appends to every file error. */
 const advice = /^(You might be seeing this error|For more on the Compose file format)/;
 
-/** The lines that name an error, after the step that failed, else the last lines. In one line. */
+/** The error lines after the failed step, or else the last lines, joined into one line. */
 export function complaintIn(printed: string): string {
   const lines = printed
     .split('\n')

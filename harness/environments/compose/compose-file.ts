@@ -1,4 +1,4 @@
-/** What this project reads and changes of a service in a Compose file. The rest passes through unchanged. */
+/** The fields of a Compose service that Ballotproof reads or changes. The rest passes through unchanged. */
 export type ComposeService = Readonly<
   {
     image?: string;
@@ -47,7 +47,7 @@ export function startedServices({ services }: ComposeFile): Readonly<Record<stri
   return Object.fromEntries(Object.entries(services).filter(([, { profiles = [] }]) => profiles.length === 0));
 }
 
-/** The networks of a service. Without any it is in the one that Compose calls `default`. */
+/** The networks of a service. A service without any is in the `default` network. */
 export function networksOf({
   networks,
   network_mode: mode,

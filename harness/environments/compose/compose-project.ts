@@ -27,9 +27,9 @@ export async function readComposeFile(path: string): Promise<ComposeFile> {
 
 export type ProjectStart = Readonly<{
   docker: Docker;
-  /** Of the Compose file. */
+  /** The path of the Compose file. */
   path: string;
-  /** Of the project, and with a suffix of its networks and volumes. */
+  /** The project name. With a suffix, it also names the networks and volumes. */
   name: string;
   labels: Readonly<Record<string, string>>;
   /** An image with `cp`. */
@@ -39,7 +39,7 @@ export type ProjectStart = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** Starts the services of a Compose file as a project of its own. Everything that it creates has `labels`. @throws UsageError */
+/** Starts the services of a Compose file as a separate project. Everything that it creates has `labels`. @throws UsageError */
 export async function startProject(start: ProjectStart): Promise<void> {
   const { path, name, labels, announce, signal, run } = start;
   const compose = await composeOrThrow();
@@ -69,7 +69,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
   await perform('up', '--detach');
 }
 
-/** Compose allows small letters, digits, dashes and underscores. */
+/** Compose allows lowercase letters, digits, dashes and underscores. */
 function projectName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9_-]/g, '');
 }

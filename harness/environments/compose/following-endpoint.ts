@@ -2,10 +2,10 @@ import type { Attempt, Completion, Endpoint, NodeAddress } from '#ports';
 
 export type FollowingEndpointParts = Readonly<{
   node: string;
-  /** Where the node is now; its host is empty while it does not run. */
+  /** The node's current address. The host is empty while the node is down. */
   address(): NodeAddress;
   connect(at: NodeAddress): Endpoint;
-  /** The keys of the run begin with it in the system, whose containers may have the data of earlier runs. */
+  /** The prefix of this run's keys, because the containers may hold data from earlier runs. */
   keyPrefix: string;
 }>;
 

@@ -47,7 +47,7 @@ export type ForeignClusterParts = Readonly<{
 
 const stopTimeoutMs = 5_000;
 
-/** Nodes that somebody else has defined, in a Compose file that is started here, or has started already. */
+/** A cluster of externally defined nodes, from a Compose file that is started here or is already running. */
 export class ForeignCluster implements Cluster {
   readonly nodes: readonly string[];
   readonly clock: Clock = new SystemClock();
@@ -110,7 +110,7 @@ export class ForeignCluster implements Cluster {
   async listening(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }>> {
     const { network } = this.#named(node);
     const listening = await network.listeningPorts();
-    // Those of the Compose file first: clients use the first one if their definition names none.
+    // Ports from the Compose file come first: clients use the first port if the definition names none.
     const known = network.ports.filter((port) => listening.includes(port));
     return { host: network.address, ports: [...new Set([...known, ...listening])] };
   }
@@ -128,7 +128,7 @@ export class ForeignCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
-  /** Containers that ran before are not stopped. */
+  /** Containers that were already running are not stopped. */
   async collect(_signal: AbortSignal): Promise<readonly CollectedNode[]> {
     if (!this.#isVisit) await this.#each((node) => node.stop(stopTimeoutMs));
     await this.#each((node) => node.writeLog());
@@ -150,7 +150,7 @@ export class ForeignCluster implements Cluster {
     this.#isRemoved = true;
   }
 
-  /** Whether the nodes ran before, and have to run afterwards. */
+  /** Whether the nodes were already running, and must keep running afterwards. */
   get #isVisit(): boolean {
     return 'containers' in this.#parts.source;
   }

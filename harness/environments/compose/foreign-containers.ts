@@ -4,7 +4,7 @@ import { suggestion, UsageError } from '#foundation';
 /** Compose names the service of a container in this label. */
 export const serviceLabel = 'com.docker.compose.service';
 
-/** What the engine lists about a container. */
+/** A container in the engine's listing. */
 export type ListedContainer = Readonly<{
   Id: string;
   Names: readonly string[];
@@ -12,7 +12,7 @@ export type ListedContainer = Readonly<{
   Labels: Readonly<Record<string, string>>;
 }>;
 
-/** The containers with a label (`name=value`), running or not, by the names that they have as nodes. */
+/** The containers with a label (`name=value`), running or not, by node name. */
 export async function containersLabelled(
   docker: Docker,
   { containers: label, services }: Readonly<{ containers: string; services?: readonly string[] }>,

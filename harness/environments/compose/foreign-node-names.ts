@@ -4,7 +4,7 @@ import { readComposeFile } from './compose-project.ts';
 import { containersLabelled } from './foreign-containers.ts';
 import { projectNodes } from './project-nodes.ts';
 
-/** The names of nodes that somebody else has defined. Starts nothing. @throws UsageError when they cannot be told, or used */
+/** The names of externally defined nodes. Starts nothing. @throws UsageError when they cannot be determined or used */
 export async function foreignNodeNames(source: ForeignNodes): Promise<readonly string[]> {
   if ('compose' in source) return projectNodes(await readComposeFile(source.compose), source.services, source.compose);
   const { docker } = await engineOrThrow();

@@ -16,7 +16,7 @@ export type ForeignNodeParts = Readonly<{
   network: NodeNetwork;
   system: System;
   files: NodeFiles;
-  /** Sets the rules of all nodes again, because this one may have another address. */
+  /** Reapplies the rules of all nodes, because this node's address may have changed. */
   renewRules(): Promise<void>;
   /** Called when the node ends although the harness did not end it. */
   onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
@@ -28,11 +28,11 @@ type Incarnation = { askedEnd: AskedEnd; status: string | null };
 const endTimeoutMs = 2_000;
 const statusTimeoutMs = 1_000;
 const logTailLines = 5;
-/** How long the engine may take to start a container again whose `restart` asks for it. */
+/** How long the engine may take to restart a container with a `restart` policy. */
 const restartTimeoutMs = 15_000;
 const refusedSignal = [404, 409, 500];
 
-/** A container that somebody else has defined, as a node. */
+/** A node in an externally defined container. */
 export class ForeignNode implements FaultyNode, StatedNode {
   readonly node: string;
   readonly network: NodeNetwork;
@@ -41,7 +41,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
   readonly #parts: ForeignNodeParts;
   readonly #beganAtSeconds = Math.floor(Date.now() / 1000);
   #current: Incarnation | null = null;
-  /** The current or last start. Starts of a node run one after the other, and stopping waits for them. */
+  /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #starting: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
@@ -85,7 +85,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
     return `${what}${often}${hint} ${said === '' ? 'Its log is empty' : `Its log ends with: ${said}`} (${this.files.log})`;
   }
 
-  /** Filters and watches the running node from here on. */
+  /** Starts filtering and watching the running node. */
   async begin(): Promise<void> {
     const current: Incarnation = { askedEnd: 'none', status: null };
     this.#current = current;
@@ -159,7 +159,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
     await unlessRefused([304, 404], () => this.network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
   }
 
-  /** Writes what the container has printed since the run began to the log of the node. */
+  /** Writes the container's output since the run began to the node's log. */
   async writeLog(): Promise<void> {
     const { log } = this.files;
     await mkdir(dirname(log), { recursive: true });
@@ -199,7 +199,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
       await this.start(restartTimeoutMs, AbortSignal.timeout(restartTimeoutMs)).catch(() => null);
   }
 
-  /** Its last lines; empty when they cannot be read. */
+  /** The last lines of output; empty when they cannot be read. */
   async #output(lines: number, separator: string): Promise<string> {
     const printed = await containerOutput(this.network.container, { tail: lines }).catch(() => '');
     return hiddenSecrets(printed, this.#secrets).trim().split('\n').join(separator);

@@ -18,7 +18,7 @@ export function mountOf(volume: MountedVolume): Mount {
 }
 
 const engineSockets = ['/var/run/docker.sock', '/run/docker.sock', '/run/podman/podman.sock'];
-/** Folders of the kernel, which cannot be copied. */
+/** Kernel directories, which cannot be copied. */
 const kernelFolders = /^\/(proc|sys|dev)(\/|$)/;
 
 /** `missing` paths become folders when a container starts; `other`: sockets and devices. */

@@ -15,7 +15,7 @@ export type NodeNetworkParts = Readonly<{
   docker: Docker;
   node: string;
   container: Docker.Container;
-  /** Of the helpers: the name of each begins with `name`. */
+  /** The name prefix of the helper containers. */
   name: string;
   image: string;
   packetFilter: PacketFilter;
@@ -23,8 +23,8 @@ export type NodeNetworkParts = Readonly<{
 }>;
 
 /**
- * The network of a container that somebody else has defined. It is new after each start of the container, with no rules and perhaps with
- * another address. A helper container joins it and sets the rules, so that the container needs no program for it.
+ * The network of an externally defined container. Each container start creates a new network, with no rules and possibly
+ * another address. A helper container joins it and sets the rules, so that the container needs no extra tools.
  */
 export class NodeNetwork implements FilteredNetwork {
   readonly node: string;
@@ -137,7 +137,7 @@ export class NodeNetwork implements FilteredNetwork {
 
 type AttachedNetwork = Readonly<{ IPAddress: string; GlobalIPv6Address?: string }>;
 
-/** The addresses of a container, and why they are not enough. Drivers that get no address connect to this very machine. */
+/** The addresses of a container, and the reason if they are unusable. A driver without an address would connect to localhost. */
 export function addressesOf(
   networks: readonly AttachedNetwork[],
 ): Readonly<{ addresses: readonly string[]; objection: string | null }> {

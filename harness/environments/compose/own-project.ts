@@ -15,12 +15,12 @@ import { listedPorts, portsLabel } from './ports.ts';
 export type ProjectNetwork = Readonly<{ name: string; subnet: string; hasFreeAddresses: boolean }>;
 
 export type OwnProjectParts = Readonly<{
-  /** By their names in the file. */
+  /** Keyed by their names in the file. */
   networks: Readonly<Record<string, ProjectNetwork>>;
-  /** For a folder of this machine that a container may write to: the volume with its copy. */
+  /** Maps each host folder that a container may write to, to the volume with its copy. */
   copies: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
-  /** Of everything that the project creates. */
+  /** The labels for everything that the project creates. */
   labels: Readonly<Record<string, string>>;
 }>;
 
@@ -102,7 +102,7 @@ function ownImage(build: ComposeService['build']): string {
   return `ballotproof-compose:${createHash('sha256').update(JSON.stringify(build)).digest('hex').slice(0, 16)}`;
 }
 
-/** Labels are a list of `name=value`, or fields. */
+/** Labels are a list of `name=value`, or a map. */
 function labelsIn(labels: unknown): Readonly<Record<string, unknown>> {
   if (!Array.isArray(labels)) return typeof labels === 'object' ? { ...labels } : {};
   return Object.fromEntries(

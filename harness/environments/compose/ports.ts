@@ -8,14 +8,14 @@ export function listedPorts({ ports = [], expose = [] }: ComposeService): readon
   return [...new Set([...ports, ...expose].map(portInside).filter((port) => port !== null))];
 }
 
-/** Null for other protocols than TCP. `published` may be `127.0.0.1:8001:8000`, or a range, of which the first port counts. */
+/** Null for protocols other than TCP. `published` may be `127.0.0.1:8001:8000`, or a range, of which the first port counts. */
 function portInside(published: PublishedPort): number | null {
   if (typeof published === 'object') return published['protocol'] === 'udp' ? null : published.target;
   const [, port, protocol = 'tcp'] = /(?:^|:)(\d+)(?:-\d+)?(?:\/(\w+))?$/.exec(String(published)) ?? [];
   return port === undefined || protocol !== 'tcp' ? null : Number(port);
 }
 
-/** What the engine tells about a container's ports. */
+/** A container's ports as the engine reports them. */
 export type ContainerPorts = Readonly<{
   Config: Readonly<{ Labels: Readonly<Record<string, string>>; ExposedPorts?: Readonly<Record<string, object>> }>;
   HostConfig: Readonly<{ PortBindings?: unknown }>;

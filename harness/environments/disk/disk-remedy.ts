@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 
-/** Why nodes cannot have disks of their own on this machine, with the remedy; null: they can. */
+/** Why nodes cannot have dedicated disks on this machine, with the remedy; null: they can. */
 export function missingDisks(): string | null {
   if (process.getuid?.() !== 0) return 'each node needs a mounted disk, which requires root: use sudo';
   if (!existsSync('/dev/loop-control')) return 'there are no loop devices: run "modprobe loop"';

@@ -22,8 +22,8 @@ const shutDown = `
 open(my $disk, "<", $ARGV[0]) or die $!; my $flags = pack("L", $ARGV[1]); ioctl($disk, 0x8004587D, $flags) or die $!;`;
 
 /**
- * Freezes the file system again and again (FIFREEZE, FITHAW), so that syncs have to wait. It ends, with the file system thawed, when its
- * standard input closes: also when the controller dies.
+ * Freezes the file system repeatedly (FIFREEZE, FITHAW), so that syncs have to wait. It ends, with the file system thawed,
+ * when its standard input closes: also when the controller dies.
  */
 const freezeAgain = `
 open(my $disk, "<", $ARGV[0]) or die $!; my $none = pack("L", 0); my $input = ""; vec($input, 0, 1) = 1; $| = 1;
@@ -40,7 +40,7 @@ for (;;) {
 export class OwnDisk {
   readonly mountPoint: string;
   readonly #file: string;
-  /** Ends the slowness. */
+  /** Ends the slowdown. */
   #thaw: (() => Promise<void>) | null = null;
 
   private constructor(mountPoint: string) {
@@ -48,7 +48,7 @@ export class OwnDisk {
     this.#file = fileOf(mountPoint);
   }
 
-  /** Makes an empty disk and mounts it on `mountPoint`. Its file lies beside that. */
+  /** Makes an empty disk and mounts it on `mountPoint`. The backing file is next to the mount point. */
   static async create(mountPoint: string): Promise<OwnDisk> {
     const disk = new OwnDisk(mountPoint);
     await mkdir(mountPoint, { recursive: true });
@@ -87,7 +87,7 @@ export class OwnDisk {
     await this.#mount();
   }
 
-  /** Leaves no free space. The last megabytes are written, because nobody knows how much the file system needs for itself. */
+  /** Fills the disk. The last megabytes are written, because the file system's own overhead is unknown. */
   async fill(): Promise<void> {
     const ballast = join(this.mountPoint, ballastName);
     const { bavail, bsize } = await statfs(this.mountPoint);
@@ -106,7 +106,7 @@ export class OwnDisk {
 
   /** From now on syncs take some 150 ms longer, until `speedUp`. */
   async slowDown(): Promise<void> {
-    // it must not wait for the processor while the disk is fast
+    // high priority: while it waits for the processor, the disk stays fast
     const freezer = spawn('nice', ['-n', '-20', 'perl', '-e', freezeAgain, this.mountPoint], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
@@ -163,7 +163,7 @@ async function writeUntilFull(file: FileHandle, chunk: Buffer): Promise<void> {
   try {
     for (;;) {
       await file.write(chunk);
-      await file.datasync(); // the space is taken when the blocks are
+      await file.datasync(); // space is only used once the blocks are allocated
     }
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) throw error;
@@ -174,8 +174,8 @@ async function writeUntilFull(file: FileHandle, chunk: Buffer): Promise<void> {
 const keptName = 'data';
 
 /**
- * Unmounts and removes all disks of a run, also those that a killed controller has left. Of a disk that is mounted on `data`, the files
- * stay.
+ * Unmounts and removes all disks of a run, also those that a killed controller has left. The files of a disk mounted on
+ * `data` are kept.
  */
 export async function removeDisks(runDirectory: string): Promise<void> {
   for (const mountPoint of await mountPoints()) {

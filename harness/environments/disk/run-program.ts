@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
-/** Runs a program and returns what it prints. Fails with what it complains about. */
+/** Runs a program and returns its output. Rejects with its error output. */
 export async function runProgram(file: string, ...args: readonly string[]): Promise<string> {
   return (await promisify(execFile)(file, args)).stdout;
 }

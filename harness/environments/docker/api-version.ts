@@ -2,8 +2,8 @@
 const ownVersion = '1.41';
 
 /**
- * The API version to ask an engine for, which offers those from `oldest` to `newest`: the own one, or else the nearest.
- * Without a version, an engine responds in its newest one, which may have dropped fields.
+ * The API version to request from an engine that supports `oldest` to `newest`: `ownVersion`, or else the nearest. Without
+ * a version, an engine uses its newest one, which may have dropped fields.
  */
 export function negotiatedVersion({ oldest, newest }: Readonly<{ oldest: string; newest: string }>): string {
   if (isOlder(newest, ownVersion)) return newest;

@@ -8,7 +8,7 @@ export type ContextFile = Readonly<{ name: string; content: Buffer; mode?: numbe
 
 const printedLinesMax = 5;
 
-/** Builds an image. Returns null, or what the engine complains about. The same files give the same layers. */
+/** Builds an image. Returns null, or the engine's error message. The same files give the same layers. */
 export async function buildImage(
   docker: Docker,
   files: readonly ContextFile[],
@@ -25,7 +25,7 @@ export async function buildImage(
 /** A line of the build's progress. `error` is deprecated in favour of `errorDetail`. */
 type BuildEvent = Readonly<{ stream?: string; error?: string; errorDetail?: Readonly<{ message?: string }> }>;
 
-/** Follows a build to its end; null when it succeeded, else its error with the last of what it printed. */
+/** Follows a build to its end; null when it succeeded, else its error with the end of its output. */
 async function buildComplaint(docker: Docker, progress: NodeJS.ReadableStream): Promise<string | null> {
   const printed: string[] = [];
   const errors: string[] = [];

@@ -5,10 +5,10 @@ import { unlessRefused } from './engine.ts';
 /** The engine's information about a container's process. */
 export type ContainerState = Readonly<{ Running: boolean; Paused: boolean; Pid: number; StartedAt: string }>;
 
-/** The letter of the kernel for a stopped process. */
+/** The kernel's state letter for a stopped process. */
 const stopped = 'T';
 
-/** The current life of a container; null when it does not run. */
+/** The current incarnation of a container; null when it is not running. */
 export async function containerLife(container: Docker.Container): Promise<NodeLife | null> {
   const state = await containerState(container);
   if (state === null || !state.Running) return null;

@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 const headerBytes = 8;
 const linesMax = 200_000;
 
-/** What a container has printed: its last lines, or those since a time in seconds since 1970. */
+/** A container's output: its last lines, or the lines since a Unix time in seconds. */
 export async function containerOutput(
   container: Docker.Container,
   { since = 0, tail = linesMax }: Readonly<{ since?: number; tail?: number }>,

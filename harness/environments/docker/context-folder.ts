@@ -3,8 +3,8 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { ContextFile } from './build-image.ts';
 
 /**
- * The files of a folder with a Dockerfile, without those that its `.dockerignore` names, without `.git`, and without what lies in
- * `leftOut`: the files of runs would change the image with each run.
+ * The files of a folder with a Dockerfile, without those that its `.dockerignore` names, without `.git`, and without the
+ * contents of `leftOut`, because run files would change the image with each run.
  */
 export async function contextFolder(folder: string, leftOut: string): Promise<readonly ContextFile[]> {
   const isIgnored = ignoredBy(await readFile(join(folder, '.dockerignore'), 'utf8').catch(() => ''));
@@ -26,7 +26,7 @@ export async function contextFolder(folder: string, leftOut: string): Promise<re
   );
 }
 
-/** The folders of runs: the folder of the Dockerfile may itself be the one where runs are written, such as `store`. */
+/** Finds run folders, because the Dockerfile's folder may also be where runs are written, such as `store`. */
 function runsAmong(files: readonly string[]): readonly string[] {
   const all = new Set(files);
   return files
@@ -38,7 +38,7 @@ function isIn(name: string, folder: string): boolean {
   return folder !== '' && (name === folder || name.startsWith(`${folder}/`));
 }
 
-/** Decides by the lines of a `.dockerignore`, of which the last one that matches counts. */
+/** Applies the lines of a `.dockerignore`. The last matching line wins. */
 export function ignoredBy(text: string): (name: string) => boolean {
   const rules = text
     .split('\n')

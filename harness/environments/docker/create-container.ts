@@ -17,14 +17,14 @@ export type ContainerParts = Readonly<{
   name: string;
   image: string;
   system: System;
-  /** The node among the others. */
+  /** The node's place in the cluster. */
   place: ClusterNode;
   /** The address of each other node, as this node has to use it. */
   peers: Readonly<Record<string, Address>>;
   labels: Readonly<Record<string, string>>;
 }>;
 
-/** What a node keeps outside of its container. */
+/** A node's resources outside its container. */
 export type NodeResources = Readonly<{ files: NodeFiles; clocks: NodeClocks; disk: OwnDisk | null }>;
 
 const filesInside = new NodeFiles(directoryInside);
@@ -44,7 +44,7 @@ export async function replaceContainer(
 ): Promise<Docker.Container> {
   const { docker, name, system } = parts;
   const container = await createContainer({ ...parts, name: `${name}-next` }, resources);
-  // A disk of the node's own is mounted in both.
+  // A dedicated disk is mounted in both containers, so it needs no copy.
   for (const path of resources.disk === null ? (system.container?.data ?? []) : []) {
     const archive = await old.getArchive({ path });
     await container.putArchive(archive, { path: posix.dirname(path) });
@@ -54,7 +54,7 @@ export async function replaceContainer(
   return container;
 }
 
-/** The disk of a node. The built-in one has its data directory on it, and any other what its definition names. */
+/** The disk of a node. It holds the built-in node's data directory, or the directories that a definition names. */
 export async function diskFor({ docker, image, system }: ContainerParts, files: NodeFiles): Promise<OwnDisk> {
   const { container: setup } = system;
   if (setup === undefined) return OwnDisk.create(files.data);

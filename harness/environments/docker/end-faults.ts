@@ -6,7 +6,10 @@ import { clusterLabel } from './labels.ts';
 import { clustersOfThisHost } from './remove-docker-left-overs.ts';
 import { clearFilter, releaseVisited } from './visited-containers.ts';
 
-/** Ends the partitions and pauses of a run whose controller has died, and starts the containers again that ran before it. */
+/**
+ * Ends the partitions and pauses of a run whose controller has died, and restarts the containers that were running before
+ * the run.
+ */
 export async function endDockerFaults(runDirectory: string): Promise<void> {
   const engine = await findEngine();
   if (!isEngine(engine)) return;

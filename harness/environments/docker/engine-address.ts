@@ -13,7 +13,7 @@ export type NoEngine = Readonly<{ reason: string; remedy: string }>;
 
 export type EngineSurroundings = Readonly<{ env: Readonly<Record<string, string | undefined>>; home: string }>;
 
-/** What to do where no engine answers. */
+/** The remedy when no engine responds. */
 export const setupRemedy: string = `Install and start Docker${isCheckout() ? ' ("npm run docker:setup" does it on Debian and Ubuntu)' : ''}, or use --environment process.`;
 
 const contextRemedy =
@@ -43,7 +43,7 @@ export function engineAddress(
     : { name: socketPath, options: { socketPath } };
 }
 
-/** The files of a context lie in folders named after the SHA-256 of its name. */
+/** The files of a context are in folders named after the SHA-256 of its name. */
 function addressOfContext(directory: string, context: string): EngineAddress | NoEngine {
   const id = createHash('sha256').update(context).digest('hex');
   const meta = readJson(join(directory, 'contexts/meta', id, 'meta.json'));

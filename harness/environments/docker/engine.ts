@@ -13,9 +13,9 @@ export type Engine = Readonly<{
   /** The API version that requests name. */
   apiVersion: string;
   kernel: string;
-  /** In Node's words, for example `x64`. */
+  /** In Node's naming, for example `x64`. */
   architecture: string;
-  /** Whether root in a container is, for files of this machine, the user who runs the engine. */
+  /** Whether root in a container maps to the user who runs the engine, for host files. */
   isRootTheUser: boolean;
 }>;
 

@@ -106,7 +106,7 @@ export class FilterAgent {
   }
 }
 
-/** How a container runs the agent. Its requests come through the standard input, which stays open. */
+/** The container options for the agent. It reads requests from standard input, which stays open. */
 export function filterAgentOptions(packetFilter: PacketFilter): Docker.ContainerCreateOptions {
   return {
     User: '0:0',

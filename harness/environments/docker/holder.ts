@@ -61,7 +61,7 @@ export class Holder implements FilteredNetwork {
     return this.#container.id;
   }
 
-  /** Where the controller and its clients reach the node. */
+  /** The node's address for the controller and its clients. */
   get clientAddress(): Address {
     return this.#ports === null
       ? { host: this.address, port: nodePorts.client }

@@ -14,7 +14,7 @@ export function diskBinds({ mountPoint }: OwnDisk, data: readonly string[]): rea
   return data.map((path, place) => `${folderOf(mountPoint, place)}:${path}`);
 }
 
-/** Copies the data directories of an image to a disk, with their owners and rights. One that the image does not have is made. */
+/** Copies the data directories of an image to a disk, with their owners and permissions. Missing directories are created. */
 export async function fillFromImage(
   { mountPoint }: OwnDisk,
   { docker, image, data }: Readonly<{ docker: Docker; image: string; data: readonly string[] }>,

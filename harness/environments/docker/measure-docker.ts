@@ -7,14 +7,14 @@ import { paxosSystem } from '#systems';
 import { preparePaxosRun } from '../../built-in/prepare-paxos-run.ts';
 import { DockerEnvironment } from './docker-environment.ts';
 
-// What `npm run bench -- environment` runs: how long a cluster of containers takes to start, to be cut in two and to be
-// removed, with the image built. Prints each of three measurements, in milliseconds.
+// `npm run bench -- environment`: measures the time to start, partition and remove a cluster of containers, with the image
+// already built. Prints each of three measurements, in milliseconds.
 
 const repetitions = 3;
 const never = new AbortController().signal;
 const environment = new DockerEnvironment({ announce: (line) => console.error(line) });
 
-/** Starts a cluster, uses it and removes it; tells how long its start, with a first operation, and its removal took. */
+/** Starts a cluster, uses it and removes it. Returns the startup time, including a first operation, and the removal time. */
 async function withCluster(
   nodeCount: number,
   use: (cluster: Cluster) => Promise<void>,
@@ -47,7 +47,7 @@ async function firstCompletedOp(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Until every holder says that its rules are in force; that they are is then proved. */
+/** Measures the time until every holder confirms its rules, then verifies the partition. */
 async function measurePartition(cluster: Cluster): Promise<number> {
   const { nodes } = cluster;
   const halves = [nodes.slice(0, nodes.length / 2), nodes.slice(nodes.length / 2)] as const;

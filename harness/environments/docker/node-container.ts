@@ -34,11 +34,11 @@ export type NodeContainerParts = ContainerParts &
     runDirectory: string;
     /** How the node's clocks can be changed; null: they cannot. */
     clockMode: ClockMode | null;
-    /** Whether the node has a disk of its own, which can lose its power. */
+    /** Whether the node has a dedicated disk, which can lose power. */
     hasDisk: boolean;
     /** Called when the node ends although the harness did not end it. */
     onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
-    /** Why the node starts now. Resolves when it may. */
+    /** The reason for this start. Resolves when the node may start. */
     occasion(): Promise<StartOccasion>;
   }>;
 
@@ -64,7 +64,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
   #container: Docker.Container;
   readonly disk: OwnDisk | null;
   #current: Incarnation | null = null;
-  /** The current or last start. Starts of a node run one after the other, and stopping waits for them. */
+  /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #starting: Promise<unknown> = Promise.resolve();
   #startsPending = 0;
   #isClosed = false;
@@ -164,12 +164,12 @@ export class NodeContainer implements FaultyNode, StatedNode {
     return this.#current !== null && this.#current.status === null;
   }
 
-  /** Whether somebody waits for the start of the node. */
+  /** Whether a caller is waiting for the node to start. */
   get isStarting(): boolean {
     return this.#startsPending > 0;
   }
 
-  /** Runs a script in the container while the node is down, and returns what it printed. Its errors go to the node's log. */
+  /** Runs a script in the container while the node is down, and returns its output. Its errors go to the node's log. */
   async run(script: string, timeoutMs: number): Promise<string> {
     const answer = join(this.files.directory, answerName);
     await writeScript(this.files, `{ ${script}\n} >${directoryInside}/${answerName}`);
@@ -252,7 +252,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     this.#askForEnd('kill');
   }
 
-  /** A server in an image of its own may be several processes: they are frozen together, not only the first. */
+  /** A server with a custom image may have several processes. All of them are frozen, not only the first. */
   async signal(name: NodeJS.Signals): Promise<void> {
     const isFrozenWhole = this.#parts.system.container !== undefined && (name === 'SIGSTOP' || name === 'SIGCONT');
     await unlessRefused([404, 409, 500], () => {
@@ -266,7 +266,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
       throw new OperatingError('CLUSTER_CLOSED', `${this.node} is not started: its cluster is closed.`);
     const isRunning = (await containerState(this.#container))?.Running === true;
     if (isRunning && this.#current?.status === null) return;
-    // Otherwise it was started from outside, and its end is watched from here on.
+    // Otherwise it was started externally, and is watched from now on.
     if (!isRunning) await this.#startContainer(as);
     this.clocks.processBegan(await this.#ageMs());
     const current: Incarnation = { askedEnd: 'none', status: null };
@@ -298,7 +298,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     return hideSecretsInLog(this.files.log, this.#secrets);
   }
 
-  /** What a node printed that an image started by itself: the engine kept it. */
+  /** Saves the output of a node that its image started directly. The engine stores that output. */
   async #saveOutput(): Promise<void> {
     const { system, place } = this.#parts;
     if (system.container === undefined || system.container.script(place, 'first') !== null) return;

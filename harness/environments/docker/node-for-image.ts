@@ -6,7 +6,7 @@ import { OperatingError, packageRoot } from '#foundation';
 export type NodeBinary = Readonly<{ binary: string; version: string }>;
 
 /**
- * The Node for an image of `architecture`: the one that runs, if it can run there, else that of a package of npm.
+ * The Node binary for an image of `architecture`: the running one if it is compatible, otherwise one from an npm package.
  * @throws OperatingError IMAGE_NOT_BUILT, which names the package, when it is not installed
  */
 export async function nodeForImage(architecture: string): Promise<NodeBinary> {
@@ -27,7 +27,7 @@ export async function nodeForImage(architecture: string): Promise<NodeBinary> {
 
 /** Whether this Node is one file that runs on Debian: made for Linux with glibc, and without a libnode beside it. */
 function isPortable(): boolean {
-  Object.assign(process.report, { excludeNetwork: true }); // it would look up the names of all peers
+  Object.assign(process.report, { excludeNetwork: true }); // otherwise the report looks up the names of all peers
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
   const { node_shared: isShared } = process.config.variables as { node_shared?: boolean };
   return process.platform === 'linux' && header.glibcVersionRuntime !== undefined && isShared !== true;

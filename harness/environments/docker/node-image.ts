@@ -16,7 +16,7 @@ export const installedInImage: Installation = { node: '/usr/local/bin/node', sou
 /** The agent of a holder, in the image. */
 export const holderAgent: string = `/opt/ballotproof/${fileAsRun('holder/agent.ts')}`;
 
-/** The base that `npm run docker:setup` makes, and the one that is pulled where there is none. */
+/** The base image that `npm run docker:setup` builds, and the public one that is pulled if it is missing. */
 export const baseImages = { own: 'ballotproof-base:bookworm', public: 'debian:bookworm-slim' } as const;
 
 const repository = 'ballotproof-node';
@@ -24,8 +24,9 @@ const imageLabel = 'ballotproof.image';
 const dockerfile = new URL('harness/environments/docker/image/Dockerfile', packageRoot);
 
 /**
- * The image that nodes and holders run, built unless the engine has it: its tag is the hash of all that goes into it.
- * `announce` is called when it has to be built, which takes some seconds. @throws OperatingError IMAGE_NOT_BUILT
+ * The image for nodes and holders, built if the engine does not have it. Its tag is a hash of all its inputs. `announce` is
+ * called when it has to be built, which takes a few seconds.
+ * @throws OperatingError IMAGE_NOT_BUILT
  */
 export async function ensureNodeImage(engine: Engine, announce: () => void = () => {}): Promise<string> {
   const { tag, ...build } = await describeImage(engine);
@@ -72,7 +73,7 @@ async function buildNodeImage(docker: Docker, { tag, base, nodeBinary, files, us
     t: tag,
     buildargs: { BASE: base, USER_ID: String(user.id), GROUP_ID: String(user.group) },
     labels: { [imageLabel]: 'node' },
-    ...(base === baseImages.own && { networkmode: 'none' }), // it has everything
+    ...(base === baseImages.own && { networkmode: 'none' }), // this base needs no downloads
   });
   if (complaint === null) return;
   const remedy =
@@ -83,17 +84,17 @@ async function buildNodeImage(docker: Docker, { tag, base, nodeBinary, files, us
   );
 }
 
-/** Those of earlier sources that no container uses; a day old, because a run may be about to start on a younger one. */
+/** Removes unused images of earlier sources. They must be a day old, because a run may be about to use a newer one. */
 async function removeOldImages(docker: Docker): Promise<void> {
   const filters = { label: [`${imageLabel}=node`], dangling: ['false'], until: ['24h'] };
   await unlessRefused([409], () => docker.pruneImages({ filters }));
 }
 
-/** The Dockerfile, the holder's agent, and what a node consists of: all of it small, and part of the tag. */
+/** The Dockerfile, the holder's agent and the node's sources. All are small, and all are hashed into the tag. */
 async function contextFiles(): Promise<readonly ContextFile[]> {
   const isBundled = fileAsRun('main.ts') !== 'main.ts';
   const folders = {
-    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums' }), // a bundle has what it needs of them
+    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums' }), // a bundle already includes them
     'cluster-node': 'cluster-node',
     holder: 'harness/environments/docker/holder',
   };
@@ -107,7 +108,7 @@ async function contextFiles(): Promise<readonly ContextFile[]> {
   ];
 }
 
-/** The part of package.json by which the sources of a node find each other. */
+/** The part of package.json that resolves imports between the node's sources. */
 async function packageOfNode(): Promise<object> {
   const { type, imports } = JSON.parse(await readFile(new URL('package.json', packageRoot), 'utf8')) as {
     type: string;

@@ -2,7 +2,10 @@ import type { Engine } from './engine.ts';
 
 export type NodeUser = Readonly<{ id: number; group: number }>;
 
-/** The user of nodes in their containers. Outside it has to be `user`, who starts the run, because nodes write files of the run. */
+/**
+ * The user that nodes run as in containers. On the host it must map to `user`, who starts the run, because nodes write run
+ * files.
+ */
 export function nodeUser({ isRootTheUser }: Pick<Engine, 'isRootTheUser'>, user: NodeUser = currentUser()): NodeUser {
   return isRootTheUser ? { id: 0, group: 0 } : user;
 }

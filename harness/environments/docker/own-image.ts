@@ -19,7 +19,7 @@ export function ownImageOptions(
 ): Pick<Docker.ContainerCreateOptions, 'Entrypoint' | 'Cmd' | 'Env' | 'HostConfig'> {
   const hasScript = setup.script(node, 'first') !== null;
   return {
-    // The script is written anew for each start. Without one the image starts by itself, and the engine keeps its output.
+    // The script is rewritten for each start. Without one the image starts by itself, and the engine keeps its output.
     ...(hasScript && {
       Entrypoint: ['/bin/sh', '-c', `exec /bin/sh ${directoryInside}/${scriptName} >>${logInside} 2>&1`],
       Cmd: [],

@@ -56,7 +56,7 @@ async function tryPacketFilters(docker: Docker, image: string): Promise<PacketFi
   }
 }
 
-/** The rights that a container needs to change the packet filter of its own network, and no others. */
+/** The minimal privileges that a container needs to change the packet filter of its own network. */
 export const filterRights: Docker.HostConfig = {
   CapDrop: ['ALL'],
   CapAdd: ['NET_ADMIN'],

@@ -3,17 +3,17 @@ import { unlessRefused } from './engine.ts';
 import { removeNetwork } from './run-network.ts';
 import { releaseVisited } from './visited-containers.ts';
 
-/** Gone, or about to be: somebody else removes it. */
+/** Already removed, or being removed by another process. */
 const alreadyRemoved = [404, 409];
 
-/** Removes a container, running or not; that it is gone is no error. */
+/** Removes a container, running or not. A missing container is not an error. */
 export async function removeContainer(docker: Docker, id: string): Promise<void> {
   await unlessRefused(alreadyRemoved, () => docker.getContainer(id).remove({ force: true, v: true }));
 }
 
 /**
- * Removes every container, then every network and volume, that has this label (`name=value`), whatever state it is in. Containers that
- * were only visited run afterwards, without faults.
+ * Removes every container, then every network and volume, that has this label (`name=value`), whatever state it is in.
+ * Pre-existing containers are left running, without faults.
  */
 export async function removeLabelled(docker: Docker, label: string): Promise<void> {
   const filters = { label: [label] };

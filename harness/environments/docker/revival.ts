@@ -1,4 +1,4 @@
-/** The nodes that start again after all had died. The one whose data got furthest goes first. */
+/** Restarts nodes after all have died. The node with the most recent data starts first. */
 export class Revival {
   readonly #progress = new Map<string, number>();
   readonly #awaited: Set<string>;
@@ -7,7 +7,7 @@ export class Revival {
     this.#awaited = new Set(nodes);
   }
 
-  /** Whether `node` has yet to tell how far it got. */
+  /** Whether `node` has not reported its progress yet. */
   awaits(node: string): boolean {
     return this.#awaited.has(node);
   }
@@ -17,7 +17,7 @@ export class Revival {
     this.#awaited.delete(node);
   }
 
-  /** The node that goes first; of equal ones the first by name. Null until all have told how far they got. */
+  /** The node that starts first; ties are broken by name. Null until all have reported their progress. */
   get first(): string | null {
     if (this.#awaited.size > 0) return null;
     const [furthest] = [...this.#progress].toSorted(

@@ -1,7 +1,7 @@
 import { clientsSender, type Link } from '#nemesis';
 import type { CuttableLinks, LinkObservation } from '../links/cuttable-links.ts';
 
-/** Links with one way to cut those between nodes, and another for those from the clients. */
+/** Uses one mechanism to cut links between nodes, and another for links from the clients. */
 export class RoutedLinks implements CuttableLinks {
   readonly #betweenNodes: CuttableLinks;
   readonly #fromClients: CuttableLinks;

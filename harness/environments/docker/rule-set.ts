@@ -28,8 +28,8 @@ export function ruleSet({ peers, cutSenders, ports = nodePorts, tunnelPort = nul
 }
 
 /**
- * For systems whose ports are not known. Whoever is no peer and not the node itself is a client. A cut drops what the sender sends,
- * also its responses on connections of the receiver.
+ * For systems whose ports are not known. Any sender other than a peer or the node itself is a client. A cut drops what the
+ * sender sends, also its responses on connections of the receiver.
  */
 function rulesByAddress(peers: RuleSetRequest['peers'], cutSenders: readonly string[]): readonly string[] {
   const links = [

@@ -6,7 +6,7 @@ import { withoutHeaders } from './container-output.ts';
 
 const timeoutMs = 30_000;
 
-/** Runs a shell script in a running container, and returns what it printed. @throws OperatingError unless it ends with status 0 */
+/** Runs a shell script in a running container, and returns its output. @throws OperatingError unless it ends with status 0 */
 export async function runInContainer(container: Docker.Container, script: string, secrets: Secrets): Promise<string> {
   const abortSignal = AbortSignal.timeout(timeoutMs);
   const execution = await container.exec({ Cmd: ['/bin/sh', '-c', script], AttachStdout: true, AttachStderr: true });

@@ -54,7 +54,7 @@ export async function createRunNetwork(
   throw new OperatingError('NO_FREE_SUBNET', `no /24 of ${pool} is free for a network. ${remedy}.`, { cause: refusal });
 }
 
-/** Removes a network. One that is gone is no error. */
+/** Removes a network. A missing network is not an error. */
 export async function removeNetwork(docker: Docker, name: string): Promise<void> {
   await unlessRefused([404], () => docker.getNetwork(name).remove());
 }

@@ -1,4 +1,4 @@
-/** RFC 2544 reserves this range for tests of network devices. Some proxies use it for addresses of their own. */
+/** RFC 2544 reserves this range for tests of network devices. Some proxies use it for their own addresses. */
 export const defaultPool = '198.18.0.0/15';
 
 const subnetPrefix = 24;
@@ -40,7 +40,7 @@ export function nodeAddress(subnet: string, index: number): string {
   return subnet.replace(/\.0\/24$/, `.${firstHost + index}`);
 }
 
-/** Null for what is no IPv4 range, for example the IPv6 range of a network. */
+/** Null for anything but an IPv4 range, for example the IPv6 range of a network. */
 function rangeOf(cidr: string): AddressRange | null {
   const [, address = '', length = ''] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(cidr) ?? [];
   const bytes = address.split('.').map(Number);

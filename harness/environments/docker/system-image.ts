@@ -15,7 +15,7 @@ export type SystemImageRequest = Readonly<{
 }>;
 
 /**
- * The image of a system, built or pulled unless the engine has it: the tag of a built image is the hash of all that goes into it.
+ * The image of a system, built or pulled unless the engine has it: the tag of a built image is a hash of all its inputs.
  * @throws UsageError when it cannot be had
  */
 export async function ensureSystemImage(
@@ -32,7 +32,7 @@ export async function ensureSystemImage(
   announce(`building the image of ${system}, once ...`);
   const complaint = await buildImage(docker, files, {
     t: tag,
-    buildargs: { BASE: await baseImage(docker) }, // for a Dockerfile that takes it
+    buildargs: { BASE: await baseImage(docker) }, // for a Dockerfile that uses this argument
     labels: { 'ballotproof.image': 'system' },
   });
   if (complaint !== null) throw new UsageError(`the image of ${system} could not be built: ${complaint}`);
@@ -63,7 +63,7 @@ export async function pulledImage(
   }
 }
 
-/** Packages of Debian. Without the policy, some of them would try to start their service. */
+/** Installs Debian packages. Without the policy, some of them would try to start their service. */
 async function packagesFile(docker: Engine['docker'], packages: readonly string[]): Promise<ContextFile> {
   const install = `apt-get update && apt-get install -y --no-install-recommends ${packages.join(' ')}`;
   const lines = [

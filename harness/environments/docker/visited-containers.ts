@@ -1,16 +1,16 @@
 import type Docker from 'dockerode';
 import { unlessRefused } from './engine.ts';
 
-/** On a container in the network of another one that this project has not created: the id of that one. */
+/** Labels a container that joins the network of a pre-existing container. The value is that container's id. */
 export const visitedLabel = 'ballotproof.visits';
 
 const gone = [404];
-/** It runs, or is not paused, as it should be. */
+/** The container is already running, or already unpaused. */
 const alreadyDone = [304, 409, 500];
 
 /**
- * Ends all faults in the containers that a cluster has only visited: they run, are not paused, and let all packets pass. `label` is that
- * of the cluster. They ran when the cluster began to use them.
+ * Ends all faults in the pre-existing containers that a cluster used, so that they are running, unpaused and unfiltered.
+ * `label` is the cluster's label. The containers were running when the cluster began to use them.
  */
 export async function releaseVisited(docker: Docker, label: string): Promise<void> {
   const visitors = await docker.listContainers({ all: true, filters: { label: [label, visitedLabel] } });

@@ -7,7 +7,7 @@ export interface PreparedFault extends ActiveFault {
   healForGood?(signal: AbortSignal): Promise<void>;
 }
 
-/** The faults of a cluster between their beginning and their heal. Each is healed once, even if it began only in part. */
+/** Tracks the faults of a cluster from injection to healing. Each is healed once, even if it was only partly injected. */
 export class BegunFaults implements FaultInjector {
   readonly #prepare: (fault: Fault) => PreparedFault;
   readonly #begun = new Set<PreparedFault>();
@@ -19,7 +19,7 @@ export class BegunFaults implements FaultInjector {
   async inject(fault: Fault, signal: AbortSignal): Promise<ActiveFault> {
     signal.throwIfAborted();
     const prepared = this.#prepare(fault);
-    this.#begun.add(prepared); // before it begins, so that a partial beginning is healed too
+    this.#begun.add(prepared); // added first, so that a partly injected fault is healed too
     await prepared.begin(signal);
     return {
       fault,

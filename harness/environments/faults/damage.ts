@@ -1,7 +1,7 @@
 import { open, readdir, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** A change of a file while nobody uses it, and how to undo it. */
+/** A change to a file that is not in use, and how to undo it. */
 export type Damage = Readonly<{
   path: string;
   text: string;
@@ -12,10 +12,10 @@ export type Damage = Readonly<{
 /** Below this size a file has only one or two writes. */
 const sizeMinBytes = 4096;
 const tornBytes = 100;
-/** As much of a torn write is what the node meant to write. */
+/** The number of intact bytes at the start of a torn write. */
 const goodBytes = 6;
 
-/** Changes a bit in the middle of the data. Null: there is too little. */
+/** Flips a bit in the middle of the data. Null if there is too little data. */
 export async function flipBit(directory: string): Promise<Damage | null> {
   const file = await mainFile(directory);
   if (file === null) return null;
@@ -25,7 +25,7 @@ export async function flipBit(directory: string): Promise<Damage | null> {
   return { ...file, text: `a bit of byte ${at} was changed`, before: { at, bytes } };
 }
 
-/** Removes the last quarter of the data, which no node can notice if it ends with a whole record there. */
+/** Removes the last quarter of the data. A node cannot notice this if the cut falls on a record boundary. */
 export async function cutShort(directory: string): Promise<Damage | null> {
   const file = await mainFile(directory);
   if (file === null) return null;
@@ -35,7 +35,7 @@ export async function cutShort(directory: string): Promise<Damage | null> {
   return { ...file, text: `its last ${bytes.length} bytes were removed`, before: { at, bytes } };
 }
 
-/** Adds a write that never ended: the beginning of a record, and garbage. */
+/** Appends a torn write: the start of a record, followed by garbage. */
 export async function tearLastWrite(directory: string): Promise<Damage | null> {
   const file = await mainFile(directory);
   if (file === null) return null;

@@ -17,8 +17,8 @@ const inflict: Readonly<Record<DataTrouble, (directory: string) => Promise<Damag
 };
 
 /**
- * Kills nodes, damages their data, and starts them again. A node that notices the damage refuses to start; healing repairs its data then. A
- * node that starts keeps what it has.
+ * Kills nodes, damages their data, and starts them again. A node that notices the damage refuses to start; healing repairs
+ * its data then. A node that starts keeps the damaged data.
  */
 export class DamagedData implements PreparedFault {
   readonly fault: Fault;
@@ -42,13 +42,13 @@ export class DamagedData implements PreparedFault {
       this.#nodes.map(async (node) => {
         const { dataDirectory } = node;
         invariant(typeof dataDirectory === 'string', 'damaged data is within reach', { node: node.node });
-        // a node that has just begun has nothing to damage
+        // a node that has just started has no data yet
         await waitUntil(() => hasData(dataDirectory), { timeoutMs: firstDataMs, signal });
         await node.kill();
         const damage = await inflict[this.#trouble](dataDirectory);
         if (damage !== null) this.#damage.set(node, damage);
         node.expectEnd?.(true);
-        await node.start(this.#startTimeoutMs, signal).catch(() => undefined); // the probe tells what it did
+        await node.start(this.#startTimeoutMs, signal).catch(() => undefined); // the probe reports the outcome
       }),
     );
   }

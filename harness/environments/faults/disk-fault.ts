@@ -10,7 +10,7 @@ type DiskTrouble = 'full' | 'slow' | 'failing';
 
 const slowMs = 100;
 const triesMax = 8;
-/** Between two writes of a probe, so that they do not all meet the same moment of a disk that is slow at times. */
+/** The pause between probe writes, so that they sample different moments of an intermittently slow disk. */
 const tryEveryMs = 40;
 
 const troubles: Readonly<
@@ -22,7 +22,8 @@ const troubles: Readonly<
 };
 
 /**
- * Makes the disks of nodes full, slow or broken. The proof is a write of our own. Nodes may end for it, and start again when it is healed.
+ * Makes the disks of nodes full, slow or broken. The proof is a test write. Nodes may exit because of the fault, and are
+ * restarted when it is healed.
  */
 export class DiskFault implements PreparedFault {
   readonly fault: Fault;
@@ -61,7 +62,7 @@ export class DiskFault implements PreparedFault {
 
   async heal(signal: AbortSignal): Promise<void> {
     this.#isHealed = true;
-    // a disk is repaired while nobody uses it
+    // the disk must be unused during repair
     if (this.#trouble === 'failing') await Promise.all(this.#nodes.map(({ node }) => node.kill()));
     await Promise.all(this.#nodes.map(({ disk }) => troubles[this.#trouble].end(disk)));
     await Promise.all(this.#nodes.map(({ node }) => node.start(this.#startTimeoutMs, signal)));
@@ -80,8 +81,8 @@ export class DiskFault implements PreparedFault {
 }
 
 /**
- * What some writes meet. A disk that is slow at times has several slow writes; one that should be fine again, on a busy machine, has a fast
- * one.
+ * Classifies a disk by a few test writes. An intermittently slow disk has several slow writes. A healed disk needs only one
+ * fast write, because the machine may be busy.
  */
 async function diskState(disk: OwnDisk, isHealed: boolean): Promise<'fine' | 'slow' | 'full' | 'broken'> {
   let slow = 0;

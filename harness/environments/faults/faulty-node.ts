@@ -1,10 +1,10 @@
 import type { OwnDisk } from '../disk/index.ts';
 
-/** One life of a node: from a start to the next end. */
+/** One incarnation of a node: from a start to the next exit. */
 export type NodeLife = Readonly<{
-  /** Unique for each life. */
+  /** Unique for each incarnation. */
   key: string;
-  /** The process in words, for example `pid 4711`. */
+  /** A description of the process, for example `pid 4711`. */
   process: string;
   /** The kernel's letter for the state of the process, `T` when it is stopped; null when it is not known. */
   state: string | null;
@@ -13,21 +13,21 @@ export type NodeLife = Readonly<{
 /** A node that faults can hit, in any environment. */
 export interface FaultyNode {
   readonly node: string;
-  /** The current life, running or stopped; null when the node is down. */
+  /** The current incarnation, running or stopped; null when the node is down. */
   life(): Promise<NodeLife | null>;
   /** Sends a signal to the latest process. Does nothing when that has ended. */
   signal(name: NodeJS.Signals): void | Promise<void>;
-  /** Sends SIGKILL and waits a while for the end. The caller has to check that it came. */
+  /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
   kill(): Promise<void>;
   /** Null or absent: the node uses the disk of the machine. */
   readonly disk?: OwnDisk | null;
-  /** The directory with the data of the node on this machine; null or absent: it is out of reach. */
+  /** The directory with the data of the node on this machine; null or absent: it is not accessible. */
   readonly dataDirectory?: string | null;
-  /** The process on this machine; null: the node is down. Absent: its process is out of reach. */
+  /** The process on this machine; null: the node is down. Absent: its process is not accessible. */
   pid?(): Promise<number | null>;
-  /** Runs a shell script beside the running node, and returns what it printed. Absent: the node has no container. */
+  /** Runs a shell script beside the running node, and returns its output. Absent: the node has no container. */
   runBeside?(script: string): Promise<string>;
-  /** Stops the node and gives it another image; null: its first one. Absent: somebody else decides about the image. */
+  /** Stops the node and gives it another image; null: its first one. Absent: the image is managed externally. */
   replaceImage?(image: string | null): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
   /** While `isExpected`, the node may end by itself, because a fault takes away what it needs. */

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { runProgram } from '../disk/run-program.ts';
 
-/** How many files a process may open, and the lowest number that is free for the next one. */
+/** The open-file limit of a process, and its lowest free descriptor. */
 export type FileTable = Readonly<{ limit: number; nextFree: number }>;
 
 /** The table of file descriptors of a process of this machine; null: it has ended. */
@@ -17,7 +17,7 @@ export async function fileTable(pid: number): Promise<FileTable | null> {
   }
 }
 
-/** Sets how many files the process may open. What is open stays open. */
+/** Sets the open-file limit of the process. Open files stay open. */
 export async function limitFiles(pid: number, limit: number): Promise<void> {
   await runProgram('prlimit', '--pid', String(pid), `--nofile=${limit}:`);
 }

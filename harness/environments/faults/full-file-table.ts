@@ -6,11 +6,11 @@ import { type FileTable, fileTable, limitFiles } from './file-table.ts';
 import { combineObservations, type NodeObservation } from './node-fault.ts';
 import type { StarveFaultParts } from './starve-fault.ts';
 
-/** Files and connections that close make room. It is taken away this often. */
+/** Closed files and connections free descriptors, so the limit is adjusted again at this interval. */
 const refillEveryMs = 100;
 
 /**
- * Leaves nodes no room in their tables of file descriptors: they can open no files, and accept and make no connections. The proof is the
+ * Exhausts the file descriptors of nodes, so that they cannot open files, or accept or make connections. The proof is the
  * table in the kernel.
  */
 export class FullFileTable implements PreparedFault {
@@ -42,7 +42,7 @@ export class FullFileTable implements PreparedFault {
     return combineObservations(await Promise.all(this.#parts.nodes.map((node) => this.#observe(node))));
   }
 
-  /** A node that has ended for lack of room starts again. */
+  /** Restarts any node that exited for lack of descriptors. */
   async heal(signal: AbortSignal): Promise<void> {
     const { nodes, readyTimeoutMs } = this.#parts;
     this.#healed.abort();

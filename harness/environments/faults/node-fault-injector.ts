@@ -21,7 +21,7 @@ import { StarveFault } from './starve-fault.ts';
 
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (FaultyNode & StatedNode)[];
-  /** Faults that the definition of the system adds, and what they see of the nodes. */
+  /** Custom faults from the system's definition, and their view of the nodes. */
   system?: Pick<System, 'ownFaults' | 'settings'>;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */

@@ -12,7 +12,7 @@ type OwnFaultParts = Readonly<{
   startTimeoutMs: number;
 }>;
 
-/** Lets a definition break something in its own way. It is healed when the definition has healed it and every victim is ready. */
+/** A custom fault from a definition. It is healed when the definition has healed it and every victim is ready. */
 export class DefinedFault implements PreparedFault {
   readonly fault: Fault;
   readonly #parts: OwnFaultParts;

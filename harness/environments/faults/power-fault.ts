@@ -3,7 +3,7 @@ import type { FaultyNode } from './faulty-node.ts';
 import { KillFault } from './kill-fault.ts';
 
 /**
- * Kills each node and takes the power from its disk, which then lacks what was not synced. The proof is that the process has ended and
+ * Kills each node and cuts the power to its disk, which loses unsynced data. The proof is that the process has ended and
  * that a file written just before is lost. Healing starts the nodes again.
  */
 export class PowerFault implements ActiveFault {

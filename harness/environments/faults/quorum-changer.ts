@@ -1,7 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, KnownQuorums, QuorumNode, QuorumSystem } from '#ports';
 
-/** What the nodes that answer know. `latest`: the one that knows the latest quorums; `leader`: the one that leads with them. */
+/**
+ * The quorums reported by the responding nodes. `latest`: the node that knows the latest quorums; `leader`: the one that
+ * leads with them.
+ */
 export type SeenQuorums = Readonly<{
   nodes: readonly QuorumNode[];
   latest: KnownQuorums | null;
@@ -17,8 +20,8 @@ const lookAgainMs = 50;
 const patienceMs = 30_000;
 
 /**
- * Changes the quorums of a running cluster in the background, for as long as that takes: a change waits until enough nodes are up and
- * connected. Only the latest wish counts.
+ * Changes the quorums of a running cluster in the background, for as long as that takes: a change waits until enough nodes
+ * are up and connected. Only the latest request counts.
  */
 export class QuorumChanger {
   readonly #nodes: readonly QuorumNode[];
@@ -26,7 +29,7 @@ export class QuorumChanger {
   #wanted: QuorumSystem | null = null;
   #endNs = 0;
   #isWorking = false;
-  /** A request without an outcome may still take effect, unless the quorums were changed this often. */
+  /** A request without an outcome may still take effect until the number of quorum changes reaches this value. */
   #openNumber = 0;
   #turn = 0;
 
@@ -35,7 +38,7 @@ export class QuorumChanger {
     this.#clock = clock;
   }
 
-  /** Begins to change the quorums to `wanted`, and returns at once. */
+  /** Begins to change the quorums to `wanted`, and returns immediately. */
   begin(wanted: QuorumSystem): void {
     this.#wanted = wanted;
     this.#endNs = this.#clock.nowNs() + patienceMs * 1e6;
@@ -67,7 +70,7 @@ export class QuorumChanger {
   async #work(): Promise<void> {
     for (;;) {
       const seen = await this.look();
-      // nothing may come between the last look and the end, because `begin` relies on `#isWorking`
+      // no await between the last check and the return, because `begin` relies on `#isWorking`
       if (this.#areWanted(seen) || this.#clock.nowNs() >= this.#endNs) {
         this.#isWorking = false;
         return;
@@ -78,7 +81,7 @@ export class QuorumChanger {
     }
   }
 
-  /** Asks one node after the other, because some of them may be cut off. */
+  /** Tries the nodes in sequence, because some of them may be cut off. */
   async #ask(nodes: readonly QuorumNode[]): Promise<void> {
     const node = nodes[this.#turn % nodes.length];
     this.#turn += 1;

@@ -12,9 +12,12 @@ export type RestartFaultParts = Readonly<{
   startTimeoutMs: number;
 }>;
 
-/** The time between two kills of a storm, in turn. */
+/** The pauses between the kills of a storm, used in rotation. */
 const stormPausesMs = [60, 250, 120, 400];
-/** How long a node that starts is left alone before it is killed again, in turn: from the first instructions to the first messages. */
+/**
+ * How long a starting node runs before it is killed again, used in rotation. The values range from its first instructions
+ * to its first messages.
+ */
 const earlyPausesMs = [30, 300, 90, 600, 160, 450];
 const rollingPauseMs = 200;
 const swizzlePauseMs = 150;
@@ -22,14 +25,14 @@ const proofTimeoutMs = 5_000;
 const electionMs = 5_000;
 
 /**
- * Kills and starts nodes again and again until it is healed. Kills since the previous probe are the proof. With `swizzle`, nodes stop
- * one by one, and start in the opposite order when the fault is healed.
+ * Repeatedly kills and starts nodes until it is healed. Kills since the previous probe are the proof. With `swizzle`, nodes
+ * stop one by one, and start in the opposite order when the fault is healed.
  */
 export class RestartFault implements PreparedFault {
   readonly fault: RestartFaultParts['fault'];
   readonly #parts: RestartFaultParts;
   readonly #healed = new AbortController();
-  /** Starts that nobody waits for. They fail when the node is killed again. */
+  /** Starts that are not awaited. They fail when the node is killed again. */
   readonly #starts: Promise<unknown>[] = [];
   #victims: readonly FaultyNode[] = [];
   #kills = 0;

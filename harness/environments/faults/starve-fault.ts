@@ -12,16 +12,19 @@ export type StarveFaultParts = Readonly<{
 }>;
 
 const stopped = 'T';
-/** The node runs in one tenth of the time. */
+/** The node runs for one tenth of the time. */
 const standsMs = 180;
 const runsMs = 20;
 const looks = 15;
 const looksEveryMs = 37;
-/** Looks that have to meet a stopped process. */
+/** The number of samples that must find the process stopped. */
 const stoppedLooksMin = 9;
 const electionMs = 5_000;
 
-/** Takes most of the processor time from nodes: it stops and continues them, five times a second. The proof is how often they stand still. */
+/**
+ * Starves nodes of processor time by stopping and continuing them five times a second. The proof is how often they are
+ * found stopped.
+ */
 export class StarveFault implements PreparedFault {
   readonly fault: Fault;
   readonly #parts: StarveFaultParts;

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { directoryVariable } from './owned-processes.ts';
 import { hasProc, readProcessStat, readProcFile } from './process-identity.ts';
 
-/** The processes of runs in `store` whose controller is gone: the first process of this machine is their parent. */
+/** The processes of runs in `store` whose controller is gone: their parent is the init process. */
 export function orphans(store: string): readonly number[] {
   if (!hasProc()) return [];
   const beginning = `${directoryVariable}=${resolve(store)}/`;

@@ -10,7 +10,7 @@ export const ownedFileName = 'owned.jsonl';
 /** The environment variable that marks every process of a run. */
 export const markVariable = 'BALLOTPROOF_RUN';
 
-/** The one with the directory of the run. */
+/** The environment variable with the run's directory. */
 export const directoryVariable = 'BALLOTPROOF_RUN_DIRECTORY';
 
 /** The first line of the file: the controller of the run, and the mark of its processes. */
@@ -20,9 +20,9 @@ export type Claim = Readonly<{ runId: string; mark: string; controller: ProcessI
 export type OwnedProcess = Readonly<{ name: string; process: ProcessIdentity }>;
 
 /**
- * Records the processes of a run in a file, for the case that the controller is killed. `removeLeftOvers` then finds them by
- * their recorded identity, or by the mark in their environment if they were not recorded in time. Needs /proc. Lines are written
- * at once but not synced: the page cache survives the controller, and the processes do not survive the machine.
+ * Records the processes of a run in a file, in case the controller is killed. `removeLeftOvers` then finds them by their
+ * recorded identity, or by the mark in their environment if they were not recorded in time. Needs /proc. Lines are written
+ * immediately but not synced: the page cache survives the controller, and the processes do not survive the machine.
  */
 export class OwnedProcesses implements Disposable {
   readonly #path: string;

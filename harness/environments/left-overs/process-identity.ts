@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 
 /**
- * Identifies one process for ever, although pids are reused. `startTicks`: its start in clock ticks since the boot
+ * Identifies a process uniquely, even though pids are reused. `startTicks`: its start in clock ticks since the boot
  * `bootId`. `pidNamespace`: the namespace of its pid.
  */
 export type ProcessIdentity = Readonly<{ pid: number; startTicks: number; bootId: string; pidNamespace: string }>;
@@ -27,7 +27,7 @@ export function isAlive(identity: ProcessIdentity): boolean {
   return stat !== null && isSameLife(identity, stat);
 }
 
-/** Whether that process has the boot and the pid namespace of this one. */
+/** Whether that process has the same boot id and pid namespace as this one. */
 export function isOfThisPlace(identity: ProcessIdentity): boolean {
   const here = thisPlace();
   return identity.bootId === here.bootId && identity.pidNamespace === here.pidNamespace;

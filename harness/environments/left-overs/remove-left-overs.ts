@@ -47,7 +47,7 @@ export async function removeLeftOvers(storeDirectory: string, signal?: AbortSign
   return { removed, notice: null, failures };
 }
 
-/** The directories of runs in `storeDirectory` whose controller may live. */
+/** The directories of runs in `storeDirectory` whose controller may still be alive. */
 export function liveRunDirectories(storeDirectory: string): readonly string[] {
   return runDirectories(storeDirectory).filter((runDirectory) => {
     const record = readRecord(join(runDirectory, ownedFileName));

@@ -3,7 +3,7 @@ import type { SteeringSupport } from '#ports';
 import type { BadLinks } from './bad-links.ts';
 import type { SteeredConnection } from './steered-link.ts';
 
-/** What makes the messages of a cluster suffer: its bad links, and the format of the system. */
+/** The bad links of a cluster and the system's message format, which link faults need. */
 export type LinkQuality = Readonly<{ links: BadLinks; support: SteeringSupport }>;
 
 /**

@@ -4,11 +4,11 @@ import type { LinkTrouble, Rng } from '#ports';
 /** The messages that were sent over some links, and those that were lost, late, repeated or overtaken. */
 export type LinkCounts = Readonly<{ sent: number; suffered: number }>;
 
-/** A message that is overtaken arrives so much later. */
+/** The maximum extra delay of a reordered message. */
 const overtakenMaxMs = 100;
 const copyMaxMs = 150;
 
-/** What happens to the messages on the bad links of a cluster. Several faults may have made the same link bad. */
+/** Decides the fate of messages on the bad links of a cluster. Several faults may affect the same link. */
 export class BadLinks {
   readonly #rng: Rng;
   readonly #ofLink = new Map<string, BadLink[]>();
@@ -17,7 +17,7 @@ export class BadLinks {
     this.#rng = rng;
   }
 
-  /** `links` have this trouble until `owner` ends it. */
+  /** Applies `trouble` to `links` until `owner` ends it. */
   begin(owner: object, links: readonly Link[], trouble: LinkTrouble): void {
     for (const link of links) {
       const known = this.#ofLink.get(keyOf(link)) ?? [];

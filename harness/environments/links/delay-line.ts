@@ -1,10 +1,11 @@
 type Delayed = Readonly<{ dueAtMs: number; sizeBytes: number; act: () => void }>;
 
-/** With more bytes the sender has to wait. A link with a delay of 10 s holds this at 6 MB per second. */
+/** Above this limit the sender has to wait. A link with a 10 s delay reaches it at 6 MB per second. */
 const heldBytesMax = 64 * 1024 * 1024;
 
 /**
- * Delays actions by the same time, so that they keep their order and each has its own due time. Without a delay it acts at once.
+ * Delays actions by the same time, so that they keep their order and each has its own due time. Without a delay it acts
+ * immediately.
  */
 export class DelayLine {
   readonly #delayMs: number;

@@ -15,16 +15,16 @@ export type LinkProxyOptions = Readonly<{
   host?: string;
   /** Extra delay of everything sent over the link (default: 0). */
   delayMs?: number;
-  /** Holds each message of the link until it is released; null: messages pass at once (default). */
+  /** Holds each message of the link until it is released; null: messages pass immediately (default). */
   steering?: LinkSteering | null;
-  /** Lets messages suffer while the link is bad; null: it never is (default). */
+  /** Disturbs messages while the link is bad; null: the link is never bad (default). */
   quality?: LinkQuality | null;
 }>;
 
 /**
- * A TCP proxy for one directed link. Its address stays the same when its target restarts and when it is cut. A closed socket
- * would free its port for other programs, so a cut link still accepts connections and resets them at once. Only one node sends
- * over a link, on connections of its own, so a cut is one-way.
+ * A TCP proxy for one directed link. Its address stays the same when its target restarts and when it is cut. A closed
+ * socket would free its port for other programs, so a cut link still accepts connections and resets them immediately. Only
+ * one node sends over a link, on its own connections, so a cut is one-way.
  */
 export class LinkProxy implements AsyncDisposable {
   readonly link: Link;
@@ -104,7 +104,7 @@ export class LinkProxy implements AsyncDisposable {
     await once(this.#server, 'close');
   }
 
-  /** Who receives the data of a connection instead of its target. */
+  /** The handler that receives a connection's data instead of its target. */
   get #reader(): ProxiedConnectionParts['reader'] {
     const steered = this.#steered;
     if (steered !== null) return (connection) => steered.reader(connection);

@@ -12,7 +12,7 @@ export function linkSteering({ name, steering: support }: System, { steered }: R
   return { gate: new MessageGate(), support };
 }
 
-/** What a run with link faults needs; null: it has none. @throws UsageError */
+/** The link quality for a run with link faults; null for other runs. @throws UsageError */
 export function linkQuality({ name, steering: support }: System, { hasBadLinks, seed }: RunPlace): LinkQuality | null {
   if (hasBadLinks !== true) return null;
   if (support === undefined) throw new UsageError(`link faults of ${name} need containers; use --environment docker.`);

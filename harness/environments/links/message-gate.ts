@@ -5,7 +5,7 @@ type Waiting = Readonly<{ held: HeldMessage; pass(): void }>;
 /** A schedule holds only a few messages. Above this limit new ones are lost, as in a full network. */
 const heldMax = 100_000;
 
-/** Holds the messages between nodes until they are released, or until the gate is opened for good. */
+/** Holds the messages between nodes until they are released, or until the gate is opened permanently. */
 export class MessageGate {
   #waiting: Waiting[] = [];
   #isOpen = false;
@@ -15,7 +15,7 @@ export class MessageGate {
     return this.#waiting.map(({ held }) => held);
   }
 
-  /** Holds a message. Its release calls `pass`; an open gate calls it at once. */
+  /** Holds a message. Its release calls `pass`; an open gate calls it immediately. */
   take(held: HeldMessage, pass: () => void): void {
     if (this.#isOpen) pass();
     else if (this.#waiting.length < heldMax) this.#waiting.push({ held, pass });

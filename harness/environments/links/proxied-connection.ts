@@ -78,7 +78,7 @@ export class ProxiedConnection implements SteeredConnection {
     if (this.#isDialing || isWaiting) this.reset();
   }
 
-  /** Ends the connection at once. Both sides see a reset, and data on its way is dropped. */
+  /** Ends the connection immediately. Both sides see a reset, and data in flight is dropped. */
   reset(): void {
     this.#line.clear();
     for (const socket of [this.#source, this.#target]) {

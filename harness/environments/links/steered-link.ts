@@ -2,14 +2,14 @@ import type { Link } from '#nemesis';
 import type { SteeringSupport } from '#ports';
 import type { MessageGate } from './message-gate.ts';
 
-/** What steers the messages of a link: the gate that holds them, and the format of the system. */
+/** The gate that holds the messages of a link, and the system's message format. */
 export type LinkSteering = Readonly<{ gate: MessageGate; support: SteeringSupport }>;
 
 /** One connection of a link, in the direction from the node that dialled it. */
 export interface SteeredConnection {
   /** Whether data still seems to arrive. */
   readonly isLive: boolean;
-  /** Sends a hello or ping, at once. */
+  /** Sends a hello or ping immediately. */
   handOn(bytes: Buffer): void;
   /** Sends a message, after the delay of the link. */
   send(bytes: Buffer): void;

@@ -18,7 +18,7 @@ export type LaunchRequest = Pick<NodeStart, 'node' | 'dataDirectory' | 'traceFil
 
 const host = '127.0.0.1';
 
-/** What starts a node of `system` as a process of this machine. */
+/** The command that starts a node of `system` as a local process. */
 export async function launchOf(system: System, { isFirst, ...start }: LaunchRequest): Promise<Launch> {
   if (system.process === undefined) {
     const listen = { host, peerPort: 0, clientPort: 0, adminPort: 0 };

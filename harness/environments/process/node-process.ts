@@ -24,9 +24,9 @@ export type NodeProcessParts = Readonly<{
   owned: OwnedProcesses;
   /** How the node's clocks can be changed; null: they cannot. */
   interposition: ClockInterposition | null;
-  /** Whether the data of the node lies on a disk of its own (default: false). */
+  /** Whether the node's data is on a dedicated disk (default: false). */
   hasOwnDisk?: boolean;
-  /** Records the port for administration; absent: nobody needs it. */
+  /** Records the administration port; absent if it is not needed. */
   adminPorts?: AdminPorts;
   /** Called when the node ends although the harness did not end it. */
   onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
@@ -53,7 +53,7 @@ export class NodeProcess implements FaultyNode {
   readonly clocks: NodeClocks;
   readonly #parts: NodeProcessParts;
   #current: Incarnation | null = null;
-  /** The current or last start. Starts of a node run one after the other, and stopping waits for them. */
+  /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #spawning: Promise<unknown> = Promise.resolve();
   #isClosed = false;
   #mayEnd = false;
@@ -162,7 +162,7 @@ export class NodeProcess implements FaultyNode {
     return this.#parts.system.status(this.address, statusTimeoutMs);
   }
 
-  /** Sends SIGKILL and waits a while for the end. The caller has to check that it came. */
+  /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
   async kill(): Promise<void> {
     await this.#spawned();
     this.#askForEnd('kill');

@@ -79,7 +79,7 @@ export async function spawnNode({
   return { pid, signal, ended, listening };
 }
 
-/** A group keeps its number as long as one of its processes lives. */
+/** A process group keeps its id as long as one of its processes is alive. */
 function signalGroup(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(-pid, name);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { System } from '#ports';
 import { majorities, paxosContact } from '#systems';
 
-/** `broken` ends at once, `sick` is never healthy, `stubborn` ignores SIGTERM. */
+/** `broken` exits immediately, `sick` is never healthy, `stubborn` ignores SIGTERM. */
 export type Behaviour = 'broken' | 'sick' | 'stubborn';
 
 const source = readFileSync(new URL('./stand-in-node.ts', import.meta.url), 'utf8');

@@ -42,7 +42,7 @@ export function steeringContract(environment: Environment): void {
     cluster = await environment.start(system, { runId, directory, seed: 1, ...place }, never);
   }
 
-  /** Time of a simulated cluster passes only while it is waited for. */
+  /** Time in a simulated cluster advances only while code waits for it. */
   async function eventually(condition: () => boolean | Promise<boolean>): Promise<void> {
     const deadlineNs = cluster.clock.nowNs() + timeoutMs * 1e6;
     while (!(await condition())) {
@@ -83,7 +83,7 @@ export function steeringContract(environment: Environment): void {
       expect(await Promise.all(nodes.map(leads))).toEqual([false, false, false]);
       await steering.beginRound('n1', 'classic');
       await eventually(() => steering.held.length === 2);
-      // Only the messages of one link have an order.
+      // Messages are ordered only within a link.
       expect(steering.held.toSorted((one, other) => one.to.localeCompare(other.to))).toMatchObject([
         { from: 'n1', to: 'n2', message: { kind: 'phase1a' } },
         { from: 'n1', to: 'n3', message: { kind: 'phase1a' } },
@@ -201,7 +201,7 @@ export function steeringContract(environment: Environment): void {
       await steering.beginRound('n1', 'fast');
       await eventually(() => steering.held.length === 2);
       steering.passAll();
-      // An acceptor that votes late votes in another instance, and nobody recovers that without a request.
+      // A late acceptor votes in another instance, which is not recovered without a request.
       for (const node of nodes)
         await eventually(async () => (await cluster.status(node, 5_000))?.round?.kind === 'fast');
       await using endpoint = cluster.connect('n3');

@@ -1,6 +1,6 @@
 import type { Clock } from '#ports';
 
-/** Time passes only while somebody sleeps. */
+/** Time advances only during a sleep. */
 export class TestClock implements Clock {
   #nowMs = 0;
 

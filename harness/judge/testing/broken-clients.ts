@@ -4,7 +4,7 @@ import type { Sabotage } from './sabotaged-run.ts';
 type Connect = NonNullable<Sabotage['connect']>;
 type Perform = (attempt: Attempt, send: (attempt: Attempt) => Promise<Completion>) => Promise<Completion>;
 
-/** Clients that do something else with each attempt. */
+/** Clients that handle each attempt with `perform`. */
 function clients(perform: Perform): Connect {
   return (connect, node) => around(connect(node), perform);
 }
@@ -38,7 +38,7 @@ export function neverResend(): Connect {
   });
 }
 
-/** What is sent again gets a new number, so that the nodes execute it twice. */
+/** A resent operation gets a new number, so that the nodes execute it twice. */
 export function renumberResends(): Connect {
   const sent = new Set<string>();
   return clients(async (attempt, send) => {
@@ -49,7 +49,7 @@ export function renumberResends(): Connect {
   });
 }
 
-/** Two registers are one at the nodes. */
+/** Two registers map to the same key on the nodes. */
 export function mergeKeys(): Connect {
   return clients((attempt, send) => send(attempt.key === 'r1' ? { ...attempt, key: 'r0' } : attempt));
 }
@@ -67,7 +67,7 @@ export function cacheReads(): Connect {
   });
 }
 
-/** Every second answer of a register is the one before. */
+/** Every second response for a register repeats the previous one. */
 export function mixAnswers(): Connect {
   let last: unknown = null;
   let count = 0;
@@ -89,7 +89,7 @@ export function ignoreRejections(): Connect {
   });
 }
 
-/** Clients give up at once, and report a timeout. */
+/** Clients give up immediately and report a timeout. */
 export const impatient: Connect = (connect, node) => {
   const endpoint = connect(node);
   return {

@@ -17,15 +17,15 @@ import { type Judgement, judgeRun } from '../judge-run.ts';
 export type Sabotage = Readonly<{
   /** Replaces the client of a node. `connect` opens the real client of any node. */
   connect?: (connect: (node: string) => Endpoint, node: string) => Endpoint;
-  /** Changes what the nemesis hears about who leads. */
+  /** Changes the leader status that the nemesis sees. */
   status?: (report: StatusReport) => StatusReport;
   /** Replaces the fault that is injected; null: nothing is injected, although its probe claims so. */
   fault?: (fault: Fault) => Fault | null;
   /** Whether faults are healed between windows (default: true). In the end all are. */
   heals?: boolean;
-  /** Changes the digest that a node tells. */
+  /** Changes the digest that a node reports. */
   digest?: (digest: string) => string;
-  /** The plan by which the nodes start, instead of that of the run. */
+  /** The plan used to start the nodes, instead of the run's plan. */
   nodes?: (plan: PaxosRunPlan) => PaxosRunPlan;
 }>;
 
@@ -57,7 +57,7 @@ export async function sabotagedRun(
   return { judgement, files: runFiles(directory) };
 }
 
-/** What a broken harness would have written instead. Absent parts stay. */
+/** Simulates the files of a broken harness. Absent parts stay unchanged. */
 export type Forgery = Readonly<{
   ops?: (ops: readonly Op[]) => readonly Op[];
   observations?: (observations: RunObservations) => RunObservations;

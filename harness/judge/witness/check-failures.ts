@@ -1,13 +1,13 @@
 import type { Op } from '#checker';
 import { readBy, writtenBy } from './accessed-keys.ts';
 
-/** Errors of a connection. An operation that ends with one is only `fail` if nothing of it was sent. */
+/** Connection errors. An operation that ends with one is `fail` only if none of it was sent. */
 const ofConnection = /timeout|timed out|not connected|connection|client-closed|interrupted/i;
 
 /**
- * Finds operations that were recorded as never sent, although a client read what they wrote. A system that itself says that an operation
- * failed, and executes it, is not meant: that is a violation of the system. `definedSystem`: the name of the definition that has the
- * clients; null: Ballotproof has them.
+ * Finds operations that were recorded as never sent, although a client read what they wrote. This excludes operations that
+ * the system reported as failed but still executed: that is a violation of the system. `definedSystem`: the name of the
+ * definition that provides the clients; null: Ballotproof provides them.
  */
 export function checkFailures(ops: readonly Op[], definedSystem: string | null): readonly string[] {
   const unsent = ops

@@ -3,7 +3,7 @@ import type { Grudge, WindowFault } from '#ports';
 
 const oneWay: readonly string[] = ['deaf', 'mute', 'clients'];
 
-/** Whether the injected fault is the planned one, in sentences that begin after the name of the window. */
+/** Checks that the injected fault is the planned one. Each returned sentence is meant to follow the window's name. */
 export function checkFault(
   plan: FaultPlan,
   fault: WindowFault,
@@ -32,7 +32,7 @@ export function checkFault(
   return link === null ? [] : [`should have cut links in both directions, but ${link} is cut in only one`];
 }
 
-/** How many of `nodes` nodes a word on the command line means; null: it names some. */
+/** How many of the `nodes` nodes a command-line target selects; null if it names specific nodes. */
 function sizeOf(target: string | null, nodes: number): number | null {
   if (target === 'one') return 1;
   if (target === 'minority') return Math.max(1, Math.ceil(nodes / 2) - 1);

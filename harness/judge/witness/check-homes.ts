@@ -9,8 +9,8 @@ const operationsMin = 20;
 const onSharedKeys: readonly string[] = ['register', 'append', 'rw-register'];
 
 /**
- * Whether the clients were spread over the nodes, and the keys over the clients. Otherwise nobody could notice that a node answers from the
- * past.
+ * Checks that the clients were spread over the nodes, and the keys over the clients. Otherwise stale reads could go
+ * unnoticed.
  */
 export function checkHomes(
   ops: readonly Op[],

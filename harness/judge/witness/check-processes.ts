@@ -5,8 +5,9 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 const operationsPerClient = 20;
 
 /**
- * Whether the process numbers fit the plan. Each client begins with a number below `concurrency`, and goes on under a new one, higher by
- * `concurrency`, only after an operation with an unknown outcome. So the numbers tell if such an operation is missing.
+ * Checks that the process numbers match the plan. Each client begins with a number below `concurrency`, and continues with
+ * a new one, higher by `concurrency`, only after an operation with an unknown outcome. So the numbers reveal a missing
+ * operation of this kind.
  */
 export function checkProcesses(ops: readonly Op[], { concurrency }: Pick<RunPlan, 'concurrency'>): readonly string[] {
   const unknown = new Set<number>();

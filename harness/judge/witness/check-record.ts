@@ -18,8 +18,8 @@ export type HarnessFiles = Readonly<{
 }>;
 
 /**
- * Where plan, history and observations contradict each other, in sentences. It works with any system, and shares no code with what
- * performed the run. A contradiction is an error of the harness, so the run proves nothing about the system.
+ * Describes contradictions between the plan, the history and the observations. Works with any system, and shares no code
+ * with the runner. A contradiction is a harness error, so the run proves nothing about the system.
  */
 export function checkRecord({ plan, ops, observations }: HarnessFiles): readonly string[] {
   // The clients and faults of a played scenario follow the scenario and not the plan.

@@ -9,7 +9,7 @@ const lastedFractionMin = 0.45;
 
 type Window = Readonly<{ step: FaultStep; number: number; events: readonly (NemesisEvent & { atMs: number })[] }>;
 
-/** Whether the nemesis performed the schedule that was planned, and the schedule has the faults that were asked for. */
+/** Checks that the nemesis followed the planned schedule, and that the schedule has the requested faults. */
 export function checkSchedule(
   ops: readonly Op[],
   { schedule, nemesis, faultKinds, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes'>,
@@ -41,7 +41,7 @@ export function checkSchedule(
   ];
 }
 
-/** Other words are faults of a definition. */
+/** Any other name is a custom fault. */
 const knownKinds: readonly string[] = 'partition link kill pause restart power starve disk clock quorum quorums'.split(
   ' ',
 );
@@ -52,7 +52,7 @@ function kindsOf(plan: FaultPlan): readonly FaultKind[] {
   return [plan.on === 'leader' ? plan.kind : plan.fault.kind];
 }
 
-/** The faults of a definition. Those of its processes begin like built-in ones: `kill@sentinel`. */
+/** The names of custom faults. Faults on named processes start like built-in ones: `kill@sentinel`. */
 function ownNamesOf(plan: FaultPlan): readonly string[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(ownNamesOf);
   const fault = plan.on === 'nodes' ? plan.fault : plan;

@@ -4,7 +4,7 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 /** Timers may fire a little early, and the history has the time at which an operation was recorded. */
 const toleratedFraction = 0.9;
 
-/** Whether the clients waited for their answers. Drivers of other systems have timeouts of their own. */
+/** Checks that the clients waited for their responses. Drivers of other systems have their own timeouts. */
 export function checkTimeouts(
   ops: readonly Op[],
   { opTimeoutMs, system }: Pick<RunPlan, 'opTimeoutMs' | 'system'>,

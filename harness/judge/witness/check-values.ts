@@ -15,7 +15,7 @@ export function checkValues(ops: readonly Op[], plan: ValuePlan): readonly strin
   return [...(areUnique(plan) ? repeatedValues(invoked) : []), ...missingKeys(invoked, plan)];
 }
 
-/** Whether no value is written twice to the same key, so that a read tells who wrote it. */
+/** Whether no value is written twice to the same key, so that a read identifies the writer. */
 export function areUnique({ workload, register }: Pick<RunPlan, 'workload' | 'register'>): boolean {
   return workload === 'register' ? register.values === 'unique' : ['append', 'set', 'queue'].includes(workload);
 }

@@ -2,19 +2,19 @@ import type { FingerprintMatch } from '#simulator';
 import type { Judgement } from '../../judge/judge-run.ts';
 import type { BreakTarget } from './break-target.ts';
 
-/** One run in which a scenario was played, judged. `control`: on quorums that are safe. */
+/** The judged result of one run of a scenario. `control`: the run used safe quorums. */
 export type BreakRun = Readonly<{
   role: 'unsafe' | 'control';
   directory: string;
   verdict: Judgement['verdict'];
-  /** The checkers that objected, for example `linearizability`, `agreement`, `alarm`. */
+  /** The checkers that found a violation, for example `linearizability`, `agreement`, `alarm`. */
   convictedBy: readonly string[];
   /** The number of steps that happened as written, and of all steps. */
   happened: Readonly<{ steps: number; of: number }>;
   fingerprint: FingerprintMatch;
 }>;
 
-/** The outcome of one scenario: `isShown` only if it was convicted as expected, and the control was found valid. */
+/** The outcome of one scenario: `isShown` only if the expected violation was found and the control was valid. */
 export type BreakResult = Readonly<{
   schedule: BreakTarget;
   runs: readonly BreakRun[];
@@ -22,7 +22,7 @@ export type BreakResult = Readonly<{
   why: string;
 }>;
 
-/** The checkers that objected in a run, by their names in the verdict table. */
+/** The checkers that found a violation in a run, by their names in the verdict table. */
 export function convictors({ findings, facts }: Judgement): readonly string[] {
   const checkers = facts.verdicts.filter(({ verdict }) => verdict.kind === 'invalid').map(({ checker }) => checker);
   return findings.some(({ row }) => row === 'alarm in a node') ? [...checkers, 'alarm'] : checkers;

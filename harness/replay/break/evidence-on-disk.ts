@@ -28,7 +28,7 @@ function brokenPicksIn(node: string, path: string): Evidence['brokenPicks'] {
     .flatMap((line) => (line.includes('"broken"') ? brokenPick(node, line) : []));
 }
 
-/** Nodes write the lines; only the last one may be torn, and says nothing then. */
+/** Nodes write the lines; only the last one may be torn, and is then ignored. */
 function brokenPick(node: string, line: string): Evidence['brokenPicks'] {
   try {
     const event: unknown = JSON.parse(line);

@@ -30,7 +30,7 @@ export function readBreakFile(
     return { scenario, fingerprint: simulatedFingerprint(scenario), steps: null };
   } catch (error) {
     if (error instanceof QuorumSettingError || error instanceof ScheduleError || error instanceof ScenarioError) {
-      throw new UsageError(`--schedule ${path}: ${error.message}.`); // which says all that the cause does
+      throw new UsageError(`--schedule ${path}: ${error.message}.`); // the message already includes the cause
     }
     throw error;
   }

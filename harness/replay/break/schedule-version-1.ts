@@ -1,7 +1,8 @@
 import { type Contender, nodeNames, parseQuorumSystem, type QuorumSystem } from '#quorums';
 import { type Fingerprint, ScenarioByMessages, type SimScenario } from '#simulator';
 
-// Before scenarios could say all of it, counterexamples had a format of their own. People have such files, and old runs have it in plan.json.
+// The format of counterexamples before scenarios could express them. Users still have such files, and old runs have it in
+// plan.json.
 
 type Round = 1 | 2;
 type Message = 'phase1a' | 'phase1b' | 'any' | 'propose' | 'phase2a' | 'phase2b';
@@ -32,7 +33,7 @@ export type ScheduleVersion1 = Readonly<{
   fingerprint: Omit<Fingerprint, 'instance'>;
 }>;
 
-/** The scenario in which the steps of a schedule happen. What a step expects of a node follows from the others. */
+/** Converts a schedule to a scenario. A step's expectations about a node follow from the other steps. */
 export function scenarioOfSchedule(schedule: ScheduleVersion1): SimScenario {
   const scenario = new ScenarioByMessages();
   const coordinators = new Map<Round, string>();
@@ -47,7 +48,7 @@ export function scenarioOfSchedule(schedule: ScheduleVersion1): SimScenario {
     const coordinator = kind === 'propose' ? null : (coordinators.get(round) ?? null);
     scenario.release({ kind, from, to, coordinator, contender });
   }
-  // it is played by the rules of its time
+  // played by the rules of version 1
   return { ...scenario.build(schedule), version: 1 };
 }
 
@@ -142,7 +143,7 @@ function parseAlarm(value: unknown, nodes: readonly string[]): NonNullable<Finge
   };
 }
 
-/** Of all kinds of step together. */
+/** The keys of all kinds of step. */
 const stepKeys = ['kind', 'round', 'roundKind', 'coordinator', 'message', 'value', 'from', 'to', 'contender', 'node'];
 const roundKinds = ['classic', 'fast'] as const;
 const messages = ['phase1a', 'phase1b', 'any', 'propose', 'phase2a', 'phase2b'] as const;
@@ -172,7 +173,7 @@ function list(value: unknown, where: string): readonly unknown[] {
   return value;
 }
 
-/** An unknown key is refused, since its author meant something by it. */
+/** Rejects unknown keys instead of silently ignoring them. */
 function record(value: unknown, where: string, keys: readonly string[]): Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new ScheduleError(`${where} has to be an object`);

@@ -9,7 +9,7 @@ export type SweepOptions = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** How the unsafe settings of one number of nodes ended, those that did not end as expected left out. */
+/** The outcomes of the unsafe settings for one number of nodes, excluding unexpected outcomes. */
 export type SweepRow = Readonly<{ nodes: number; unsafe: number; twoValues: number; alarms: number }>;
 
 /** `failures`: a sentence for each setting that did not end as expected. */

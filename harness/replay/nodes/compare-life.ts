@@ -1,9 +1,9 @@
 import { type PastLife, type ReplayedBatch, replayLife } from '#cluster-node';
 
-/** The first step of a life may have thousands of effects. */
+/** The first step of an incarnation may have thousands of effects. */
 const effectsShownMax = 20;
 
-/** A past life of a node, and its part of the files of the node. */
+/** A past incarnation of a node, and its part of the node's files. */
 export type ComparedLife = Readonly<{
   past: PastLife;
   /** The bytes that it appended to the journal. */
@@ -12,9 +12,9 @@ export type ComparedLife = Readonly<{
   trace: readonly string[];
 }>;
 
-/** The first difference between a replay and the recorded life. */
+/** The first difference between a replay and the recorded incarnation. */
 export type LifeDifference = Readonly<{
-  /** The step of this life, from 1: a batch of events; 0: its beginning. */
+  /** The step (a batch of events) in this incarnation, from 1; 0: its start. */
   step: number;
   what: 'effects' | 'journal' | 'trace' | 'failure';
   recorded: string;
@@ -23,7 +23,7 @@ export type LifeDifference = Readonly<{
   events: readonly string[];
 }>;
 
-/** The result of replaying one life. */
+/** The result of replaying one incarnation. */
 export type LifeReplay = Readonly<{
   incarnation: number;
   /** Batches of events. */
@@ -42,7 +42,7 @@ export type LifeReplay = Readonly<{
   difference: LifeDifference | null;
 }>;
 
-/** Replays one life, and stops at the first difference from the record. */
+/** Replays one incarnation, and stops at the first difference from the record. */
 export function compareLife(life: ComparedLife): LifeReplay {
   return new Comparison(life).run();
 }

@@ -18,18 +18,18 @@ import { traceByLife } from './trace-lines.ts';
 export type RecordedNode = Readonly<{
   node: string;
   options: NodeOptions;
-  /** Instead of those of `options`. */
+  /** Overrides the rules in `options`. */
   rules?: Rules;
   dataDirectory: string;
   traceFile: string;
 }>;
 
-/** The replays of all lives of a node. `problem`: why some or all of them cannot be replayed; null: all can. */
+/** The replays of all incarnations of a node. `problem`: why some or all of them cannot be replayed; null: all can. */
 export type NodeReplay = Readonly<{ node: string; lives: readonly LifeReplay[]; problem: string | null }>;
 
 /**
- * Replays every life of a node whose inputs were recorded, each from the journal as it stood when that life began, and compares: the
- * checksum of effects after each batch, the journal byte for byte, the trace event for event.
+ * Replays every incarnation of a node whose inputs were recorded, each from the journal as it was when that incarnation
+ * started. Compares the checksum of effects after each batch, the journal byte for byte, and the trace event for event.
  */
 export function replayNode({ node, options, rules, dataDirectory, traceFile }: RecordedNode): NodeReplay {
   const journalFile = join(dataDirectory, 'journal');
@@ -77,7 +77,10 @@ function isStart({ records }: JournalFrame): boolean {
   return records[0]?.kind === 'start';
 }
 
-/** Null: there is no such file. A file without a whole frame belongs to a life that ended within milliseconds. @throws InputsDamage */
+/**
+ * Null: there is no such file. A file without a complete frame belongs to an incarnation that ended within milliseconds.
+ * @throws InputsDamage
+ */
 function inputsOf(directory: string, life: Readonly<{ node: string; incarnation: number }>): DecodedInputs | null {
   const file = join(directory, String(life.incarnation));
   if (!existsSync(file)) return null;

@@ -10,14 +10,15 @@ import { type NodeReplay, replayNode } from './replay-node.ts';
 export type RunReplay = Readonly<{
   version: 1;
   directory: string;
-  /** The inputs of every node were recorded, and every life did the same again. */
+  /** Whether every node's inputs were recorded, and every incarnation replayed identically. */
   isSame: boolean;
   nodes: readonly NodeReplay[];
 }>;
 
 /**
- * Replays the nodes of a run on processes or containers from their recorded inputs: the same `Replica`, each life from the journal as it
- * was when the life began, compared step by step. `rules` replaces those of the run, to test that a difference is noticed.
+ * Replays the nodes of a run on processes or containers from their recorded inputs: the same `Replica`, each incarnation
+ * from the journal as it was when it started, compared step by step. `rules` replaces those of the run, to test that a
+ * difference is noticed.
  */
 export function replayRun({ directory, nodes }: RunFiles, plan: PaxosRunPlan, rules?: Rules): RunReplay {
   const replays = plan.nodes.map((node) => {

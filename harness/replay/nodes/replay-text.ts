@@ -2,7 +2,7 @@ import type { LifeReplay } from './compare-life.ts';
 import type { NodeReplay } from './replay-node.ts';
 import type { RunReplay } from './replay-run.ts';
 
-/** The result of a replay, for people. */
+/** Formats the result of a replay. */
 export function replayText({ nodes, isSame }: RunReplay): string {
   const lines = nodes.flatMap(nodeLines);
   const sentence = isSame

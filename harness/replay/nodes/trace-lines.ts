@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 /**
- * The events of a trace file as JSON, by the life that wrote them (from 1), without the fields that the writer adds. A line that a crash
- * tore is left out: it is the last one of its life.
+ * The events of a trace file as JSON, by the incarnation that wrote them (from 1), without the fields that the writer adds.
+ * A line torn by a crash is skipped: it is the last line of its incarnation.
  */
 export function traceByLife(path: string): ReadonlyMap<number, readonly string[]> {
   const lines = new Map<number, string[]>();

@@ -9,7 +9,7 @@ export function browserScript(): string {
   if (script !== null) return script;
   const url = moduleUrl('harness/report/page/browser.ts');
   const source = readFileSync(url, 'utf8');
-  // The package brings JavaScript, and runs on versions of Node that lack this function.
+  // The package ships JavaScript, and runs on Node versions that lack this function.
   script = url.pathname.endsWith('.ts') ? module.stripTypeScriptTypes(source) : source;
   return script;
 }

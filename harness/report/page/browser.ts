@@ -114,7 +114,7 @@ function move(share: number): void {
   show(fromMs + byMs, toMs + byMs);
 }
 
-/** The operations that the verdict rests on, with a little of what was around them. */
+/** Zooms to the operations behind the verdict, with some context. */
 function showBlamed(): void {
   let first = Number.POSITIVE_INFINITY;
   let last = 0;
@@ -306,7 +306,7 @@ function drawLanes(): void {
     const y = lanesTop() + node * lanePx;
     pen.fillStyle = colour(node < nodes.length ? '--lane' : '--line');
     pen.fillRect(left, y + 2, right - left, lanePx - 4);
-    const labels = node < nodes.length ? [text] : [text, text.split(' ')[0] ?? '']; // a leader also without its round
+    const labels = node < nodes.length ? [text] : [text, text.split(' ')[0] ?? '']; // a leader's label may omit its round
     const label = labels.find((each) => pen.measureText(each).width + 6 <= right - left);
     if (label === undefined) continue;
     pen.fillStyle = colour('--ink');
@@ -326,7 +326,7 @@ function drawTimes(): void {
     pen.fillText(`${(ms / 1000).toFixed(digits)} s`, xOf(ms), heightPx - 8);
 }
 
-/** The operations in view as text, for those who cannot see or hit a point. */
+/** The operations in view as text, for users who cannot see or click the points. */
 function listRows(): void {
   const inView = shown.filter((at) => {
     const startMs = operations.startMs[at] ?? 0;
@@ -390,7 +390,7 @@ function keyOf(at: number): string {
   return keys[operations.key[at] ?? -1] ?? '';
 }
 
-/** A colour of the page's style. Canvases do not know variables. */
+/** Resolves a CSS colour variable, because a canvas cannot use variables. */
 function colour(name: string): string {
   const known = colours.get(name);
   if (known !== undefined) return known;
@@ -409,7 +409,7 @@ function fillChoice(id: string, names: readonly string[]): void {
   }
 }
 
-/** The greatest of each thousand, because a call takes only so many arguments. */
+/** The maximum of each 1000 values, because the number of call arguments is limited. */
 function chunkMaxima(values: readonly number[]): readonly number[] {
   const maxima: number[] = [];
   for (let from = 0; from < values.length; from += 1000) maxima.push(Math.max(...values.slice(from, from + 1000)));

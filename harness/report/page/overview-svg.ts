@@ -22,8 +22,8 @@ const style = `
 .overview .ok{fill:var(--ok)}.overview .fail{fill:var(--fail)}.overview .info{fill:var(--info)}`;
 
 /**
- * A run over time as a picture of its own: latencies, outcomes, and what faults did to each node. For reports of other programs, and where
- * the page cannot run its script.
+ * A standalone timeline of a run: latencies, outcomes and the faults on each node. Used in other programs' reports, and
+ * where the page cannot run its script.
  */
 export function overviewSvg(data: PageData): string {
   const { endMs, nodes, laneNames, windows, lanes } = data;

@@ -7,8 +7,8 @@ import type { WindowFacts } from '../../judge/run-facts.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';
 
 /**
- * What the script of the page draws. Times are milliseconds since the beginning of the run. Operations are columns of equal length, because
- * there may be a hundred thousand.
+ * The data that the page's script draws. Times are milliseconds since the beginning of the run. Operations are columns of
+ * equal length, because there may be a hundred thousand.
  */
 export type PageData = Readonly<{
   endMs: number;
@@ -19,12 +19,12 @@ export type PageData = Readonly<{
     tookMs: readonly number[];
     /** 0: ok, 1: fail, 2: info. */
     outcome: readonly number[];
-    /** Places in `functions`, `keys` and `nodes`; -1: none. */
+    /** Indexes into `functions`, `keys` and `nodes`; -1: none. */
     f: readonly number[];
     key: readonly number[];
     node: readonly number[];
     process: readonly number[];
-    /** What was asked and answered. */
+    /** The request and the response. */
     text: readonly string[];
     /** Whether the verdict rests on it. */
     isBlamed: readonly (0 | 1)[];
@@ -34,7 +34,7 @@ export type PageData = Readonly<{
   windows: readonly PageWindow[];
   /** The nodes, and after them `leader` if any was seen. */
   laneNames: readonly string[];
-  /** What faults did to single nodes, and who led. */
+  /** The faults on each node, and the leaders. */
   lanes: readonly Lane[];
 }>;
 
@@ -125,7 +125,7 @@ function operationText({ input, output, type, error }: Operation): string {
   return shortened(told === '' || told === asked ? asked : `${asked} → ${told}`.trim());
 }
 
-/** Texts of users may be megabytes long. */
+/** User values may be megabytes long. */
 function shortened(text: string): string {
   const visible = visibleText(text.length > textMax ? `${text.slice(0, textMax)}…` : text);
   return visible.replaceAll(/\s+/g, ' ');
@@ -133,7 +133,7 @@ function shortened(text: string): string {
 
 type NodeLane = Readonly<{ node: number; text: string }>;
 
-/** What a fault did to each node that it hit. */
+/** The effect of a fault on each node that it hit. */
 function lanesOf(fault: WindowFault, nodes: readonly string[]): readonly NodeLane[] {
   const lanes = (names: readonly string[], text: (node: string) => string): readonly NodeLane[] =>
     names.map((node) => ({ node: nodes.indexOf(node), text: text(node) })).filter(({ node }) => node >= 0);

@@ -1,4 +1,4 @@
-/** Follows the reader's choice of light or dark. Nothing is told by colour alone. */
+/** Follows the reader's light or dark theme. No information depends on colour alone. */
 export const pageStyle = `
 :root{color-scheme:light dark;--ink:light-dark(#1b1f24,#e6e9ed);--faint:light-dark(#5f6b77,#98a3af);--line:light-dark(#e3e7eb,#2c333b);--paper:light-dark(#fff,#14181d);--card:light-dark(#f6f8fa,#1c2127);--ok:light-dark(#2f6fb3,#7fb4f0);--fail:light-dark(#98a1ab,#6f7a86);--info:light-dark(#c77700,#f0a840);--bad:light-dark(#b3261e,#ff8a80);--good:light-dark(#1a7f37,#6fcf86);--band:light-dark(rgba(179,38,30,.09),rgba(255,138,128,.13));--lane:light-dark(rgba(179,38,30,.32),rgba(255,138,128,.4))}
 *{box-sizing:border-box}body{font:15px/1.5 system-ui,sans-serif;margin:0 auto;max-width:76rem;padding:1.2rem;background:var(--paper);color:var(--ink)}

@@ -16,15 +16,15 @@ export type ReportPageParts = Readonly<{
   data: PageData;
   /** The command that repeats the run. */
   reproduce: string;
-  /** What is wrong with the history; null: nothing, or nobody knows. */
+  /** The explanation of an invalid history; null if the history is valid or undecided. */
   explanation: ExplanationForms | null;
-  /** How the violation came about inside the system; null: there is none, or the system draws nothing. */
+  /** How the violation happened inside the system; null: there is none, or the system draws nothing. */
   drawing: SystemDrawing | null;
 }>;
 
 type Cell = string | number;
 
-/** A run as one page that needs nothing else. Without a script it shows everything but single operations. */
+/** A run as one self-contained page. Without scripts it shows everything except individual operations. */
 export function reportPage({ judgement, data, reproduce, explanation, drawing }: ReportPageParts): string {
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
@@ -52,7 +52,7 @@ export function reportPage({ judgement, data, reproduce, explanation, drawing }:
   ]);
 }
 
-/** No text can end the element that holds it. */
+/** Escapes JSON so that it cannot close its HTML element. */
 function jsonForHtml(data: unknown): string {
   return JSON.stringify(data).replaceAll('<', String.raw`\u003c`);
 }
@@ -82,7 +82,7 @@ function findingSections({ verdict: decided, findings }: Judgement): readonly st
   return kinds.flatMap((kind) => {
     const sentences = findings.filter(({ verdict }) => verdict === kind).map(({ sentence }) => sentence);
     if (sentences.length === 0) return [];
-    // A violation often stops the cluster, so that much else is missing.
+    // A violation often stops the cluster, so other evidence is missing too.
     return decided === 'invalid' && kind === 'unknown'
       ? [`<details><summary>Other missing evidence (${sentences.length})</summary>${list(sentences)}</details>`]
       : [listSection(headings[kind], sentences.slice(0, findingsShown)), ...folded(sentences.slice(findingsShown))];

@@ -3,7 +3,7 @@ import type { PageData } from './page-data.ts';
 
 type Span = Readonly<{ fromMs: number; toMs: number }>;
 
-/** The first answers about an invalid run, in sentences: whether clients were harmed, the instance at fault, and the faults at that time. */
+/** Summarizes an invalid run: whether clients were harmed, the instance at fault, and the faults at that time. */
 export function violationContext(
   { verdicts, alarms, windows, system }: RunFacts,
   operations: Pick<PageData['operations'], 'startMs' | 'isBlamed'>,

@@ -99,14 +99,14 @@ export function kindOfRound({
   return (round) => (isShared(round) ? 'fast' : 'classic');
 }
 
-/** The same, with commands that people can read. */
+/** The same verdict, with human-readable commands. */
 function inWords({ checker, verdict }: NamedVerdict): NamedVerdict {
   return verdict.kind === 'invalid'
     ? { checker, verdict: { ...verdict, evidence: verdict.evidence.map(sentenceWords) } }
     : { checker, verdict };
 }
 
-/** What the nodes say of the run; null: they say nothing, and the missing journals are reported elsewhere. */
+/** The nodes' claims about the run; null if there are none. Missing journals are reported elsewhere. */
 function claimedRun(
   nodes: readonly string[],
   { familyOf }: QuorumSettings,

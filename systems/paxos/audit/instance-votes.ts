@@ -3,7 +3,7 @@ import type { BrokenInstance, NamedVerdict, SystemTable } from '#ports';
 import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
 import { valueWords } from '#simulator';
 
-/** How many values are spelled out below the table. */
+/** The maximum number of values listed below the table. */
 const valuesMax = 8;
 
 type InstanceVotes = Pick<ClaimedRun, 'nodes' | 'family' | 'familyOf' | 'journals' | 'traces' | 'roundText'>;
@@ -24,7 +24,7 @@ export function instanceAtFault(
   return null;
 }
 
-/** Who voted for what in each round of `instance`, whether that was a quorum, and what each node executed. */
+/** A table of the votes in each round of `instance`, whether they formed a quorum, and the value that each node executed. */
 export function instanceVotes(instance: number, run: InstanceVotes, quorums: QuorumSystem): SystemTable {
   const { nodes, family, familyOf = () => family, journals, traces, roundText = String } = run;
   const letters = new Letters();
@@ -73,11 +73,11 @@ function unsafeNotes(quorums: QuorumSystem): readonly string[] {
     );
 }
 
-/** Long values are letters in the table, in the order in which they occur. */
+/** Abbreviates long values as letters in the table, in order of first occurrence. */
 class Letters {
   readonly #letters = new Map<string, string>();
 
-  /** Different ones of a node are its fault, and are all shown. */
+  /** Different values from one node are a violation, so all are shown. */
   all(values: readonly string[]): string {
     return values.length === 0 ? '-' : [...new Set(values)].map((value) => this.#letterOf(value)).join(', ');
   }

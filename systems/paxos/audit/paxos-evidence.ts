@@ -1,7 +1,7 @@
 import { systemText, usesFastRounds } from '#quorums';
 import type { PaxosFacts } from './paxos-facts.ts';
 
-/** What a run has shown about rounds and quorums, in sentences. */
+/** Describes the run's evidence about rounds and quorums. */
 export function paxosEvidence({ setting, protocol, tight, quorumChanges }: PaxosFacts): readonly string[] {
   const { fast, classic, collisions, recoveries } = protocol;
   const decided = usesFastRounds(setting)

@@ -2,7 +2,7 @@ import type { QuorumSystem } from '#quorums';
 import type { ProtocolCounts } from '../protocol-counts.ts';
 import type { TightFacts } from './tight-facts.ts';
 
-/** What the files of built-in nodes show, beside what clients saw. Part of the facts in `results.json`. */
+/** Facts from the files of built-in nodes, in addition to the clients' history. Part of the facts in `results.json`. */
 export type PaxosFacts = Readonly<{
   setting: QuorumSystem;
   /** Why the journal of a node could not be used. */

@@ -4,7 +4,7 @@ import type { PaxosFacts } from './paxos-facts.ts';
 
 type Row = Readonly<{ name: string; find: (facts: PaxosFacts) => readonly string[] }>;
 
-/** What keeps a run of the built-in node from being `valid`, beside the rules for all systems. */
+/** The rules that keep a run of the built-in node from being `valid`, in addition to the rules for all systems. */
 const rows: readonly Row[] = [
   {
     name: 'missing or damaged journal',

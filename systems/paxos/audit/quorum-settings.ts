@@ -58,7 +58,7 @@ export class QuorumSettings {
     return new Set(instances).size;
   }
 
-  /** Whether the nodes agree on the quorums, and tell them for every round in which they voted; null: nothing was changed. */
+  /** Whether the nodes agree on the quorums, and report them for every round in which they voted; null: nothing was changed. */
   verdict({ journals, traces }: Pick<PaxosFiles, 'journals' | 'traces'>): NamedVerdict | null {
     const checker = 'changes of quorums';
     if (this.#contradictions.length > 0) {

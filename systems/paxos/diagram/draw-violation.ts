@@ -7,7 +7,7 @@ import { type AuditedPaxosPlan, kindOfRound } from '../audit/audit-paxos.ts';
 import { readEventsFile } from './events-file.ts';
 import { type RunEvents, realRunEvents } from './real-run-events.ts';
 
-/** What the harness knows of a run. `faults`: when they began and ended, in words. `directory`: of its files. */
+/** The harness's data about a run. `faults`: descriptions of when they began and ended. `directory`: the run's directory. */
 export type DrawnRun = Readonly<{ ops: readonly Op[]; faults: readonly FaultMark[]; directory: string }>;
 
 /** A fault begins or ends at some nodes. */
@@ -17,7 +17,7 @@ const rowsMax = 80;
 const legend =
   'Time goes down, and each arrow ends when the message arrives. ■ written to disk, ★ known to be chosen, ✗ crashed or lost, ▲ started, ! a fault. A message that was sent several times is one row. 1a and 1b: a new leader asks, and nodes promise and report their votes. 2a and 2b: it proposes, and nodes vote. ANY: clients may propose directly. N: all nodes; a new leader needs L of them, a classic round R votes, and a fast round F.';
 
-/** The messages of the instance that broke a promise, from its first command to the violation. */
+/** The messages of the faulty instance, from its first command to the violation. */
 export function drawPaxosViolation(
   plan: AuditedPaxosPlan & Readonly<{ environment: string }>,
   files: readonly CollectedNode[],
@@ -66,7 +66,7 @@ function withFaults(
   return [...marks, ...events].toSorted((one, other) => one.atMs - other.atMs);
 }
 
-/** Whether the counted votes are a quorum. After a change of the quorums nobody knows here. */
+/** Whether the counted votes are a quorum. After a quorum change this cannot be determined here. */
 function choosesValueIn(plan: AuditedPaxosPlan): Parameters<typeof instanceDiagram>[2]['choosesValue'] {
   const family = quorumFamily(plan.quorums);
   const kindOf = kindOfRound(plan);

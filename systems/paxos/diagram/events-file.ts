@@ -7,10 +7,10 @@ import type { RecordedEvent } from '#simulator';
 /** The name of the file, beside the directories of the nodes. */
 export const eventsFile = 'events.jsonl.gz';
 
-/** What a simulated cluster recorded before a violation. `isWhole`: from the beginning of the run. */
+/** The events that a simulated cluster recorded before a violation. `isWhole`: from the beginning of the run. */
 export type RecordedEvents = Readonly<{ events: readonly RecordedEvent[]; isWhole: boolean }>;
 
-/** The content of the file, compressed because it is long: a line with the version, then one event a line. */
+/** The content of the file, compressed because it is long: a line with the version, then one event per line. */
 export function eventsBytes({ events, isWhole }: RecordedEvents): Buffer {
   const lines = events.map((event) => `${JSON.stringify(event)}\n`);
   return gzipSync(`${JSON.stringify({ version: 1, isWhole })}\n${lines.join('')}`, { level: 1 });

@@ -15,12 +15,12 @@ import { RecordedNode } from '../recorded-node.ts';
 /** The time that the record of a process covers. `isOrderly`: the process ended because the run did. */
 export type RecordedLife = Readonly<{ node: number; fromMs: number; toMs: number; isOrderly: boolean }>;
 
-/** A message as its sender says it. */
+/** A message as recorded by its sender. */
 export type SentMessage = Extract<RecordedEvent, { kind: 'missed' }>;
 
 /**
- * What a real node was given and did. Times are milliseconds of the host's clock, which all nodes share. `gaps`: what the record lacks, in
- * sentences.
+ * The inputs and actions of a real node. Times are milliseconds of the host's clock, which all nodes share. `gaps`: what
+ * the record lacks, in sentences.
  */
 export type NodeEvents = Readonly<{
   events: readonly RecordedEvent[];
@@ -29,7 +29,7 @@ export type NodeEvents = Readonly<{
   gaps: readonly string[];
 }>;
 
-/** Replays every life of a node from its recorded inputs. */
+/** Replays every incarnation of a node from its recorded inputs. */
 export function nodeEvents({ node: name, journal, trace }: CollectedNode, plan: PaxosSettings): NodeEvents {
   const nothing: NodeEvents = { events: [], sent: [], lives: [], gaps: [] };
   if (journal === null) return { ...nothing, gaps: [`${name} left no journal`] };
@@ -57,7 +57,7 @@ export function nodeEvents({ node: name, journal, trace }: CollectedNode, plan: 
   }
 }
 
-/** Null: the life has no event whose time is known. */
+/** Null: the incarnation has no event whose time is known. */
 function lifeEvents(
   recorded: RecordedNode,
   inputs: DecodedInputs,
@@ -68,7 +68,7 @@ function lifeEvents(
   const sent: SentMessage[] = [];
   let differs = false;
   let traces = 0;
-  /** From the clock of the process to that of the host: a node writes a trace right after the step. */
+  /** The offset from the process's clock to the host's clock. A node writes a trace right after the step. */
   let aheadMs = Number.POSITIVE_INFINITY;
   let nowMs = startedMs;
   for (const replayed of recorded.replay(inputs)) {
@@ -102,7 +102,7 @@ function lifeEvents(
   };
 }
 
-/** What reached the node, what it wrote to its disk, and what it decided and answered. */
+/** The node's inputs, disk writes, decisions and responses. */
 function eventsOf(
   { batch, events, effects, journal, trace }: ReplayedBatch,
   node: number,
@@ -141,7 +141,7 @@ function moment(atMs: number): Readonly<{ atMs: number; eventNumber: number }> {
   return { atMs, eventNumber: 0 };
 }
 
-/** When each line of a trace was written, in milliseconds, by the life that wrote it. */
+/** When each line of a trace was written, in milliseconds, by the incarnation that wrote it. */
 function traceTimes(path: string | null): ReadonlyMap<number, readonly number[]> {
   const times = new Map<number, number[]>();
   if (path === null || !existsSync(path)) return times;

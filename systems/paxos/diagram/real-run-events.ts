@@ -8,7 +8,7 @@ import { nodeEvents, type RecordedLife, type SentMessage } from './node-events.t
 /** The events of a run, and what its record lacks, in sentences. */
 export type RunEvents = Readonly<{ events: readonly RecordedEvent[]; gaps: readonly string[] }>;
 
-/** A node writes its inputs this late, and loses the rest when it is killed. */
+/** A node may delay writing its inputs by this long, and loses the unwritten ones when it is killed. */
 const unwrittenMs = 60;
 
 /** The events about an instance that real nodes recorded, in their order and in the time of the run. */
@@ -27,7 +27,7 @@ export function realRunEvents(
   return { events, gaps: nodes.flatMap(({ gaps }) => gaps) };
 }
 
-/** By how much the host's clock is ahead of the time of the run: no command arrives before its operation begins. */
+/** How far the host's clock is ahead of the run's time: no command arrives before its operation begins. */
 function hostAheadMs(events: readonly RecordedEvent[], calls: ReadonlyMap<string, Call>): number {
   let aheadMs = Number.POSITIVE_INFINITY;
   for (const event of events) {
@@ -38,7 +38,10 @@ function hostAheadMs(events: readonly RecordedEvent[], calls: ReadonlyMap<string
   return Number.isFinite(aheadMs) ? aheadMs : (events[0]?.atMs ?? 0);
 }
 
-/** Every message once: when it arrived, or when it was sent and lost. What arrived at a node after its last record is left out. */
+/**
+ * Every message once: when it arrived, or when it was sent and lost. Messages that arrived after a node's last record are
+ * omitted.
+ */
 function withFates(events: readonly RecordedEvent[], lives: readonly RecordedLife[]): readonly RecordedEvent[] {
   const underWay = new Map<string, SentMessage[]>();
   const arrivedAt = new Map<RecordedEvent, number>();
@@ -70,7 +73,7 @@ function lost(event: SentMessage, lives: readonly RecordedLife[]): readonly Reco
   return [{ ...message, kind: 'delivered', isTakenIn: false, hash: 0 }];
 }
 
-/** The same for both ends of a message, whose fields may have another order. */
+/** An identity that is equal at both ends of a message, even if the field order differs. */
 function identityOf({ from, to, message }: Pick<SentMessage, 'from' | 'to' | 'message'>): string {
   return JSON.stringify([from, to, message], (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)

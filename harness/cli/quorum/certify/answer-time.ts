@@ -9,9 +9,9 @@ export type AnswerTime = Readonly<{
   leastMs: number;
   mostMs: number;
   runs: number;
-  /** With many clients at once. */
+  /** Throughput with many concurrent clients. */
   writesPerSecond: Readonly<{ median: number; least: number; most: number }>;
-  /** From the delays between the nodes alone; null: they are unknown. */
+  /** Predicted from the delays between nodes only; null if the delays are unknown. */
   predictedMs: number | null;
   /** Whether measurement and prediction differ by at most a fifth; null: there is no prediction. */
   agrees: boolean | null;
@@ -29,12 +29,12 @@ export type AnswerTimeFacts = Readonly<{
   predictedMs: number | null;
   /** The same without delays between the nodes; null: it was not measured. */
   withoutDelaysMs: number | null;
-  /** How many tasks wanted each processor of this machine. */
+  /** The load average per processor of this machine. */
   tasksPerProcessor: number;
 }>;
 
 const toleranceShare = 0.2;
-/** With more, tasks wait for a processor. */
+/** Above this load, tasks wait for a processor. */
 const busyTasksPerProcessor = 1;
 
 /** Compares the measured answer times of a path with the prediction. Pure. */
@@ -60,7 +60,10 @@ function isNear(measuredMs: number, expectedMs: number): boolean {
   return Math.abs(measuredMs - expectedMs) <= toleranceShare * expectedMs;
 }
 
-/** The prediction counts only the messages. So the rest is what an answer takes without delays, if nothing else is wrong. */
+/**
+ * The prediction counts only message delays. Unless something else is wrong, the difference is the answer time without
+ * delays.
+ */
 function reasonFor(
   medianMs: number,
   predictedMs: number,

@@ -10,7 +10,7 @@ type Cell = string | number;
 
 const rareFraction = 0.05;
 
-/** The page to attach to a change request. It needs nothing else. */
+/** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
   const { proof, counterexample } = certificate;
@@ -62,7 +62,7 @@ ${pathNotes(comparison.b.price)
   .join('\n')}`;
 }
 
-/** What the table means to somebody who does not know the protocol. */
+/** Explains the table for readers who do not know the protocol. */
 function pathNotes({
   paths,
   circumstances,

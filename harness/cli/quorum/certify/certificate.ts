@@ -2,21 +2,21 @@ import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { AnswerTime } from './answer-time.ts';
 
-/** What one test of the candidate has shown. */
+/** The result of one test of the candidate. */
 export type Trial = Readonly<{
-  /** What was tried, in a few words. */
+  /** A short description of the test. */
   what: string;
   command: string;
   verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
   sentence: string;
-  /** Decisions by a smallest quorum that the next leader had to find with a smallest quorum. Absent: not counted. */
+  /** The number of decisions by a minimal quorum that the next leader had to find with a minimal quorum. Absent: not counted. */
   tight?: Readonly<{ classic: number; fast: number }>;
 }>;
 
-/** Something broken on purpose, under the same tests: how often they noticed. */
+/** A deliberately broken setup under the same tests, and how often they caught it. */
 export type Control = Readonly<{ what: string; command: string; seeds: number; convicted: number }>;
 
-/** Everything that `quorum certify` found out. `certificate.json` has it, and the page shows it. */
+/** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
 export type Certificate = Readonly<{
   version: 1;
   startedAt: string;
@@ -43,7 +43,7 @@ export type Certificate = Readonly<{
   isInterrupted: boolean;
   /** Whether the built-in node was tested: only it can be broken on purpose. */
   isBuiltIn: boolean;
-  /** Whose nodes ran. */
+  /** The system whose nodes were tested. */
   nodes: string;
   /** Whether nodes with the old and the new quorums may run at the same time. */
   changeOver: string;

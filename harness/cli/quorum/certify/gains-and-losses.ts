@@ -3,7 +3,10 @@ import type { Comparison } from '#quorums/report';
 type Price = Comparison['a']['price'];
 type PathPrice = NonNullable<Price['paths']['classic']>;
 
-/** What the change means for writes and for failures, in sentences: with the fast path if there is one, else with the classic one. */
+/**
+ * Describes how the change affects writes and fault tolerance. Uses the fast path if there is one, otherwise the classic
+ * path.
+ */
 export function gainsAndLosses(today: Price, candidate: Price): readonly string[] {
   const [old, next] = [writePath(today), writePath(candidate)];
   if (old === null || next === null) return [];

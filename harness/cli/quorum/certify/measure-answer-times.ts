@@ -9,7 +9,7 @@ import { type AnswerTime, answerTime } from './answer-time.ts';
 export type AnswerTimesRequest = Readonly<{
   settings: readonly QuorumSystem[];
   environment: Environment;
-  /** Null: there are none. */
+  /** Null: no delays. */
   delays: DelayTable | null;
   store: string;
   /** For the names of directories, for example `20261122T014915`. */
@@ -25,8 +25,8 @@ type Measured = Readonly<{ setting: QuorumSystem; path: AnswerTime['path']; medi
 const turns = 3;
 
 /**
- * Measures the answer times of each path, with all settings by turns, so that whatever else the machine does affects all of them. A path
- * that does not agree with its prediction is measured once more without delays.
+ * Measures the answer times of each path, alternating between the settings so that background load affects them equally. A
+ * path that does not agree with its prediction is measured once more without delays.
  */
 export async function measureAnswerTimes(request: AnswerTimesRequest): Promise<readonly AnswerTime[]> {
   const { settings, delays, hasTime, say } = request;
@@ -56,7 +56,7 @@ async function compared(request: AnswerTimesRequest, measured: Measured): Promis
     setting: systemText(measured.setting),
     predictedMs: predictedMs(measured, delays),
     withoutDelaysMs: null,
-    // simulated nodes have a time of their own
+    // simulated nodes use virtual time
     tasksPerProcessor: environment.name === 'sim' ? 0 : (loadavg()[0] ?? 0) / availableParallelism(),
   };
   const time = answerTime(facts);

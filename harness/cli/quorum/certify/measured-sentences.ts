@@ -1,7 +1,7 @@
 import type { AnswerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 
-/** What the measurements say about the change, for the path that writes take with each setting. Empty unless both were measured. */
+/** Describes the measured effect of the change on the path that writes take in each setting. Empty unless both were measured. */
 export function measuredSentences({
   measured,
   today,

@@ -11,7 +11,7 @@ import { runSeconds, runsWithin } from './runs-within.ts';
 export type CertifiedTests = Readonly<{
   candidate: QuorumSystem;
   today: QuorumSystem;
-  /** A system of the user's own; null: the built-in node. */
+  /** A user-defined system; null: the built-in node. */
   system: string | null;
   environment: Environment;
   /** The delays between the nodes, for the answer times; null: there are none. */
@@ -25,7 +25,7 @@ export type CertifiedTests = Readonly<{
   say: (line: string) => void;
 }>;
 
-/** What `hunt` and `run` print, as far as it matters here. */
+/** The fields of the `hunt` and `run` output that are used here. */
 type Printed = Readonly<{
   verdict: Trial['verdict'];
   sentence?: string;
@@ -40,20 +40,20 @@ type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
 const controlSeeds = 100;
 /** Broken protocols that are hunted with the quorums of the candidate. */
 const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
-/** The parts of the time for real nodes, which need a minimum, and of the rest for what is broken on purpose. */
+/** The share of the time for real nodes, which need a minimum, and the share of the remainder for the negative controls. */
 const shares = { realNodes: 0.4, controls: 0.4 } as const;
 /** A hunt needs a moment to start and to end. */
 const aroundHuntMs = 25_000;
-/** What a run needs beside its workload on a machine that is not idle. */
+/** The overhead of a run beyond its workload, on a busy machine. */
 const aroundRunMs = { simulated: 10_000, processes: 25_000, containers: 45_000 } as const;
 /** The tests before the runs may end a little late. */
 const lateMs = 10_000;
-/** The part of that which follows the workload. A run that is late is interrupted so long before the end of the time. */
+/** The share of that overhead that comes after the workload. A late run is interrupted this long before the time limit. */
 const endOfRunShare = 0.5;
-/** One cluster that measures answer times: simulated, or real on a busy machine, and how long its removal takes. */
+/** The time for one cluster that measures answer times (simulated, or real on a busy machine), and the time to remove it. */
 const measurementMs = { simulated: 2_000, real: 25_000, removal: 15_000 } as const;
 
-/** Tries the candidate, and what is broken on purpose, for as long as there is time. */
+/** Tests the candidate and the negative controls until the time is up. */
 export async function performTests(request: CertifiedTests): Promise<Tested> {
   const { candidate, system, timeLimitMs, nowMs, signal, say } = request;
   const endMs = nowMs() + timeLimitMs;
@@ -81,7 +81,7 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
     say('nodes with faults along the quorums');
     return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare);
   };
-  // Without a verdict of a run there is no answer, so the first one, and its repetition, go before the answer times.
+  // An answer needs the verdict of a run, so the first run and its retry come before the answer times.
   const first = await runsWithin({ leftMs, aroundMs, runsMax: 1, run });
   const again = first[0]?.verdict === 'unknown' ? await runsWithin({ leftMs, aroundMs, runsMax: 1, run }) : [];
   const measured = system === null ? await answerTimes(request, leftMs) : [];
@@ -101,7 +101,7 @@ function answerTimes(request: CertifiedTests, leftMs: () => number): Promise<Cer
   const end = AbortSignal.timeout(Math.max(0, Math.round(leftMs() - measurementMs.removal)));
   return measureAnswerTimes({
     ...request,
-    settings: [candidate, today], // the new one first, in case that the time is short
+    settings: [candidate, today], // the candidate first, in case time runs out
     hasTime: () => leftMs() > neededMs,
     signal: AbortSignal.any([request.signal, end]),
   });
@@ -109,7 +109,7 @@ function answerTimes(request: CertifiedTests, leftMs: () => number): Promise<Cer
 
 type PlannedControl = Readonly<{ what: string; flags: readonly string[] }>;
 
-/** Each quorum one node smaller, if that is unsafe, and some broken protocols. */
+/** The negative controls: each quorum made one node smaller, if that is unsafe, and some broken protocols. */
 function controlsOf(candidate: QuorumSystem): readonly PlannedControl[] {
   const smaller = candidate.kind === 'cardinality' ? smallerOnes(candidate) : [];
   return [
@@ -163,7 +163,7 @@ async function hunted({ candidate, store, signal }: CertifiedTests, forSeconds: 
   };
 }
 
-/** `withinMs`: then the run is interrupted, whatever keeps it. */
+/** The run is interrupted after `withinMs`, whatever it is doing. */
 async function ran(request: CertifiedTests, forSeconds: number, withinMs: number): Promise<Trial> {
   const args = runArgs(request, forSeconds);
   const limits = { timeLimitMs: withinMs, signal: request.signal };
@@ -183,7 +183,7 @@ function notRun(request: CertifiedTests): Trial {
   return { what: nodesOf(request), command, verdict: 'unknown', sentence: 'there was no time for it' };
 }
 
-/** Without the delays between nodes: with long ones most proposals collide, and hardly any decision of a fast round is put to the test. */
+/** Omits the delays between nodes: with long delays most proposals collide, so hardly any fast-round decision is tested. */
 function runArgs({ candidate, system, environment }: CertifiedTests, forSeconds: number): readonly string[] {
   return [
     'run',

@@ -2,8 +2,8 @@
 export const runSeconds = { most: 60, least: 10 } as const;
 
 /**
- * Repeats a run for as long as there is time. `aroundMs`: what a run needs beside its workload, to start, heal and judge. That takes longer
- * on a busy machine, so each run shows it for the next one.
+ * Repeats a run until the time is up. `aroundMs` is the overhead of a run: starting, healing and judging. It grows on a
+ * busy machine, so each run updates the estimate for the next one.
  */
 export async function runsWithin<Result>({
   leftMs,

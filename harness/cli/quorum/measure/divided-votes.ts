@@ -5,9 +5,9 @@ import { closestQuorums, fullNodeSet, membersOf, type NodeSet, nodeNames, pathTe
 export type DividedVotes = Readonly<{ homes: readonly [string, string]; partition: Fault }>;
 
 /**
- * A collision that cannot be recovered while only the nodes of `alive` are up, because the votes of the others may have chosen either
- * value. Each half of the live nodes hears only one of two homes; these are other nodes than the leader if possible. Null unless the
- * common members of the two fast quorums that share the fewest nodes are dead.
+ * A collision that cannot be recovered while only the nodes of `alive` are up, because the votes of the others may have
+ * chosen either value. Each half of the live nodes receives messages from only one of two home nodes, which are not the
+ * leader if possible. Null unless the common members of the two fast quorums that share the fewest nodes are dead.
  */
 export function dividedVotes(system: QuorumSystem, alive: NodeSet, leader: string): DividedVotes | null {
   const half = halfOf(system, alive);

@@ -7,7 +7,7 @@ export type Invocations = Readonly<{
   window: string;
   /** The nodes that get the operations, each over its own connection. */
   homes: readonly string[];
-  /** Whether all homes get operations at the same time, so that these collide. Otherwise they take turns. */
+  /** Whether all homes get operations at the same time, so that these collide. Otherwise they alternate. */
   atOnce: boolean;
   forMs: number;
   /** Called before each burst. */

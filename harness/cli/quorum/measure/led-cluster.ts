@@ -42,8 +42,9 @@ function notInPlace(leader: string, kind: RoundKind): OperatingError {
 }
 
 /**
- * Makes `leader` lead an open round of this kind, for as long as nothing else is asked for: no timeout ends it. The cluster has to be
- * steered. @throws OperatingError LEADER_NOT_IN_PLACE
+ * Makes `leader` lead an open round of this kind, until the next request: no timeout ends it. The cluster has to be
+ * steered.
+ * @throws OperatingError LEADER_NOT_IN_PLACE
  */
 export async function openRound(
   cluster: Cluster,
@@ -63,7 +64,7 @@ export async function leadsRound(cluster: Cluster, node: string, kind: RoundKind
   return status?.leads === true && status.round?.kind === kind;
 }
 
-/** The first of `nodes` that reports to be the leader; null if none does. */
+/** The first of `nodes` that reports that it is the leader; null if none does. */
 export async function leaderAmong(cluster: Cluster, nodes: readonly string[]): Promise<string | null> {
   const reports = await Promise.all(nodes.map((node) => cluster.status(node, statusTimeoutMs)));
   return reports.find((report) => report?.leads === true)?.node ?? null;

@@ -25,14 +25,14 @@ export type LatencyRequest = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** How long clients of one cluster waited for answers, one at a time. */
+/** The answer times of one cluster, measured with one operation at a time. */
 export type MeasuredLatency = Readonly<{
-  /** The median of all nodes with clients, each with the median of its operations; null: one of them had none on this path. */
+  /** The median of the per-node medians, over all nodes with clients; null if one of them had no operation on this path. */
   medianMs: number | null;
   /** Number of operations, and of those that were decided on this path and answered. */
   operations: number;
   onPath: number;
-  /** Afterwards, with many clients at once. */
+  /** Measured afterwards, with many concurrent clients. */
   writesPerSecond: number;
 }>;
 
@@ -91,7 +91,7 @@ export async function measureLatency(request: LatencyRequest): Promise<MeasuredL
 
 type Waited = Readonly<{ client: string; isAnswered: boolean; tookMs: number }>;
 
-/** Writes through one home after the other. The first operation of each opens the connection and does not count. */
+/** Writes through each home node in sequence. The first operation of each opens the connection and does not count. */
 async function waitingTimes(
   cluster: Cluster,
   times: Readonly<{ homes: readonly string[]; settleMs: number; signal: AbortSignal }>,

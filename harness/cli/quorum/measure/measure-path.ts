@@ -31,7 +31,7 @@ export type PathMeasurement = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** In milliseconds. `drain`: time for messages on their way to arrive; the others limit the wait for progress. */
+/** In milliseconds. `drain`: time for messages in flight to arrive; the others limit the wait for progress. */
 const times = { drain: 1_000, survived: 2_000, beyond: 3_000, election: 10_000, reopen: 500, start: 100 } as const;
 
 /** Kills nodes as planned and observes the progress. @throws OperatingError when the conditions for a measurement did not occur */
@@ -52,8 +52,9 @@ const decisionKinds: Readonly<Record<DecisionPath, DecisionKind>> = {
 };
 
 /**
- * The leader stays alive. Only operations count that were invoked after the kills, when all older messages had arrived. With one node
- * too few for recovery, most collisions can still be recovered. So one that cannot comes first, and the log waits behind it.
+ * The leader stays alive. An operation counts only if it was invoked after the kills, once all older messages had arrived.
+ * With one node too few for recovery, most collisions can still be recovered. So an unrecoverable collision is created
+ * first, and it blocks the log.
  */
 async function measureDecisions(measurement: PathMeasurement, path: DecisionPath): Promise<PathSightings> {
   const { plan, cluster, signal } = measurement;
@@ -154,7 +155,7 @@ async function measureLeaderChange({ system, plan, cluster, signal }: PathMeasur
   return { survived, beyond };
 }
 
-/** Waits for a leader. The time is measured from the `last` action, because a leader may exist before the first look. */
+/** Waits for a leader. The time is measured from the `last` action, because a leader may exist before the first poll. */
 async function lookForLeader(
   cluster: Cluster,
   killed: readonly string[],

@@ -4,11 +4,14 @@ import type { Cluster } from '#ports';
 export const throughputClients = 32;
 
 const loadMs = 2_000;
-/** Ends the load early. Without delays, simulated nodes answer so many writes in their time that this machine would need minutes. */
+/** Ends the load early. Without delays, simulated nodes answer enough writes in virtual time to take minutes of real time. */
 const writesMax = 1_000;
 const opTimeoutMs = 2_000;
 
-/** The writes per second that a cluster answers when clients write at all `homes` at once. In fast rounds some of them collide. */
+/**
+ * The writes per second that a cluster answers when clients write to all `homes` concurrently. In fast rounds some of them
+ * collide.
+ */
 export async function measureThroughput(
   cluster: Cluster,
   homes: readonly string[],

@@ -33,7 +33,7 @@ function perform(request: HolderRequest): Promise<string> {
 
 let lastRules: Promise<unknown> = Promise.resolve();
 
-/** Runs tasks one after the other, so that an old rule set never replaces a newer one. */
+/** Runs tasks sequentially, so that an old rule set never replaces a newer one. */
 function inOrder<T>(task: () => Promise<T>): Promise<T> {
   const result = lastRules.then(task);
   lastRules = result.catch(() => null);
@@ -47,7 +47,7 @@ function run(file: string, args: readonly string[], input: string): Promise<stri
     const complaints: Buffer[] = [];
     child.stdout.on('data', (chunk: Buffer) => output.push(chunk));
     child.stderr.on('data', (chunk: Buffer) => complaints.push(chunk));
-    child.stdin.on('error', () => {}); // it ended before it had read everything, and its status shows why
+    child.stdin.on('error', () => {}); // it exited before reading all input; its exit status shows why
     child.on('error', reject);
     child.on('close', (status) => {
       if (status === 0) resolve(Buffer.concat(output).toString());

@@ -3,7 +3,7 @@ const headerMinBytes = 20;
 const tcp = 6;
 const flags = { syn: 0x02, ack: 0x10 } as const;
 
-/** The address that a packet is sent to; null: it is no IPv4 packet. */
+/** The address that a packet is sent to; null: it is not an IPv4 packet. */
 export function destinationOf(packet: Buffer): string | null {
   return packet.length >= headerMinBytes && packet.readUInt8(0) >> 4 === 4 ? packet.subarray(16, 20).join('.') : null;
 }

@@ -36,14 +36,14 @@ ip link set relay mtu 1400 up
 for peer; do ip route add "$peer" dev relay src "$own"; done
 exec socat TUN,tun-name=relay,iff-no-pi "UDP4:$relay,sourceport=${tunnelPort}"`;
 
-/** Why this machine has no tunnels, and the remedy; null: it has. */
+/** Why tunnels are unavailable on this machine, with the remedy; null if they are available. */
 export function missingTunnels(): string | null {
   return existsSync(tunDevice)
     ? null
     : `link faults and --link-delay with --system need ${tunDevice}; on Linux, run "sudo modprobe tun"`;
 }
 
-/** The built-in node has proxies instead, which know its messages. */
+/** The built-in node uses proxies instead, which understand its messages. */
 export function needsRelay({ container, nodes }: System, place: RunPlace): boolean {
   const isSlowOrBad = place.hasBadLinks === true || linkDelays(nodes, place) !== noDelays;
   return container !== undefined && nodes.length > 1 && isSlowOrBad;

@@ -21,14 +21,14 @@ async function objectsLabelled(label: string): Promise<readonly string[]> {
   return [...containers.map(({ Names }) => Names[0]?.slice(1) ?? ''), ...others].toSorted();
 }
 
-/** Sends a signal to the node's container, or starts it, without its cluster. */
+/** Sends a signal to the node's container, or starts it, bypassing its cluster. */
 export async function meddle(runId: string, suffix: string, how: 'start' | NodeJS.Signals): Promise<void> {
   const { docker } = await engineOrThrow();
   const container = docker.getContainer(await nameEnding(runId, suffix));
   await (how === 'start' ? container.start() : container.kill({ signal: how }));
 }
 
-/** Changes the packet filter of the node's holder without its cluster. */
+/** Changes the packet filter of the node's holder, bypassing its cluster. */
 export async function meddleWithFilter(runId: string, node: string, args: readonly string[]): Promise<void> {
   const { docker } = await engineOrThrow();
   const holder = docker.getContainer(await nameEnding(runId, `-${node}-holder`));

@@ -27,7 +27,7 @@ const version = {
   Arch: process.arch === 'x64' ? 'amd64' : process.arch,
 };
 
-/** A container engine on a socket in a directory of its own; `DOCKER_HOST` names it until it is disposed. */
+/** A container engine on a socket in its own directory; `DOCKER_HOST` names it until it is disposed. */
 export class StandInEngine implements AsyncDisposable {
   readonly requests: EngineRequest[] = [];
   readonly socket: string;

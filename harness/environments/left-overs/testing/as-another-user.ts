@@ -1,7 +1,7 @@
 /** Whether this process may act as another user. */
 export const isRoot: boolean = process.geteuid?.() === 0;
 
-/** Options of `spawn`: another user than this one and than that of `asAnotherUser`, if this process may choose. */
+/** `spawn` options for a user other than the current one and that of `asAnotherUser`, if this process may switch users. */
 export const foreignUser: Readonly<{ uid?: number }> = isRoot ? { uid: 65_533 } : {};
 
 /** Runs `task` without the rights of root. Without root it changes nothing. */

@@ -3,8 +3,8 @@ import { numberOfPadded } from '#foundation';
 import { type ClientNumbers, clientOfProcess } from '../../client-of-process.ts';
 
 /**
- * An operation of the history with the number that its client has to give it. `name` identifies it: the client, and how many operations it
- * had begun.
+ * An operation of the history with its expected sequence number. `name` identifies it: the client, and how many operations
+ * it had begun.
  */
 export type Call = Readonly<{ name: string; invoke: Op; end: Op | null }>;
 
@@ -31,7 +31,7 @@ export function callsByName(ops: readonly Op[], numbers?: ClientNumbers): Readon
   return calls;
 }
 
-/** A command as nodes got it from a client of the run. */
+/** A command as the nodes received it from a client of the run. */
 export type SeenCommand = Readonly<{ name: string; request: string }>;
 
 /** Reads a value of the log; null: it is not from a client of the run. */
@@ -46,7 +46,7 @@ export function seenCommand(value: string): SeenCommand | null {
   if (!Array.isArray(fields)) return null;
   const [client, sequence, , ...request]: unknown[] = fields;
   const process = typeof client === 'string' ? /\/(\d+)$/.exec(client)?.[1] : undefined;
-  // values of a given size are in the history as their numbers
+  // the history records padded values as their numbers
   const told = request[0] === 'txn' ? request : request.map(numberInValue);
   return process === undefined ? null : { name: `${process}/${String(sequence)}`, request: JSON.stringify(told) };
 }

@@ -4,10 +4,10 @@ import { slotsBetween, type TimedLife } from './run-times.ts';
 
 /** A fault counts as healed when nodes answer again. In this time leaders send many heartbeats, even if one has to be elected first. */
 const observedMsMin = 2000;
-/** These cut the leader off from somebody, so that it uses the links again. */
+/** These partitions cut the leader off from some node, so the leader uses the links again after the heal. */
 const aroundLeader: readonly string[] = ['isolate', 'halves', 'random-halves', 'deaf', 'mute'];
 
-/** Whether each fault that was healed was over before the next one: dead and paused nodes work, and cut links pass messages. */
+/** Checks that each healed fault ended before the next one: killed and paused nodes work again, and cut links pass messages. */
 export function checkHeals(
   faults: readonly InjectedFault[],
   lives: readonly TimedLife[],

@@ -4,10 +4,10 @@ import type { CollectedNode } from '#ports';
 import { type Call, seenCommand } from './calls.ts';
 import type { InjectedFault } from './injected-faults.ts';
 
-/** A node began or ended to lead; `round`: a higher one replaces a lower one. */
+/** A node started or stopped leading. A higher `round` replaces a lower one. */
 type Change = Readonly<{ node: string; atMs: number; round: number; leads: boolean }>;
 
-/** The nodes answer this late who leads. */
+/** A node's report of the leader may be this old. */
 const staleMs = 700;
 
 /** Whether each fault on the leader hit a node that led, according to the traces of the nodes. */
@@ -42,7 +42,7 @@ function leadersAt(changes: readonly Change[], atMs: number): readonly Change[] 
   );
 }
 
-/** The end of a life ends the lead too. Times are those of the run: no command is executed before its operation begins. */
+/** Leadership also ends with the incarnation. Times are those of the run: no command is executed before its operation begins. */
 async function changesIn({ node, trace }: CollectedNode, calls: ReadonlyMap<string, Call>): Promise<readonly Change[]> {
   if (trace === null || !existsSync(trace)) return [];
   const changes: Change[] = [];

@@ -3,15 +3,15 @@ import type { InjectedFault } from './injected-faults.ts';
 import type { TimedLife } from './run-times.ts';
 import { slotMs } from './sightings.ts';
 
-/** With fewer messages, chance could explain that none or many of them suffered. */
+/** With fewer messages, chance could explain that none or many of them were affected. */
 const messagesMin = 300;
-/** Bad links make at least one in twenty messages suffer, good links of the simulator one in two hundred. */
+/** Bad links affect at least one message in twenty; good simulated links affect one in two hundred. */
 const sufferingMin = 0.01;
 const sufferingAfterwardsMax = 0.2;
-/** What was sent on a bad link has arrived after this time. */
+/** A message sent on a bad link arrives within this time. */
 const lateMs = 1_000;
 
-/** Whether messages suffered on the links that were recorded as bad, and no longer after the heal. Only the simulator tells. */
+/** Checks that messages were affected on the links recorded as bad, and not after the heal. Only the simulator records this. */
 export function checkLinks(
   faults: readonly InjectedFault[],
   lives: readonly TimedLife[],
@@ -42,7 +42,7 @@ function badLinks(fault: WindowFault): readonly Link[] {
   return Object.entries(fault.links).flatMap(([to, senders]) => senders.map((from) => ({ from, to })));
 }
 
-/** The share of the messages on `links` that suffered; null: there were too few, or nobody knows. */
+/** The share of the messages on `links` that were affected; null if there were too few, or it is unknown. */
 function share(
   links: readonly Link[],
   lives: readonly TimedLife[],

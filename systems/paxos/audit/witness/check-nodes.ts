@@ -16,8 +16,8 @@ type CheckedNodes = Readonly<{
 }>;
 
 /**
- * Whether each node ran with the planned quorums and settings, and on its own data after each kill. If not, the harness broke it, and
- * whatever it did then does not convict it.
+ * Whether each node ran with the planned quorums and settings, and on its own data after each kill. If not, the harness
+ * broke it, so its later behaviour does not count as a violation.
  */
 export function checkNodes({ plan, nodes, files, journals, faults }: CheckedNodes): readonly string[] {
   return [
@@ -37,7 +37,7 @@ export function checkNodes({ plan, nodes, files, journals, faults }: CheckedNode
   ];
 }
 
-/** What a node says about the options that it was started with; older nodes do not tell all of it. */
+/** The startup options that a node reports. Older nodes do not report all of them. */
 type Started = Pick<Sightings, 'quorums' | 'settings'>;
 
 function differencesFrom(plan: PaxosSettings, { quorums = plan.quorums, settings = {} }: Started): readonly string[] {
@@ -69,7 +69,7 @@ function lostJournals(journals: readonly JournalClaims[], faults: readonly Injec
       ({ fault, isHealed }) => isHealed && fault.kind === 'kill' && fault.nodes.includes(node),
     ).length;
     const starts = records.filter(({ kind }) => kind === 'start').length;
-    // A node without any record never wrote one, which is its own fault.
+    // A node without any record never wrote one, which is not a harness error.
     return state !== 'complete' || starts === 0 || starts > kills
       ? []
       : [`${node} was killed ${kills} times, but its journal has only ${starts} starts, so it lost its data`];

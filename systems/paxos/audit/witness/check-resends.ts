@@ -3,7 +3,7 @@ import type { NodeSightings } from './sightings.ts';
 
 /** With fewer expected repetitions, chance could explain that there are none. */
 const expectedMin = 20;
-/** Half of the repetitions follow at once. The other half is only sent if there is no answer. */
+/** Half of the resends follow immediately. The other half is sent only if there is no response. */
 const atOnceFraction = 0.5;
 const seenFractionMin = 0.25;
 

@@ -2,7 +2,7 @@ import type { BasicFault, WindowFault } from '#ports';
 import type { InjectedFault } from './injected-faults.ts';
 import { slotsBetween, type TimedLife } from './run-times.ts';
 
-/** What waits in a socket arrives in this time. */
+/** Data buffered in a socket arrives within this time. */
 const waitingMs = 400;
 
 /**
@@ -34,7 +34,7 @@ function signsOfLife(fault: BasicFault, lives: readonly TimedLife[], time: Time)
 
 type Time = Readonly<{ fromMs: number; toMs: number }>;
 
-/** A bad link delays messages by any time, so that its overlaps are left out. */
+/** A bad link can delay messages indefinitely, so overlaps with it are skipped. */
 function basicFaults(fault: WindowFault): readonly BasicFault[] {
   if (fault.kind === 'overlap') {
     return fault.faults.some(({ kind }) => kind === 'link') ? [] : fault.faults.flatMap(basicFaults);

@@ -7,9 +7,12 @@ import type { Answered, NodeSightings } from './sightings.ts';
 /** Times in the simulator are rounded to nanoseconds. */
 const roundingMs = 0.001;
 const lostFractionMax = 0.02;
-/** Errors of a connection. With one, an operation is only `fail` if nothing of it was sent. */
+/** Connection errors. An operation that ends with one is `fail` only if none of it was sent. */
 const ofConnection = /timeout|connection|client-closed|interrupted/;
-/** An operation that is sent to a second node may never reach the first. So these many may be elsewhere, and this part of all. */
+/**
+ * An operation that is sent to a second node may never reach the first. These are the tolerated number and fraction of such
+ * operations.
+ */
 const elsewhereUsual = { most: 20, fraction: 0.2 };
 
 /** Everything that nodes saw of one command. */
@@ -66,7 +69,7 @@ const arrivalMsMax = 100;
 /** Answers on links that are cut arrive late or never. */
 const lateFractionMax = 0.05;
 
-/** Whether answers reached their clients: they neither were recorded long after the node gave them, nor as missing. */
+/** Checks that responses reached their clients: they were not recorded as missing, or long after the node sent them. */
 function compareArrivals(calls: readonly Call[], seen: ReadonlyMap<string, Seen>): readonly string[] {
   const ended = calls.filter(({ end }) => end !== null);
   const late = ended.filter(({ name, end }) => {

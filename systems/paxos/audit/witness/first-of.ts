@@ -1,4 +1,4 @@
-/** One sentence for all cases, with their number and the first of them; none without a case. */
+/** One sentence for all cases, with their count and the first case; none if there are no cases. */
 export function firstOf<Case>(
   cases: readonly Case[],
   sentence: (count: number, first: Case) => string,

@@ -41,7 +41,7 @@ export function injectedFaults(ops: readonly Op[]): readonly InjectedFault[] {
       begun = null;
     } else if ((event.phase === 'healing' || event.phase === 'heal-all') && begun !== null) {
       const { fromMs, seenMs, ...fault } = begun;
-      // Interrupted runs heal everything at once, and record only the end of that.
+      // Interrupted runs heal all faults together, and record only the end of that.
       const toMs = event.phase === 'healing' ? atMs : seenMs;
       if (fromMs !== null) faults.push({ ...fault, fromMs, toMs, healedMs: atMs, isHealed: true });
       begun = null;

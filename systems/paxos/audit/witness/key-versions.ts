@@ -17,7 +17,7 @@ export class KeyVersions {
     return this.#areKnown;
   }
 
-  /** Takes an operation that succeeded in `instance`. */
+  /** Records an operation that succeeded in `instance`. */
   take(instance: number, request: unknown): void {
     if (!Array.isArray(request)) return;
     const [f, ...operands]: unknown[] = request;

@@ -6,8 +6,9 @@ import { type NodeSightings, SightingCollector, type Sightings } from './sightin
 import { readSightingsFile, sightingsFile } from './sightings-file.ts';
 
 /**
- * What each node saw: from the file of a simulated node, or from the recorded inputs of a real one. Nodes without either are left out;
- * their run was stored by an older version. `disksLose`: faults took away data that real nodes had recorded.
+ * Reads each node's observations: from the file of a simulated node, or from the recorded inputs of a real one. Nodes
+ * without either are left out; their run was stored by an older version. `disksLose`: faults took away data that real nodes
+ * had recorded.
  */
 export function readSightings(
   files: readonly CollectedNode[],
@@ -19,14 +20,14 @@ export function readSightings(
     const inputs = journal === null ? [] : inputsIn(join(dirname(journal), inputsDirectory));
     if (inputs.length === 0) return [];
     const lives = inputs.flatMap((life) => (life === null ? [] : [sightingsOf(life, names)]));
-    // a node drops the records of its first lives when they take too much space
+    // a node drops the records of its first incarnations when they take too much space
     const hasAllLives = !disksLose && !inputs.includes(null) && lives.some(({ incarnation }) => incarnation === 1);
     const isWhole = hasAllLives && inputs.every((life) => life?.end === 'whole');
     return [{ node, clock: 'process', isWhole, hasAllLives, lives }];
   });
 }
 
-/** The recorded inputs of each life. Null: the file is damaged, or the life ended before it wrote something. */
+/** The recorded inputs of each incarnation. Null: the file is damaged, or the incarnation ended before it wrote anything. */
 function inputsIn(directory: string): readonly (DecodedInputs | null)[] {
   if (!existsSync(directory)) return [];
   return readdirSync(directory).map((name) => {

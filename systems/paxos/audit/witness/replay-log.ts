@@ -17,8 +17,8 @@ export type ReplayedLog = Readonly<{
 }>;
 
 /**
- * Executes the log of the nodes again, in a new state machine with the correct rules. Null: the nodes executed different values, or
- * nobody knows some instance.
+ * Executes the log of the nodes again, in a new state machine with the correct rules. Null: the nodes executed different
+ * values, or an instance is unknown.
  */
 export function replayLog(traces: readonly TraceClaims[], digestsAt: ReadonlySet<number>): ReplayedLog | null {
   const log = agreedLog(traces);

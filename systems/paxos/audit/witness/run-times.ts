@@ -1,14 +1,14 @@
 import { type Call, seenCommand } from './calls.ts';
 import { type Asked, type NodeSightings, type Sightings, slotMs } from './sightings.ts';
 
-/** The sightings of one process, and by how much its clock is ahead of the time of the run. */
+/** The sightings of one process, and how far its clock is ahead of the run's time. */
 export type TimedLife = Readonly<{ node: string; life: Sightings; aheadMs: number }>;
 
 const commandsMin = 5;
 
 /**
- * Adds the difference between the clocks. For a process it follows from the commands: none arrives before its operation begins, and the
- * fastest one needs less than a millisecond. Lives with too few commands are left out.
+ * Adds the difference between the clocks. For a process it follows from the commands: none arrives before its operation
+ * begins, and the fastest one needs less than a millisecond. Incarnations with too few commands are left out.
  */
 export function timedLives(nodes: readonly NodeSightings[], calls: ReadonlyMap<string, Call>): readonly TimedLife[] {
   return nodes.flatMap(({ node, clock, lives }) =>

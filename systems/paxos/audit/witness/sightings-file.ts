@@ -16,7 +16,7 @@ type Line =
   | readonly ['quorums', system: unknown]
   | readonly ['settings', settings: NodeSettings];
 
-/** The text of the file: a line with the version, then one JSON array a line. */
+/** The text of the file: a line with the version, then one JSON array per line. */
 export function sightingsText({ quorums, settings, asked, answered, heard, links, active }: Sightings): string {
   const lines: readonly Line[] = [
     ...(quorums === undefined ? [] : [['quorums', systemJson(quorums)] as const]),

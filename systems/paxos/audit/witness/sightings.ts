@@ -13,13 +13,13 @@ export const slotMs = 100;
 /** How many messages were to arrive over a link in one time slot, and how many of them were lost, late or repeated. */
 export type SlotOfLink = readonly [slot: number, messages: number, suffered: number];
 
-/** What a node saw while one clock ran. */
+/** A node's observations, timed by a single clock. */
 export type Sightings = Readonly<{
-  /** Of the process, from 1; absent: these are all processes of the node. */
+  /** The incarnation, from 1; absent: these sightings cover all incarnations of the node. */
   incarnation?: number;
-  /** The quorums that the node was started with; absent: its log tells them. */
+  /** The quorums that the node was started with; absent: they are in its log. */
   quorums?: QuorumSystem;
-  /** The other options that decide how it behaves; absent: its log tells them. */
+  /** The other options that decide how it behaves; absent: they are in its log. */
   settings?: NodeSettings;
   asked: readonly Asked[];
   /** Null: its answers were not recorded. */
@@ -33,8 +33,8 @@ export type Sightings = Readonly<{
 }>;
 
 /**
- * What a node itself saw of clients, of other nodes and of its own work. The harness that performs the run does not write it.
- * `clock`: the times are those of the run, or of the clock of each process. `isWhole`: nothing was lost when a process was killed.
+ * A node's own observations of clients, other nodes and its own work. The harness does not write them. `clock`: the times
+ * are those of the run, or of the clock of each process. `isWhole`: nothing was lost when a process was killed.
  * `hasAllLives`: at most the last moments of each process were lost.
  */
 export type NodeSightings = Readonly<{
@@ -67,7 +67,7 @@ export class SightingCollector {
     else addSlot(slots, atMs);
   }
 
-  /** A message of `from` was to arrive at `atMs`. */
+  /** Records a message from `from` that was due at `atMs`. */
   underWay(atMs: number, from: string, hasSuffered: boolean): void {
     const slots = this.#links.get(from) ?? [];
     this.#links.set(from, slots);

@@ -39,8 +39,8 @@ export type WitnessedFiles = Readonly<{
 }>;
 
 /**
- * Derives from the files of the nodes what the harness says of the run, and compares both. A broken node causes no contradiction: it
- * still writes down what it got.
+ * Derives the harness's statements about the run again from the nodes' files, and compares the two. A broken node causes no
+ * contradiction, because it still records its inputs.
  */
 export async function witnessRun(
   plan: WitnessedPlan,
@@ -56,7 +56,7 @@ export async function witnessRun(
     usesFastRounds(quorums) === protocol.startsWith('fast')
       ? []
       : [`the protocol ${protocol} was planned with quorums that do not fit it`];
-  // The clients of a played scenario have names of their own.
+  // The clients of a played scenario have their own names.
   if (messages !== null) return { contradictions, explainsHistory: null, doubts, mistreatedNodes: [] };
   const { concurrency, pipeline = 1 } = plan;
   const calls = callsByName(ops, concurrency === undefined ? undefined : { concurrency, pipeline });
@@ -109,7 +109,7 @@ async function contradictionsWith({
     ...checkResends(calls, nodes, resendFraction),
     ...checkLinks(faults, lives, endMs),
     ...checkSilence(faults, lives, Math.max(linkDelayMs, ...linkDelaysMs.flat())),
-    // A life with too few commands has no times, and may be the one after the heal.
+    // An incarnation with too few commands has no times, and may be the one after the heal.
     ...(!hasAlarm &&
     nodes.every((node) => node.hasAllLives && node.lives.every((life) => lives.some((timed) => timed.life === life)))
       ? checkHeals(faults, lives, endMs)
