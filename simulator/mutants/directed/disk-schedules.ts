@@ -1,5 +1,5 @@
 import { finishes, leads, n1ProposesX, proposesY, xIsChosen } from './openings.ts';
-import { crashes, type Directed, enableTimeouts, passes, phase2, writes } from './schedule.ts';
+import { crashes, type Directed, enableTimeouts, holds, passes, phase2, writes } from './schedule.ts';
 
 export const diskSchedules: readonly Directed[] = [
   {
@@ -26,17 +26,19 @@ export const diskSchedules: readonly Directed[] = [
     because:
       'n1 and n2 choose x. n3 and n4 know it and report it as written, so n1 forgets its vote. They crash before they write it. n3 becomes leader, hears of no vote from n1 and n4, and fills instance 1 with a no-op.',
     steps: [
-      ...leads('n1', 10, ['n2', 'n3', 'n4']),
+      ...leads('n1', 10, ['n2', 'n3', 'n4'], 1),
       writes(20, 'n1', 'x'),
       phase2('n1', ['n2']),
       passes({ kind: 'chosen', from: 'n1', untilMs: 200 }),
-      enableTimeouts(30, 'n1'),
-      passes({ kind: 'heartbeat', from: 'n1', untilMs: 200 }),
+      holds(40, { kind: 'heartbeat', from: 'n1', untilMs: 40 }),
       passes({ kind: 'heartbeat-ack', to: 'n1' }),
       // the next write flushes the decision to the disk of n1
       writes(60, 'n1', 'z'),
       crashes(200, ['n3', 'n4'], 10),
-      ...finishes('n3', 900, ['n1', 'n4']),
+      // Nodes forget on a timer. n1 then steps down and stays a candidate. On real nodes, its 1a to n2 shows when that has happened.
+      enableTimeouts(250, 'n1'),
+      passes({ kind: 'phase1a', from: 'n1', to: 'n2', untilMs: 1400 }),
+      ...finishes('n3', 1400, ['n1', 'n4']),
     ],
   },
   {
