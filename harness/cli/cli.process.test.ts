@@ -86,7 +86,7 @@ describe('a run', () => {
     const calm = await run('--nodes', '3', '--nemesis', 'none', '--time-limit', '3');
     expect([calm.status, calm.stdout]).toEqual([
       0,
-      expect.stringContaining('VALID: all guarantees held, with no faults injected.'),
+      expect.stringContaining('VALID: all guarantees held, without faults.'),
     ]);
   });
 
