@@ -1,4 +1,5 @@
 import type { Generator } from '#ports';
+import { onAnyNode } from './generator/on-any-node.ts';
 import { onObjects } from './generator/on-objects.ts';
 
 /**
@@ -6,9 +7,9 @@ import { onObjects } from './generator/on-objects.ts';
  * previous one. The generator never ends.
  */
 export function sessionOps(nodes: readonly string[]): Generator {
-  return onObjects({ type: 'session', inUse: 3, opsEach: 1000 }, (_number, rng) => ({
+  const ops = onObjects({ type: 'session', inUse: 3, opsEach: 1000 }, (_number, rng) => ({
     f: rng.fraction() < 0.3 ? 'increment' : 'read',
     value: null,
-    node: rng.pick(nodes),
   }));
+  return onAnyNode(nodes, ops);
 }
