@@ -62,6 +62,12 @@ describe('a strobe', () => {
     expect(state(strobe, reading(10, 40), reading(60, 40), reading(161, 40))).toBe('true');
     expect(state(strobe, reading(10, 40), reading(60, -260), reading(161, 40))).toBe('undecided');
   });
+
+  test('has ended although one response was too slow to prove anything', () => {
+    const slow = reading(300, 60, { boundMs: 200 });
+    expect(state(strobe, reading(10, 40), slow)).toBe('undecided');
+    expect(state(strobe, reading(10, 40), slow, reading(550, 40))).toBe('true');
+  });
 });
 
 describe('a rate', () => {

@@ -58,8 +58,10 @@ function strobeState(
     return ({ wall }) => isWithin(wall, offsetMs, tolerance);
   };
   if (offsetsMs.every((offsetMs) => moved.some(showsOnly(offsetMs)))) return 'skewed';
-  const lastedMs = (moved.at(-1)?.atMs ?? 0) - (moved[0]?.atMs ?? 0);
-  return lastedMs >= quietChanges * everyMs && moved.every(showsOnly(0)) ? 'true' : 'undecided';
+  // A slow response has a wide range. If that includes the correct time, it proves nothing either way.
+  const precise = moved.filter((one) => showsOnly(0)(one) || one.wall.from > 0 || one.wall.to < 0);
+  const lastedMs = (precise.at(-1)?.atMs ?? 0) - (precise[0]?.atMs ?? 0);
+  return lastedMs >= quietChanges * everyMs && precise.every(showsOnly(0)) ? 'true' : 'undecided';
 }
 
 /** The rates that every pair of readings allows. */
