@@ -11,6 +11,8 @@ test('nodes of a long run restart from snapshots, and the verdict needs their ar
   const run = await callBallotproof('run', 'long', ...options.split(' '), '--seed', '1', '--store', store);
   expect(run.status, `${run.stdout}${run.stderr}`).toBe(0);
   expect(run.stdout).toContain('Nodes do not record their inputs in a long run');
+  const replay = await callBallotproof('replay', join(store, 'latest'));
+  expect([replay.status, replay.stderr]).toEqual([254, expect.stringContaining('record no inputs')]);
 
   const archive = join(store, 'latest/nodes/n1/data/journal.archive');
   expect(existsSync(archive)).toBe(true);

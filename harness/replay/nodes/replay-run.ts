@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Rules } from '#cluster-node';
+import { UsageError } from '#foundation';
 import { recordedOptions } from '#systems';
 import type { PaxosRunPlan } from '../../built-in/paxos-run-plan.ts';
 import { NodeFiles } from '../../environments/node-files.ts';
@@ -19,8 +20,14 @@ export type RunReplay = Readonly<{
  * Replays the nodes of a run on processes or containers from their recorded inputs: the same `Replica`, each incarnation
  * from the journal as it was when it started, compared step by step. `rules` replaces those of the run, to test that a
  * difference is noticed.
+ * @throws UsageError for a long run
  */
 export function replayRun({ directory, nodes }: RunFiles, plan: PaxosRunPlan, rules?: Rules): RunReplay {
+  if (plan.takesSnapshots === true) {
+    throw new UsageError(
+      `${directory}: nodes record no inputs in a long run; use "check" or "shrink" instead of "replay".`,
+    );
+  }
   const replays = plan.nodes.map((node) => {
     const files = new NodeFiles(join(nodes, node));
     return replayNode({
