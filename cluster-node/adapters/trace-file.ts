@@ -34,7 +34,8 @@ export class TraceFile {
     this.#lines.push(
       JSON.stringify({ ...event, atNs: Number(process.hrtime.bigint()), incarnation: this.#incarnation }),
     );
-    if (this.#lines.length >= flushAtLines) this.flush();
+    // Rounds are rare, and the audit needs them to know the leader that a kill has hit.
+    if (this.#lines.length >= flushAtLines || event.kind === 'round') this.flush();
   }
 
   flush(): void {

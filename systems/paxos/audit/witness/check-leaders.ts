@@ -47,13 +47,17 @@ async function changesIn({ node, trace }: CollectedNode, calls: ReadonlyMap<stri
   if (trace === null || !existsSync(trace)) return [];
   const changes: Change[] = [];
   let aheadMs = Number.POSITIVE_INFINITY;
-  let life = { incarnation: 0, lastMs: 0 };
+  let life = { incarnation: 0, lastMs: 0, hasBegun: false };
   for await (const line of wholeTrace(trace)) {
     const event = line === null ? null : parsed(line);
     if (event === null) continue;
     const atMs = event.atNs / 1e6;
-    if (event.incarnation !== life.incarnation) changes.push({ node, atMs: life.lastMs, round: 0, leads: false });
-    life = { incarnation: event.incarnation, lastMs: atMs };
+    if (event.incarnation !== life.incarnation) {
+      // A kill loses the end of the trace. If that ends with the start of a round, the node may have led it.
+      if (life.hasBegun) changes.push({ node, atMs: life.lastMs, round: 0, leads: true });
+      changes.push({ node, atMs: life.lastMs, round: 0, leads: false });
+    }
+    life = { incarnation: event.incarnation, lastMs: atMs, hasBegun: event.what === 'began' };
     if (event.kind === 'applied') {
       const call = calls.get(seenCommand(event.value)?.name ?? '');
       if (call !== undefined) aheadMs = Math.min(aheadMs, atMs - call.invoke.timeNs / 1e6);
