@@ -82,7 +82,8 @@ export class ProxiedConnection implements SteeredConnection {
   reset(): void {
     this.#line.clear();
     for (const socket of [this.#source, this.#target]) {
-      if (socket.connecting) socket.destroy();
+      // Node cannot reset a socket while it sends its end. The socket would never close, and the process would never exit.
+      if (socket.connecting || (socket.writableEnded && !socket.writableFinished)) socket.destroy();
       else if (!socket.destroyed) socket.resetAndDestroy();
     }
   }
