@@ -32,7 +32,7 @@ const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> 
     { ops: (ops) => ops.filter(({ process }) => process !== 3) },
     'commands that are missing from the history',
   ],
-  'operations are recorded to end at once': [{ ops: endingAtOnce }, 'recorded to end before a node answered them'],
+  'operations are recorded to end at once': [{ ops: endingAtOnce }, 'recorded as ending before a node answered them'],
   'operations are recorded when they end': [{ ops: beginningLate }, 'reached a node before their recorded start time'],
   'all clients use the same node': [
     { ops: (ops) => ops.map((op) => (op.node === undefined ? op : { ...op, node: 'n1' })) },

@@ -48,7 +48,11 @@ test.each([
       'This machine was busy: 4.0 runnable tasks per CPU.',
   ],
   ['it does not, and the machine was idle', { withoutDelaysMs: 2 }, expect.stringContaining('The cause is unknown.')],
-  ['only the load is known', { tasksPerProcessor: 4 }, expect.stringMatching(/^This machine was busy: 4\.0 tasks/)],
+  [
+    'only the load is known',
+    { tasksPerProcessor: 4 },
+    expect.stringMatching(/^This machine was busy: 4\.0 runnable tasks/),
+  ],
   ['nothing is known', {}, expect.stringContaining('there was no time')],
   ['the answers were too fast', { mediansMs: [40], tasksPerProcessor: 4 }, expect.stringContaining('sooner than')],
 ] as const)('the reason for a difference: %s', (_, changes, reason) => {
