@@ -21,7 +21,7 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
     { connect: clients.timeoutsFail() },
     'definitely failed, but a node got them',
   ],
-  'nothing is sent twice': [{ connect: clients.neverResend() }, 'were to be sent more than once'],
+  'nothing is sent twice': [{ connect: clients.neverResend() }, 'should have been sent more than once'],
   'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing from the history'],
   'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes with different contents'],
   'reads come from a cache of the clients': [

@@ -16,7 +16,7 @@ const asked: AskedPaxosRun = {
 const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string]>> = {
   'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave'],
   'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing from the history'],
-  'nothing is sent twice': [{ connect: clients.neverResend() }, 'were to be sent more than once'],
+  'nothing is sent twice': [{ connect: clients.neverResend() }, 'should have been sent more than once'],
   'links are cut in one direction only': [{ fault: (fault) => oneDirection(fault) }, 'is recorded as active, but'],
 };
 
