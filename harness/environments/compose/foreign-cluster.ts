@@ -52,6 +52,7 @@ export class ForeignCluster implements Cluster {
   readonly nodes: readonly string[];
   readonly clock: Clock = new SystemClock();
   readonly #parts: ForeignClusterParts;
+  readonly #beganAtSeconds = Math.floor(Date.now() / 1000);
   readonly #unexpectedExits: UnexpectedExit[] = [];
   #members: readonly ForeignNode[] = [];
   #faults: FaultInjector | null = null;
@@ -182,6 +183,7 @@ export class ForeignCluster implements Cluster {
       network,
       system,
       files: new NodeFiles(join(place.directory, 'nodes', network.node)),
+      runBeganAtSeconds: this.#beganAtSeconds,
       renewRules: () => links.open(),
       onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
     });

@@ -16,6 +16,8 @@ export type ForeignNodeParts = Readonly<{
   network: NodeNetwork;
   system: System;
   files: NodeFiles;
+  /** Unix time. Earlier output of the container is left out of its log. */
+  runBeganAtSeconds: number;
   /** Reapplies the rules of all nodes, because this node's address may have changed. */
   renewRules(): Promise<void>;
   /** Called when the node ends although the harness did not end it. */
@@ -39,7 +41,6 @@ export class ForeignNode implements FaultyNode, StatedNode {
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
   readonly #parts: ForeignNodeParts;
-  readonly #beganAtSeconds = Math.floor(Date.now() / 1000);
   #current: Incarnation | null = null;
   /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #starting: Promise<unknown> = Promise.resolve();
@@ -163,7 +164,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
   async writeLog(): Promise<void> {
     const { log } = this.files;
     await mkdir(dirname(log), { recursive: true });
-    const printed = await containerOutput(this.network.container, { since: this.#beganAtSeconds });
+    const printed = await containerOutput(this.network.container, { since: this.#parts.runBeganAtSeconds });
     await writeFile(log, hiddenSecrets(printed, this.#secrets));
   }
 
