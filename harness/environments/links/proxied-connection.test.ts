@@ -12,24 +12,29 @@ async function listening(): Promise<Readonly<{ server: Server; address: { host: 
 
 test('a connection that is reset while it passes on the end of its source still closes', async () => {
   const [proxy, target] = [await listening(), await listening()];
-  target.server.on('connection', (socket) => socket.on('error', () => {}).unref());
+  const accepted = new Promise<Socket>((resolve) => {
+    target.server.once('connection', (socket) => resolve(socket.on('error', () => {})));
+  });
   connect(proxy.address)
     .on('error', () => {})
     .end('last words');
   const [source] = (await once(proxy.server, 'connection')) as [Socket];
-  let isClosed = false;
-  const onClosed = (): void => {
-    isClosed = true;
-  };
   const connection = new ProxiedConnection({
     source,
     to: target.address,
     delayMs: 0,
     reader: null,
     onPassed() {},
-    onClosed,
+    onClosed() {},
   });
   await once(source, 'end');
+  // The target socket starts to send its end in the next tick.
+  await new Promise((resolve) => process.nextTick(resolve));
   connection.reset();
-  await expect.poll(() => isClosed, { timeout: 10_000 }).toBe(true);
+  const peer = await accepted;
+  const isRefused = (): boolean => {
+    peer.write('still there?');
+    return peer.destroyed;
+  };
+  await expect.poll(isRefused, { timeout: 10_000 }).toBe(true);
 });
