@@ -1,4 +1,4 @@
-import type { JournalRecord, Message, ReadMode, TraceEvent } from '#cluster-node';
+import type { JournalRecord, Message, ReadMode, RulesVersion, TraceEvent } from '#cluster-node';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import type { SimEvent } from '../sim-event.ts';
 import { AgreementOracle } from './agreement-oracle.ts';
@@ -16,12 +16,16 @@ import { RepetitionOracle } from './repetition-oracle.ts';
 import { ReportOracle } from './report-oracle.ts';
 import { SharedVoteOracle } from './shared-vote-oracle.ts';
 import { OracleViolation } from './violation.ts';
+import { VouchingOracle } from './vouching-oracle.ts';
 
 /**
  * The number of instances that are still checked after all nodes have executed them, since violations can still occur
  * there. Older ones are forgotten, so that a long run needs no more memory than a short one.
  */
 const judgedAfterwards = 1_024;
+
+/** The variant of the protocol that the nodes run. Default: recovery by the coordinator, and the current rules. */
+type Variant = Readonly<{ reads: ReadMode; recoveredBy?: RecoveredBy; rulesVersion?: RulesVersion | undefined }>;
 
 /**
  * Checks every event of a simulated cluster, and throws an `OracleViolation` at the event that breaks a rule. The oracles
@@ -36,6 +40,8 @@ export class Oracles {
   readonly #repetitions: RepetitionOracle;
   /** Null while all reads are in the log. */
   readonly #readOracle: ReadOracle | null;
+  /** Null while all reads are in the log, and for version 1 of the rules, which did not have this rule. */
+  readonly #vouching: VouchingOracle | null;
   readonly #quorums: ListedSettings;
   readonly #names: readonly string[];
   readonly #memories: readonly DurableMemory[];
@@ -50,7 +56,7 @@ export class Oracles {
   /** `nodes`: access to the nodes' clocks and processes. `onViolation` receives violations; null: they are thrown. */
   constructor(
     system: QuorumSystem,
-    { reads, recoveredBy = 'coordinator' }: Readonly<{ reads: ReadMode; recoveredBy?: RecoveredBy }>,
+    { reads, recoveredBy = 'coordinator', rulesVersion }: Variant,
     nodes: Pick<ReadWitness, 'clockMs' | 'isRunning' | 'readBasis'>,
     onViolation: ((violation: OracleViolation) => void) | null = null,
   ) {
@@ -67,6 +73,7 @@ export class Oracles {
     this.#reports = new ReportOracle(this.#names, this.#memories);
     const witness = { names: this.#names, memories: this.#memories, quorums: this.#quorums, ...nodes };
     this.#readOracle = reads === 'index' || reads === 'lease' ? new ReadOracle(witness) : null;
+    this.#vouching = this.#readOracle !== null && rulesVersion !== 1 ? new VouchingOracle(this.#names) : null;
   }
 
   /** @throws OracleViolation unless `onViolation` handles it */
@@ -165,6 +172,7 @@ export class Oracles {
       this.#reports.onReceived(node, input.from, input.message);
       this.picking.onReceived(node, input.from, input.message);
       this.sharedVotes.onReceived(node, input.from, input.message);
+      this.#vouching?.onReceived(node, input.message);
     }
     this.#readOracle?.onStepped(node, input, effects);
     let before: Message | null = null;
@@ -173,12 +181,16 @@ export class Oracles {
       before = effect.message;
       this.picking.onSent(before);
       this.sharedVotes.onSent(node, before);
+      this.#vouching?.onSent(node, before, this.#chosenThrough);
     }
   }
 
   #judgeTrace(node: number, event: TraceEvent): void {
     const { kind } = event;
-    if (kind === 'decided') return this.agreement.onLearned(node, event.instance, event.value);
+    if (kind === 'decided') {
+      if (event.asCoordinator) this.#vouching?.onAnnounced(node, event.instance);
+      return this.agreement.onLearned(node, event.instance, event.value);
+    }
     if (kind === 'quorums') return this.#quorums.onChanged(this.#name(node), event.number, event.system);
     if (kind === 'round' && event.what === 'led') {
       // where reads are outside of the log, a node may know values that it has not executed yet
@@ -190,6 +202,7 @@ export class Oracles {
     this.#repetitions.onApplied(node, event.instance, event.value, event.duplicate);
     this.divergence.onApplied(node, event.instance, event.value);
     this.#readOracle?.onExecuted(node, event.instance);
+    this.#vouching?.onExecuted(node, event.instance);
     if (event.instance % judgedAfterwards === 0) this.#forget();
   }
 
