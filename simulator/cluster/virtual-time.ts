@@ -1,13 +1,18 @@
+const firstCapacity = 256;
+
 /**
  * Virtual time: an event queue, and a clock that jumps from one event to the next. Events with equal times run in the order
  * of scheduling. Every simulated event passes through here, so it is written for speed: the queue is a binary heap in three
- * parallel arrays, so that comparisons touch only numbers and no objects.
+ * parallel typed arrays, so that reordering it touches only numbers and no objects.
  */
 export class VirtualTime {
-  /** The due time of each entry, and its number in the order of scheduling. Entries beyond the number of tasks are unused. */
-  #times = new Float64Array(256);
-  #orders = new Float64Array(256);
-  readonly #tasks: (() => void)[] = [];
+  /** The due time of each entry, its number in the order of scheduling, and the index of its task. */
+  #times = new Float64Array(firstCapacity);
+  #orders = new Float64Array(firstCapacity);
+  /** A permutation: the entries beyond `#size` hold the free indices of `#tasks`. */
+  #slots = Int32Array.from({ length: firstCapacity }, (_, slot) => slot);
+  #size = 0;
+  readonly #tasks: ((() => void) | undefined)[] = [];
   /**
    * The tasks to run before time advances, in order; only the first `#soonCount` are valid. The array is never shortened,
    * since it would have to grow again immediately.
@@ -24,17 +29,19 @@ export class VirtualTime {
   /** The time of the next event, or null. */
   get nextAtMs(): number | null {
     if (this.#soonCount > 0) return this.#nowMs;
-    return this.#tasks.length > 0 ? (this.#times[0] ?? null) : null;
+    return this.#size > 0 ? (this.#times[0] ?? null) : null;
   }
 
   after(delayMs: number, run: () => void): void {
     const atMs = this.#nowMs + (delayMs > 0 ? delayMs : 0);
-    const tasks = this.#tasks;
-    let at = tasks.length;
+    let at = this.#size;
     if (at === this.#times.length) this.#grow();
     const times = this.#times;
     const orders = this.#orders;
-    tasks.push(run);
+    const slots = this.#slots;
+    const slot = slots[at] ?? 0;
+    this.#tasks[slot] = run;
+    this.#size += 1;
     // this entry is the newest, so it moves only past entries that are due strictly later
     while (at > 0) {
       const parent = (at - 1) >> 1;
@@ -42,12 +49,12 @@ export class VirtualTime {
       if (parentMs <= atMs) break;
       times[at] = parentMs;
       orders[at] = orders[parent] ?? 0;
-      tasks[at] = tasks[parent] ?? run;
+      slots[at] = slots[parent] ?? 0;
       at = parent;
     }
     times[at] = atMs;
     orders[at] = this.#order;
-    tasks[at] = run;
+    slots[at] = slot;
     this.#order += 1;
   }
 
@@ -63,11 +70,13 @@ export class VirtualTime {
       this.#runSoon();
       return true;
     }
-    const [task] = this.#tasks;
-    if (task === undefined) return false;
+    if (this.#size === 0) return false;
+    const slot = this.#slots[0] ?? 0;
+    const task = this.#tasks[slot];
+    this.#tasks[slot] = undefined;
     this.#nowMs = this.#times[0] ?? 0;
     this.#removeFirst();
-    task();
+    task?.();
     if (this.#soonCount > 0) this.#runSoon();
     return true;
   }
@@ -82,10 +91,12 @@ export class VirtualTime {
   #removeFirst(): void {
     const times = this.#times;
     const orders = this.#orders;
-    const tasks = this.#tasks;
-    const last = tasks.pop();
-    const size = tasks.length;
-    if (last === undefined || size === 0) return;
+    const slots = this.#slots;
+    this.#size -= 1;
+    const size = this.#size;
+    if (size === 0) return;
+    const lastSlot = slots[size] ?? 0;
+    slots[size] = slots[0] ?? 0;
     const lastMs = times[size] ?? 0;
     const lastOrder = orders[size] ?? 0;
     let at = 0;
@@ -104,17 +115,19 @@ export class VirtualTime {
       if (childMs > lastMs || (childMs === lastMs && (orders[child] ?? 0) > lastOrder)) break;
       times[at] = childMs;
       orders[at] = orders[child] ?? 0;
-      tasks[at] = tasks[child] ?? last;
+      slots[at] = slots[child] ?? 0;
       at = child;
     }
     times[at] = lastMs;
     orders[at] = lastOrder;
-    tasks[at] = last;
+    slots[at] = lastSlot;
   }
 
   #grow(): void {
     this.#times = grown(this.#times);
     this.#orders = grown(this.#orders);
+    const slots = this.#slots;
+    this.#slots = Int32Array.from({ length: this.#times.length }, (_, at) => slots[at] ?? at);
   }
 }
 

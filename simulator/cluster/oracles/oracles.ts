@@ -147,6 +147,7 @@ export class Oracles {
       this.#object(error);
     }
     memory.add(record);
+    if (record.kind !== 'vote') return;
     try {
       this.agreement.onDurable(node, record);
       this.#followChosen();

@@ -8,8 +8,8 @@ import { OracleViolation } from './violation.ts';
  */
 export class RepetitionOracle {
   readonly #names: readonly string[];
-  /** The first instance of each command, in the order of instances. */
-  readonly #firstIn = new Map<string, number>();
+  /** The first instance of each command, by client and sequence number, in the order of instances. */
+  readonly #firstIn = new Map<string, Map<number, number>>();
   /** For each instance that repeats a command, the first instance of that command. */
   readonly #repeated = new Map<number, number>();
   #highest = 0;
@@ -22,8 +22,9 @@ export class RepetitionOracle {
   /** Checks that `node` was right to execute `value`, or to skip it as a duplicate. @throws OracleViolation */
   onApplied(node: number, instance: number, value: string, isSkipped: boolean): void {
     if (instance > this.#highest) this.#add(instance, value);
+    if (isSkipped || this.#repeated.size === 0) return;
     const first = this.#repeated.get(instance);
-    if (first === undefined || isSkipped) return;
+    if (first === undefined) return;
     throw new OracleViolation(
       'repetition',
       `${this.#names[node] ?? node} executes ${valueText(value)} in instance ${instance}, which it had executed in instance ${first}`,
@@ -32,9 +33,12 @@ export class RepetitionOracle {
 
   /** Forgets the instances up to `instance`, which all nodes have executed. */
   forgetThrough(instance: number): void {
-    for (const [command, first] of this.#firstIn) {
-      if (first > instance) break;
-      this.#firstIn.delete(command);
+    for (const [client, bySequence] of this.#firstIn) {
+      for (const [sequence, first] of bySequence) {
+        if (first > instance) break;
+        bySequence.delete(sequence);
+      }
+      if (bySequence.size === 0) this.#firstIn.delete(client);
     }
     for (const repeated of this.#repeated.keys()) if (repeated <= instance) this.#repeated.delete(repeated);
   }
@@ -43,9 +47,11 @@ export class RepetitionOracle {
     this.#highest = instance;
     const command = decodeCommand(value as Value);
     if (command === null) return;
-    const id = `${command.sequence} ${command.client}`;
-    const first = this.#firstIn.get(id);
-    if (first === undefined) this.#firstIn.set(id, instance);
+    const { client, sequence } = command;
+    const bySequence = this.#firstIn.get(client);
+    const first = bySequence?.get(sequence);
+    if (bySequence === undefined) this.#firstIn.set(client, new Map([[sequence, instance]]));
+    else if (first === undefined) bySequence.set(sequence, instance);
     else this.#repeated.set(instance, first);
   }
 }
