@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 
 const suffix = '.acceptance.test.ts';
 
-/** Cases had numbers once, and scripts still use them. 10 and 13 were never given. */
+/** The former numbers of the cases, which scripts still use. 10 and 13 were never assigned. */
 const formerNumbers: ReadonlyMap<string, string> = new Map([
   ['1', 'fresh-machine'],
   ['2', 'in-memory-cluster'],
@@ -36,13 +36,13 @@ const formerNumbers: ReadonlyMap<string, string> = new Map([
   ['32', 'convicted-runs'],
 ]);
 
-/** The name of every case: its file without the suffix. */
+/** The names of all cases: their file names without the suffix. */
 export function caseNames(): readonly string[] {
   const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith(suffix));
   return files.map((name) => name.slice(0, -suffix.length)).toSorted();
 }
 
-/** The name of the case that is asked for by name or by former number; null: there is none. */
+/** Finds a case by its name or former number, and returns its name; null: no such case. */
 export function caseNamed(nameOrNumber: string): string | null {
   const name = formerNumbers.get(nameOrNumber) ?? nameOrNumber;
   return caseNames().includes(name) ? name : null;

@@ -5,8 +5,8 @@ import type { Shell } from './testing/shell.ts';
 import { shrinkRun } from './testing/shrink-run.ts';
 
 /**
- * Bugs 8, 16, 18, 20 and 7 of docs/protocol-bugs.md, each at its setting. Bug 2 is not among them: a kill does not undo writes
- * that were handed to the operating system.
+ * Bugs 8, 16, 18, 20 and 7 of docs/protocol-bugs.md, each with its quorums. Bug 2 is left out, because a kill does not undo writes
+ * that reached the operating system.
  */
 const broken = [
   '--mutant highest-round-without-o4 --nodes 4 --phase1 3 --classic 3 --fast 3',
@@ -17,7 +17,7 @@ const broken = [
 ];
 const brokenInShort = 2;
 const torture = '--on-broken-pick choose --nemesis-interval 5 --time-limit 20';
-/** Seeds to try until a run is convicted. */
+/** The maximum number of seeds to try until the bug is caught. */
 const runsMax = 3;
 const withinMs = 5 * 60_000;
 
@@ -32,7 +32,7 @@ test('four of five Docker convictions of mutants shrink to at most 12 operations
   );
 });
 
-/** Whether a run of the mutant is convicted, and shrinks. */
+/** Whether a run catches the mutant and can be shrunk. */
 async function shrinksConviction(shell: Shell, mutant: string, environment: string): Promise<boolean> {
   for (let seed = 1; seed <= runsMax; seed += 1) {
     const { status, results, stderr } = await runRegister(shell, `${mutant} ${torture} --seed ${seed}`, environment);

@@ -4,7 +4,7 @@ import { isShort, observe, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson, expectResults, runRegister } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';
 
-/** An even number of nodes and the odd one below it, with classic quorums of one size and the same number of clients. */
+/** Pairs of an even cluster size and the odd one below it, with the same classic quorum size and number of clients. */
 const pairs = [
   { even: { nodes: 4, phase1: 3, classic: 2, clients: 12 }, odd: { nodes: 3, phase1: 2, classic: 2, clients: 12 } },
   { even: { nodes: 6, phase1: 4, classic: 3, clients: 30 }, odd: { nodes: 5, phase1: 3, classic: 3, clients: 30 } },
@@ -25,7 +25,7 @@ test('an even number of nodes is as fast as the odd one below it and survives on
   }
 });
 
-/** On the classic path. */
+/** The number of crashes that the classic path survives. */
 async function crashesSurvived(shell: Shell, { nodes, phase1, classic }: Sizes): Promise<number | null | undefined> {
   const checked = await ballotproof(shell, ['quorum', 'check', `${nodes}/${phase1}/${classic}`, '--json']);
   return expectJson<CheckReport>(checked).price?.paths.classic?.crashesSurvived;
@@ -33,7 +33,7 @@ async function crashesSurvived(shell: Shell, { nodes, phase1, classic }: Sizes):
 
 type Contest = Readonly<{ even: Sizes; odd: Sizes; environment: string; turns: number }>;
 
-/** Both take turns, so that other load on the machine affects both alike. */
+/** Alternates between the two clusters, so that other load on the machine affects both equally. */
 async function expectSameLatency(shell: Shell, { even, odd, environment, turns }: Contest): Promise<void> {
   const latencies: Record<'even' | 'odd', number[]> = { even: [], odd: [] };
   for (let turn = 1; turn <= turns; turn += 1) {
@@ -47,11 +47,11 @@ async function expectSameLatency(shell: Shell, { even, odd, environment, turns }
   expect.soft(Math.abs(evenMs / oddMs - 1), 'difference of the median latencies').toBeLessThanOrEqual(differenceMax);
 }
 
-/** Of operations through all nodes, most of which do not lead: four delays each. */
+/** The median latency over all nodes. Most of them do not lead, so their operations take four message delays. */
 async function medianLatencyMs(shell: Shell, sizes: Sizes, environment: string, seed: number): Promise<number> {
   const { nodes, phase1, classic, clients } = sizes;
   const setting = `--protocol flexible --nodes ${nodes} --phase1 ${phase1} --classic ${classic}`;
-  // At this rate no operation waits for a processor: on two of them six nodes are busier than five.
+  // At this rate no operation waits for a processor. With two cores, six nodes are busier than five.
   const load = `--rate 25 --concurrency ${clients} --resend 0 --time-limit 12 --seed ${seed}`;
   const options = `${setting} --link-delay ${linkDelayMs} --nemesis none ${load}`;
   const { summary, sentence } = expectResults(await runRegister(shell, options, environment));

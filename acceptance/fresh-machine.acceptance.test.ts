@@ -8,7 +8,7 @@ const startLimitMs = 3 * 60_000;
 const testLimitMs = 6 * 60_000;
 const continuousIntegrationLimitMs = 45 * 60_000;
 
-/** Uncommitted files are not in the clones, and so not tested. */
+/** The clones lack uncommitted files, so these are not tested. */
 test('a fresh clone starts, passes its tests and its continuous integration', async ({ shell }) => {
   const [first, second] = [join(shell.directory, 'first'), join(shell.directory, 'second')];
   await shell.run(['git', 'clone', '--quiet', projectDirectory, first]);
@@ -29,10 +29,10 @@ test('a fresh clone starts, passes its tests and its continuous integration', as
   expect.soft(ci.durationMs, '.ci/run').toBeLessThan(continuousIntegrationLimitMs);
 });
 
-/** What npm and vitest add for the programs that they start: a newcomer has none of it. */
+/** Environment variables that npm and vitest set for their child processes. A new user has none of them. */
 const addedVariables = /^(NODE_ENV$|TEST$|VITEST|ACCEPTANCE_|BALLOTPROOF_TEST_COUNTS$|npm_(?!config_))/;
 
-/** With the Node and the npm of the machine, not with those of this checkout. */
+/** Uses the system's Node and npm, not those of this checkout. */
 function inClone(shell: Shell, clone: string, command: readonly string[]): Promise<ProgramResult> {
   const path = (process.env['PATH'] ?? '')
     .split(delimiter)

@@ -15,7 +15,7 @@ test('the in-memory cluster survives its seeds, and its oracles convict broken r
   await expectConvictions(threads, mutantRows);
 });
 
-/** With faults, and with oracles after every event. */
+/** Runs with faults, and checks the oracles after every event. */
 async function expectSurvival(threads: TortureThreads): Promise<void> {
   const seeds = isShort ? 100 : 2_000;
   const picks: Record<string, number> = {};
@@ -30,7 +30,7 @@ async function expectSurvival(threads: TortureThreads): Promise<void> {
   for (const pickCase of pickCases) expect.soft(picks[pickCase], `${pickCase} occurs`).toBeGreaterThan(0);
 }
 
-/** Without faults, and with hardly two commands at a time. */
+/** Runs without faults, and commands rarely overlap. */
 async function expectFastDecisions(threads: TortureThreads): Promise<void> {
   for (const protocol of ['fast', 'fast-flexible'] as const) {
     const results = await threads.torture({ protocol, from: 1, through: isShort ? 40 : 200, faults: 'none' });

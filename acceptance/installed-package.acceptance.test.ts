@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { isShort, test } from './testing/acceptance-test.ts';
 
-/** Short, because the package is tested and not the protocol. */
+/** The run is short, because this tests the package and not the protocol. */
 const runOptions = '--nodes 3 --nemesis kill --nemesis-interval 4 --time-limit 12 --seed 7';
 
 const use = `

@@ -27,7 +27,7 @@ test('after kill -9 of the controller the history is complete, and clean removes
   shell,
 }) => {
   const dead = await startRun(shell, '--nodes 3 --time-limit 120 --nemesis none', 62, opsBefore);
-  // Long enough to be under way when `clean` comes, and with a fault of each kind before its end.
+  // The run is long enough to be active when `clean` starts, and to inject each kind of fault.
   const live = await startRun(shell, '--nodes 3 --time-limit 24 --nemesis-interval 7 --rate 100', 63, 1);
   observe(`kill -KILL ${dead.controller.pid}`);
   dead.controller.kill('SIGKILL');
@@ -51,7 +51,7 @@ test('after kill -9 of the controller the history is complete, and clean removes
   expect.soft(status, `the live run: ${stderr}`).toBe(0);
 });
 
-/** The history has no gap, and every write that a node executed was on file before it was sent. */
+/** Checks that the history has no gap, and that every executed write was recorded before it was sent. */
 function expectWholeHistory(run: RunningRun): void {
   const ops = historyOf(run);
   expect.soft(ops.every(({ index }, line) => index === line)).toBe(true);

@@ -59,7 +59,7 @@ function okAtVictim(run: RunningRun): number {
   return historyOf(run).filter(({ type, node }) => type === 'ok' && node === victim).length;
 }
 
-/** Resident memory, as the kernel counts it. */
+/** Resident memory, as reported by the kernel. */
 function memoryMiB(pid: number): number {
   const kibibytes = /^VmRSS:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   return Math.round(Number(kibibytes) / 1024);

@@ -47,7 +47,7 @@ function refuse(reason: string): number {
   return 254;
 }
 
-/** One line a test, after the name of its case. */
+/** Prints one line per test, with the name of its case first. */
 async function list(): Promise<number> {
   const listed = await execa('vitest', ['list', ...config, '--json'], { cwd: projectDirectory, preferLocal: true });
   const tests = JSON.parse(listed.stdout) as readonly Readonly<{ name: string; file: string }>[];
@@ -75,7 +75,7 @@ async function run(names: readonly string[], isShort: boolean): Promise<number> 
       BALLOTPROOF_TEST_COUNTS: countsFile,
     },
   });
-  // This process outlives an interrupted vitest, whose workers are killed before they can end their programs.
+  // An interrupt kills the vitest workers before they can stop their programs, so this process stops them.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => vitest.kill(signal));
   const { exitCode = 1 } = await vitest;
   await endPrograms(join(directory, 'running'));
@@ -87,7 +87,7 @@ async function run(names: readonly string[], isShort: boolean): Promise<number> 
   return failed === 0 && passed > 0 ? 0 : 1;
 }
 
-/** Ends the programs that tests have left running, each named by a file. */
+/** Stops the programs that tests left running. The directory has one file for each. */
 async function endPrograms(runningDirectory: string): Promise<void> {
   mkdirSync(runningDirectory, { recursive: true });
   await Promise.all(readdirSync(runningDirectory).map((pid) => endProcessGroup(Number(pid))));
@@ -95,7 +95,7 @@ async function endPrograms(runningDirectory: string): Promise<void> {
 
 type Counts = Readonly<{ passed: number; failed: number; skipped: number }>;
 
-/** An interrupted vitest has counted nothing, and has failed. */
+/** An interrupted vitest writes no counts, which is treated as a failure. */
 function readCounts(countsFile: string, exitCode: number): Counts {
   try {
     const counts = JSON.parse(readFileSync(countsFile, 'utf8')) as Counts;

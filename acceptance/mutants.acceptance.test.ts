@@ -6,7 +6,7 @@ import type { Shell } from './testing/shell.ts';
 
 const medianSeedsMax = 50;
 const seedsMax = 5_000;
-/** Of the mutants; all of them break something that a client can see. */
+/** The minimum share of mutants that client histories must catch. Every mutant has an effect that clients can see. */
 const byClientsMin = 0.9;
 
 test('in the simulator the schedule of every mutant convicts it, and the correct node is not convicted', async ({

@@ -5,7 +5,7 @@ import { benchmark } from './testing/benchmark.ts';
 const systems = ['classic', 'flexible', 'fast', 'fast-flexible'];
 const etcdRatioAim = 2;
 
-/** The speed of a machine decides nothing; whether the aim is reached is printed. */
+/** Machine speed does not affect the result. The test only prints whether the target was reached. */
 test('the benchmark measures every protocol beside the disk and etcd', async ({ shell }) => {
   const printed = await benchmark(shell, 'node', ...(isShort ? ['--seconds', '0.5', '--warm-up', '0.3'] : []));
   const rows = printed.split('\n').map((line) => line.trim().split(/ {2,}/));

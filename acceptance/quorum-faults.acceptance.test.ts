@@ -8,7 +8,7 @@ const settings = [
   '--nodes 9 --phase1 8 --classic 5 --fast 6',
 ];
 
-/** A tight event is a decision that one vote less would have lost. */
+/** A tight event is a decision that would have failed with one vote less. */
 test('three settings are valid under faults along their quorums, with tight events in classic and fast rounds', async ({
   shell,
 }) => {

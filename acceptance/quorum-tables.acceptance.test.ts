@@ -14,10 +14,10 @@ import { ballotproof, expectJson } from './testing/ballotproof.ts';
 
 /** protocol.md 6.1: the number of safe settings of 1 to 10 nodes. */
 const safeCounts = [1, 3, 9, 17, 32, 50, 78, 110, 155, 205];
-/** As eF,eC / eC,eF: Lamport's two extreme choices for 3 to 12 nodes, *Fast Paxos*, section 3.1. */
+/** Lamport's two extreme choices for 3 to 12 nodes, written as eF,eC / eC,eF. *Fast Paxos*, section 3.1. */
 const lamportChoices = '0,0/1,0 1,1/1,1 1,1/2,1 1,1/2,1 2,2/3,1 2,2/3,2 2,2/4,2 3,3/4,2 3,3/5,2 3,3/5,3'.split(' ');
 const lamportNodesMin = 3;
-/** By the inequalities of protocol.md 3.1. */
+/** The expected results follow from the inequalities of protocol.md 3.1. */
 const checked = [
   { setting: '5/5/1/3', safety: 'safe', status: 0 },
   { setting: '10/9/2/6', safety: 'safe', status: 0 },
@@ -46,7 +46,7 @@ function safeSettings(nodes: number): number {
     .filter((setting) => checkSetting(setting).isSafe).length;
 }
 
-/** Both are as published, safe, and survive the crashes that they are named after. */
+/** Checks that both choices match the paper, are safe, and survive the number of crashes in their names. */
 function expectLamportsChoices(nodes: number, known: string): void {
   const [first, second] = [largestFastCrashes(nodes), largestClassicCrashes(nodes)];
   const found = `${first.fastCrashes},${first.classicCrashes}/${second.classicCrashes},${second.fastCrashes}`;

@@ -4,14 +4,14 @@ import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';
 
-/** Sizes, rounds, and crashes of each node. */
+/** Quorum sizes, rounds, and crashes per node. */
 const scopes = [
   '--nodes 4 --phase1 3 --classic 2 --fast 3 --rounds 2',
   '--nodes 3 --phase1 3 --classic 1 --fast 2 --rounds 3 --crashes 1',
   '--nodes 3 --phase1 2 --classic 2 --fast 3 --rounds 3 --crashes 1',
 ];
 
-/** Nodes that break one rule each: on disk, as acceptors, as coordinators, as learners, in picking and in recovering. */
+/** Mutants that each break one rule: of the disk, acceptors, coordinators, learners, picking or recovery. */
 const broken = [
   'forgetful-promise',
   'unsynced-vote',

@@ -4,7 +4,7 @@ import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';
 
-/** protocol.md 6.2: the number of unsafe settings up to a number of nodes, and of those that end in the alarm alone. */
+/** protocol.md 6.2: the number of unsafe settings up to a cluster size, and how many of them end with only an alarm. */
 const sweeps = [
   { nodes: 7, unsafe: 594, alarms: 46, withinMs: 60_000 },
   { nodes: 12, unsafe: 4_810, alarms: null, withinMs: 600_000 },

@@ -18,7 +18,7 @@ export type TransactionCell = Readonly<{
   kind: 'transactions';
   workload: TransactionWorkload;
   operations: number;
-  /** Whether it contains every kind of anomaly once. */
+  /** Whether it contains one anomaly of each kind. */
   isPlanted: boolean;
   /** The consistency model to check. */
   consistency: string;

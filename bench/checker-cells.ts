@@ -4,7 +4,7 @@ const unique = { kind: 'registers', keys: 1, values: 'unique', hasStaleRead: fal
 const transactions = { kind: 'transactions', isPlanted: false, consistency: 'strict-serializable' } as const;
 const fiveValues = { ...unique, values: 5 } as const;
 
-/** The histories of the table, in each block from easy to hard. */
+/** The histories of the table. Each block goes from easy to hard. */
 export const checkerCells: readonly CheckerCell[] = [
   ...grid([5, 10, 20, 30, 50], [1_000, 10_000], [0, 1, 5]).map((cell) => ({ ...unique, ...cell })),
   ...grid([5, 50], [100_000, 1_000_000], [0, 5]).map((cell) => ({ ...unique, ...cell })),

@@ -3,7 +3,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 
 const patienceMs = 3_000;
 
-/** The child processes of a benchmark. They are killed however the benchmark ends. */
+/** The child processes of a benchmark. They are always killed when the benchmark ends. */
 export class Children implements AsyncDisposable {
   readonly #running = new Set<ChildProcess>();
   readonly #killAll = (): void => {

@@ -11,7 +11,7 @@ export async function connectEtcd(port: number): Promise<Connection> {
     session.once('remoteSettings', () => resolve());
     session.once('error', reject);
   });
-  session.on('error', () => {}); // the streams tell
+  session.on('error', () => {}); // each stream reports the error
   return {
     write: (key, value) =>
       new Promise((resolve) => {

@@ -5,7 +5,7 @@ import { connectEtcd } from './etcd-connection.ts';
 import { connectionsPerNodeMax, type LoadTarget } from './load.ts';
 import { connectPaxos } from './paxos-connection.ts';
 
-// Connects to the given cluster. Then each message starts a load, and its result is the answer.
+// Connects to the given cluster. After that, each message starts a load, and the worker replies with the result.
 
 const target = workerData as LoadTarget;
 const connections = await connectAll(target);

@@ -37,7 +37,7 @@ function commandLines(): string {
     try {
       return readFileSync(`/proc/${pid}/cmdline`, 'utf8');
     } catch {
-      return ''; // it ended meanwhile
+      return ''; // the process has exited
     }
   };
   return readdirSync('/proc')

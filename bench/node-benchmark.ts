@@ -23,8 +23,8 @@ export type Measurement = Readonly<{
 const ceilingAppendBytes = 256;
 
 /**
- * Runs all requested measurements, one after the other, and reports each result immediately. Data are in a directory on
- * the disk of the checkout. The directory and the processes are removed whichever way the benchmark ends.
+ * Runs all requested measurements in sequence, and reports each result immediately. The data directory is on the same disk as the
+ * checkout. The directory and the processes are always removed when the benchmark ends.
  */
 export async function benchmarkNode(options: BenchOptions, told: (measurement: Measurement) => void): Promise<void> {
   await using children = new Children();

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '#cluster-node';
 
-/** Requests the status of a node. @throws Error if the node does not answer, or with something else */
+/** Requests the status of a node. @throws Error if the node does not answer, or its answer is not a status */
 export async function nodeStatus(adminPort: number): Promise<NodeStatus> {
   const response = await fetch(`http://127.0.0.1:${adminPort}/status`);
   const status: unknown = await response.json();

@@ -7,9 +7,9 @@ export type MessagesByRole = Readonly<Record<'leader' | 'home' | 'other', Predic
 /**
  * The messages of one decision when nothing is lost and nothing collides, and the client's home node does not lead.
  *
- * Classic: the home node forwards, the leader sends 2a to all, all answer 2b to the leader, which tells all what is
- * chosen. Fast: the home node proposes to all, all send 2b to the leader and to the home node, and the leader tells all
- * what is chosen. protocol.md 2.1 and 4.3.
+ * Classic: the home node forwards, the leader sends 2a to all, all send 2b to the leader, and the leader announces the decision to
+ * all. Fast: the home node proposes to all, all send 2b to the leader and to the home node, and the leader announces the decision
+ * to all. protocol.md 2.1 and 4.3.
  */
 export function predictedMessages(kind: 'classic' | 'fast', nodes: number): MessagesByRole {
   const others = nodes - 1;

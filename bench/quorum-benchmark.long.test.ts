@@ -9,7 +9,7 @@ test('three nodes are measured in classic and in fast rounds, and the leader of 
   expect(measurements.map(({ kind }) => kind)).toEqual(['classic', 'fast']);
   for (const { costs } of measurements) expect(costs.total.cpuMs).toBeGreaterThan(0);
 
-  // how many decisions of the other cluster are fast is up to the machine
+  // the share of fast decisions in the other cluster depends on the machine
   const [classic, fast] = measurements;
   expect(classic?.decisions.classic).toBeGreaterThan(0);
   expect(classic?.decisions.fast).toBe(0);

@@ -18,7 +18,7 @@ test('both clusters of a pair are loaded, and use processor time for what they c
   expect(told.map(([protocol, pairs]) => [protocol, pairs.length])).toEqual([['fast-flexible', 2]]);
   for (const { recording, plain } of told.flatMap(([, pairs]) => pairs)) {
     for (const { cpuMs } of [recording, plain]) {
-      // each client waits for its last write, so that there is one at any speed; without any it would be infinite
+      // each client waits for its last write, so a slice has a write at any speed; with none, the cost would be infinite
       expect(cpuMs).toBeGreaterThan(0);
       expect(cpuMs).toBeLessThan(Number.POSITIVE_INFINITY);
     }

@@ -14,9 +14,9 @@ export type RecordBenchOptions = Readonly<{
   protocols: readonly Protocol[];
   nodes: number;
   clients: number;
-  /** Number of times that both clusters are restarted. Processes of the same program differ in speed for as long as they run. */
+  /** Number of times that both clusters are restarted, because some processes of the same program are consistently faster. */
   clusters: number;
-  /** Number of pairs of slices for each two clusters. */
+  /** Number of slice pairs for each pair of clusters. */
   pairs: number;
   secondsPerSlice: number;
   warmUpSeconds: number;
@@ -32,8 +32,8 @@ export type SlicePair = Readonly<{ recording: Slice; plain: Slice }>;
 const leadInSeconds = 0.2;
 
 /**
- * Compares nodes with and without recording in short alternating slices, so that other load on the machine affects
- * both. The order changes with each pair. Reports the pairs of each two clusters together.
+ * Compares nodes with and without recording in short alternating slices, so that other load on the machine affects both. The order
+ * changes with each slice pair. Results are reported once per pair of clusters.
  */
 export async function benchmarkRecording(
   options: RecordBenchOptions,

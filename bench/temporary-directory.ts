@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const cacheDirectory = join(import.meta.dirname, '..', 'node_modules', '.cache');
 
-/** A directory on the disk of the checkout. It is removed when disposed, and however the process ends. */
+/** A directory on the same disk as the checkout. It is removed on disposal, or whenever the process ends. */
 export function temporaryDirectory(): Disposable & { readonly path: string } {
   mkdirSync(cacheDirectory, { recursive: true });
   const path = mkdtempSync(join(cacheDirectory, 'bench-'));

@@ -9,7 +9,7 @@ export class ArrivedFrames {
   /** In the order of arrival, which is the order in which the replica handles them. */
   readonly #waiting: PeerBundle[] = [];
 
-  /** Adds a frame whose messages are about to be delivered, at least the first one. */
+  /** Adds a frame. At least its first message is about to be delivered. */
   arrived(bundle: PeerBundle): void {
     if (bundle.frame !== null && bundle.messages.length > 0) this.#waiting.push(bundle);
   }

@@ -5,8 +5,8 @@ import { asValue, noOp } from './protocol/value.ts';
 import { KeyValueStore } from './state-machine/key-value-store.ts';
 
 /**
- * Replaces the records of the instances up to `forgotten` by a snapshot. A replica that restores the result is like one that restores
- * `records` and then forgets these instances. protocol.md 4.8.
+ * Replaces the records of the instances up to `forgotten` by a snapshot. Restoring the result is equivalent to restoring `records`
+ * and then forgetting these instances. protocol.md 4.8.
  */
 export function compactRecords(
   records: readonly JournalRecord[],
@@ -26,7 +26,7 @@ export function compactRecords(
   ];
 }
 
-/** Ends before the first instance whose value is not on disk. */
+/** The snapshot ends before the first instance whose value is not on disk. */
 function snapshotOf(records: readonly JournalRecord[], forgotten: number, rules: Rules): Snapshot {
   const before = records.find((record) => record.kind === 'snapshot');
   const chosen = new Map(

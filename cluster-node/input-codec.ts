@@ -10,8 +10,8 @@ import { asValue } from './protocol/value.ts';
  * The first line names the incarnation: `{"version":3,"node":"n1","incarnation":2}`. Each other line is a batch:
  * `[nowMs,wallMs,checksum,[event,…]]`, followed by the message of the exception if the replica threw one. A change of
  * the checksum needs a new version of the format.
- * An event is stored as it is, as `0` (the next message that the node sent to itself, which a replay produces), or as
- * `[from,[message,…]]`: the messages that a peer sent in one frame, each of which is one event.
+ * An event is stored in one of three forms: unchanged; as `0` (the node's next message to itself, which a replay produces); or as
+ * `[from,[message,…]]` (the messages that a peer sent in one frame, one event each).
  * The last line is `"end"` after an orderly stop, and `"full"` when the file has reached its maximum size.
  */
 export const headerBytes = 8;
@@ -64,7 +64,7 @@ export function headLine({ node, incarnation }: LifeName): string {
   return JSON.stringify({ version: inputsVersion, node, incarnation });
 }
 
-/** One frame with `lines`. A recording node uses `InputLines` instead, which makes no string for each line. */
+/** Encodes `lines` as one frame. A recording node uses `InputLines` instead, which avoids a string per line. */
 export function encodeInputFrame(lines: readonly string[]): Buffer {
   const payload = Buffer.from(lines.join(lineSeparator));
   const header = Buffer.allocUnsafe(headerBytes);

@@ -92,7 +92,7 @@ export class InputLines {
     this.#end += this.#bytes.write(text, this.#end);
   }
 
-  /** Writes the short text around copied bytes; a call of the buffer for each would take longer. */
+  /** Writes the short text around copied bytes by hand, because a `Buffer` call for each piece is slower. */
   #writeAscii(text: string): void {
     this.#reserve(text.length);
     for (let at = 0; at < text.length; at += 1) this.#bytes[this.#end + at] = text.charCodeAt(at);

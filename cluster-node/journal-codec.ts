@@ -60,14 +60,14 @@ export function encodeJournalFrame(number: number, records: readonly JournalReco
 }
 
 /**
- * A journal in which `records`, beginning with a snapshot, replace the first `frames` frames. An empty frame follows them, so that
- * damage to the snapshot is never mistaken for a torn tail.
+ * Builds a journal in which `records`, which begin with a snapshot, replace the first `frames` frames. An empty frame follows them,
+ * so that damage to the snapshot is never mistaken for a torn tail.
  */
 export function encodeCompacted(frames: number, records: readonly JournalRecord[]): Buffer {
   return Buffer.concat([encodeJournalFrame(frames - 1, records), encodeJournalFrame(frames, [])]);
 }
 
-/** The number of frames that the snapshot of a journal replaces, 0 without one, and the bytes that were appended since. */
+/** Returns the number of frames that the journal's snapshot replaces (0 without a snapshot), and the bytes appended since. */
 export function splitCompacted(bytes: Buffer): Readonly<{ replacedFrames: number; appended: Buffer }> {
   const first = goodFrameAt(bytes, 0);
   if (first === null || recordsOf(first.frame, 0)[0]?.kind !== 'snapshot')

@@ -42,7 +42,7 @@ test('a node that receives junk on all ports keeps serving, and its memory stays
   }
 });
 
-/** Puts a light load on `node`, and measures its health and its memory until the end is requested. */
+/** Puts a light load on `node`, and measures its health and memory until it is stopped. */
 function observed(node: SpawnedNode): {
   end(): Promise<{ answers: number; healthy: number; residentBytes: number }>;
 } {

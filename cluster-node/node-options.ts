@@ -26,7 +26,7 @@ export type NodeOptions = Readonly<{
   onBrokenPick: 'stop' | 'choose';
   reads: ReadMode;
   rules: Rules;
-  /** Whether to allow quorums that may lose acknowledged writes, and options for tests that provoke this. */
+  /** Whether to allow quorums that may lose acknowledged writes, and the test options that provoke such a loss. */
   unsafeQuorums: boolean;
   roundsBy: RoundsBy;
   settings: NodeSettings;

@@ -32,7 +32,7 @@ export const defaultProtocolOptions: ProtocolOptions = {
   firstLeader: protocolChoices.firstLeader[0],
 };
 
-/** The rules of nodes with these options. `rules`: the correct ones, or those of a mutant, which stays broken. */
+/** Applies these options to `rules`, which are the correct rules or those of a mutant. A mutant keeps its bug. */
 export function rulesWith(rules: Rules, { votes, recovery, firstLeader }: ProtocolOptions): Rules {
   const variant: Partial<Rules> = {
     ...(votes === 'everybody' && { hearsVote: () => true }),

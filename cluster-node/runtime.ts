@@ -186,7 +186,7 @@ export class Runtime {
     if (to !== this.#self) this.#network.send(to, messages);
   }
 
-  /** Most events find an empty inbox, and get an array of one. */
+  /** The inbox is usually empty, so most events start a new one-element array. */
   #enqueue(event: ReplicaEvent): void {
     if (this.#inbox.length === 0) this.#inbox = [event];
     else this.#inbox.push(event);
@@ -236,7 +236,7 @@ function bundlesOf(effects: readonly Effect[], start: number, end: number): Read
   return bundles;
 }
 
-/** The index of the first effect that waits for the disk, with all after it; 0 when only notes are written. */
+/** The index of the first effect that waits for the disk; all later ones wait too. 0 when only notes are written. */
 function gateOf(effects: readonly Effect[]): number {
   for (let at = 0; at < effects.length; at += 1) if (effects[at]?.kind === 'persist') return at;
   return 0;

@@ -25,7 +25,7 @@ function named(cell: string): readonly string[] {
 }
 
 function mayImport(folder: string, statement: string): boolean {
-  // Some imports are only for one folder inside, which the page says below the table.
+  // Some imports are allowed only in one subfolder. The page lists them below the table.
   const inside: Readonly<Record<string, string>> = { checker: 'claims', systems: 'paxos', harness: 'built-in' };
   const file = [folder, inside[folder], 'a.ts'].filter((part) => part !== undefined).join('/');
   return forbiddenImports(file, `${statement}\n`).length === 0;

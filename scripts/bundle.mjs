@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const dist = join(root, 'dist');
 const recordFile = join(dist, 'sources.json');
 
-/** What `exports` in package.json leads to. */
+/** The modules behind `exports` in package.json. */
 const library = [
   'checker/index.ts',
   'checker/testing/index.ts',
@@ -20,8 +20,9 @@ const library = [
 ];
 
 /**
- * Modules that something imports, starts or runs as a thread, each with a bundle of its name. Those of a group share chunks,
- * and a command loads those that it needs. The library is apart, since whatever exports everything needs everything.
+ * The modules that are imported, started or run as a thread. Each gets a bundle with the same name. Modules in a group share
+ * chunks, and a command loads only the chunks that it needs. The library is a separate group, because it exports everything and so
+ * would load everything.
  */
 export const entryGroups = [
   [
@@ -32,17 +33,17 @@ export const entryGroups = [
     'harness/environments/watchdog/main.ts',
   ],
   library,
-  // Copied into containers, and therefore one file each.
+  // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],
-  // Becomes part of a page.
+  // This is embedded in a page.
   ['harness/report/page/browser.ts'],
 ];
 
-/** From here files are named, so it lies in a chunk of its own, one level below `dist`. */
+/** This module resolves paths relative to itself, so it gets its own chunk, one level below `dist`. */
 const fileNames = 'foundation/file-as-run.ts';
 
-/** Stand in for functions that Node 20 lacks. tsconfig.json permits the sources no other new ones. */
+/** Polyfills for functions that Node 20 lacks. tsconfig.json forbids all other newer functions in the sources. */
 const node20Functions = join(root, 'scripts/node-20-functions.mjs');
 
 /**
@@ -52,20 +53,20 @@ const node20Functions = join(root, 'scripts/node-20-functions.mjs');
 const leftOut = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs'];
 const leftOutModule = join(root, 'scripts/left-out-package.cjs');
 
-/** Old chunks stay for a day, because a command that runs may still have to load one. */
+/** Old chunks are kept for a day, because a running command may still have to load one. */
 const chunkLifeMs = 24 * 3_600_000;
 
-/** Whether `dist` was made of the sources as they are: nothing that went into it was written since. */
+/** Whether `dist` is up to date: none of its inputs has changed since the build. */
 export function areBundlesFresh() {
   try {
     const record = JSON.parse(readFileSync(recordFile, 'utf8'));
     return Object.entries(record).every(([path, changedMs]) => statSync(root + path).ctimeMs === changedMs);
   } catch {
-    return false; // there are none, or a source is gone
+    return false; // the bundles or a source are missing
   }
 }
 
-/** Makes the bundles and records of which sources. @throws when a source has a mistake */
+/** Builds the bundles and records their sources. @throws if a source has an error */
 export async function makeBundles() {
   const startedMs = Date.now();
   const { rolldown } = await import('rolldown');
@@ -105,7 +106,7 @@ export async function makeBundles() {
     });
     for (const file of await bundle.watchFiles) sources.add(relative(root, file));
     await bundle.close();
-    // Chunks first: whoever reads an entry finds what it names.
+    // Write chunks first, so that an entry never refers to a missing chunk.
     for (const { fileName, code, moduleIds } of output.toSorted((one, other) => one.isEntry - other.isEntry)) {
       writeWhole(join(dist, fileName), code);
       current.add(join(dist, fileName));
@@ -121,7 +122,7 @@ export async function makeBundles() {
   writeWhole(recordFile, JSON.stringify(changeTimes(sources, startedMs)));
 }
 
-/** Of the packages of npm that are part of the bundles. */
+/** The licenses of the npm packages in the bundles. */
 function licensesOf(folders) {
   return folders
     .map((folder) => {
@@ -133,7 +134,7 @@ function licensesOf(folders) {
     .join(`\n${'-'.repeat(80)}\n\n`);
 }
 
-/** When each source was last changed, by its path. Packages change with the lock file that npm leaves among them. */
+/** The change time of each source, by path. For packages, the lock file in node_modules counts. */
 function changeTimes(sources, startedMs) {
   const own = [...sources].filter((path) => !path.includes('node_modules/') && existsSync(join(root, path)));
   const clockTickMs = 20;
@@ -146,13 +147,13 @@ function changeTimes(sources, startedMs) {
       'scripts/refuse-old-library.mjs',
     ].map((path) => {
       const { ctimeMs } = statSync(join(root, path));
-      // What was changed while the bundles were made may be in them or not: they are made again.
+      // A file that changed during the build may be outdated in the bundles, so force a rebuild.
       return [path, ctimeMs > startedMs - clockTickMs ? 0 : ctimeMs];
     }),
   );
 }
 
-/** Others that read the file see the old or the new one, never a part. */
+/** Writes atomically: readers see the old or the new file, never a partial one. */
 function writeWhole(path, contents) {
   mkdirSync(dirname(path), { recursive: true });
   const partial = `${path}.${process.pid}`;
@@ -168,7 +169,7 @@ function removeOldChunks(current) {
   }
 }
 
-/** Null without git. */
+/** Returns null if git is unavailable. */
 function commit() {
   if (!existsSync(join(root, '.git'))) return null;
   try {

@@ -29,7 +29,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Runs a script as GitHub does. `npx` is replaced by a program that shows its arguments and ends with `status`. */
+/** Runs a script as GitHub does. `npx` is replaced by a stub that prints its arguments and exits with `status`. */
 async function runStep(script: string, status = 0): Promise<Readonly<{ status: number | undefined; written: string }>> {
   const npx = join(directory, 'npx');
   writeFileSync(npx, `#!/bin/sh\necho "$@"\nexit ${status}\n`);

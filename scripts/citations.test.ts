@@ -26,7 +26,7 @@ const citations = folders
   )
   .filter((file) => /\.(ts|txt)$/.test(file))
   .flatMap((file) => {
-    // a citation may go on in the next line of its comment
+    // a citation may continue on the next line of its comment
     const text = readFileSync(join(root, file), 'utf8').replaceAll(/\n\s*(\*|\/\/|#)?\s*/g, ' ');
     return [...text.matchAll(/protocol\.md((?: |,|and|to|section|\d+(?:\.\d+)?)+)/g)].map(([, sections = '']) => ({
       file,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
-// Each test is a run of vitest on a project of its own that holds the named files.
+// Each test runs vitest on a separate project with the given files.
 const projectRoot = join(import.meta.dirname, '..');
 const good = `import { test } from 'vitest'; test('good', () => {});`;
 const bad = `import { test } from 'vitest'; test('bad', () => { throw new Error('bad'); });`;

@@ -25,7 +25,7 @@ export function closingLine({ passed, failed, skipped }: TestCounts): string {
 function testCounts(modules: readonly TestModule[], unhandledErrors: number): TestCounts {
   const counts = { passed: 0, failed: unhandledErrors, skipped: 0 };
   for (const module of modules) {
-    // A file that does not import has errors and no tests; without this a failed run could close on "0 failed".
+    // A file that fails to load has errors and no tests. Without this, a failed run could end with "0 failed".
     counts.failed += module.errors().length;
     for (const test of module.children.allTests()) {
       const { state } = test.result();

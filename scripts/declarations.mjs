@@ -8,7 +8,7 @@ export function makeDeclarations() {
   const options = { cwd: projectRoot, stdio: 'inherit' };
   const { status } = spawnSync(join(binDirectory, 'tsc'), ['-p', 'tsconfig.pack.json'], options);
   if (status !== 0) process.exit(1);
-  // Declarations name the faces of other folders (`#foundation`) as the sources do, and find them by the nearest package.json.
+  // Like the sources, declarations import other folders by name (`#foundation`). The nearest package.json resolves these names.
   const { imports } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
   const declared = Object.entries(imports).map(([face, path]) => [face, path.replace(/\.ts$/, '.d.ts')]);
   const manifest = { type: 'module', imports: Object.fromEntries(declared) };

@@ -12,18 +12,18 @@ const examples = globSync(sources, { cwd: root })
   .toSorted()
   .flatMap((path) => examplesOf(path, read(path)));
 
-/** What an example came to: null, or the error; and what it printed. */
+/** The result of an example: its error (null: none) and its output. */
 type Outcome = Readonly<{ error: string | null; printed: readonly string[] }>;
 let complaints: readonly string[] = [];
 let outcomes: ReadonlyMap<string, Outcome> = new Map();
 
-/** For all examples together, also on a machine that is busy. */
+/** The time limit for all examples together, long enough for a busy machine. */
 const limitMs = 120_000;
 
-// Within the checkout, so that `ballotproof/checker` is the checkout's own.
+// The directory is inside the checkout, so that `ballotproof/checker` resolves to this checkout.
 let directory = '';
 beforeAll(async () => {
-  await execa(process.execPath, ['scripts/prepare.mjs'], { cwd: root }); // of the sources as they are
+  await execa(process.execPath, ['scripts/prepare.mjs'], { cwd: root }); // bundle the current sources
   mkdirSync(join(root, 'store'), { recursive: true });
   directory = mkdtempSync(join(root, 'store', 'doc-examples-'));
   cpSync(join(root, 'testdata/examples'), directory, { recursive: true });
@@ -73,19 +73,19 @@ function fileOf({ file, line }: Example): string {
   return `${file.replaceAll('/', '+').replace(/\.(?:ts|md)$/, '')}@${line}.ts`;
 }
 
-/** At the line at which the example stands in its file, so that errors name that one. */
+/** Keeps the example at its original line number, so that errors point to the right line. */
 function asModule(example: Example): string {
   return `${importOfOwn(example)}${'\n'.repeat(example.line - 1)}${example.code}\nexport {};\n`;
 }
 
-/** An example that imports nothing is for those who work on its file, and uses what the file exports. */
+/** An example without imports is meant for maintainers of its file, and uses that file's exports. */
 function importOfOwn({ file, code }: Example): string {
   if (/^import /m.test(code) || file.endsWith('.md')) return '';
   const used = exportedFunctions(read(file)).filter(({ name }) => new RegExp(`\\b${name}\\b`).test(code));
   return `import { ${used.map(({ name }) => name).join(', ')} } from '../../${file}';`;
 }
 
-/** Runs the examples one after the other and prints what became of them. */
+/** Runs the examples in sequence and prints their results. */
 const runner = `
 import { format } from 'node:util';
 const outcomes = [];

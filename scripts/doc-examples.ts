@@ -4,7 +4,7 @@ export type Example = Readonly<{
   /** The line of the file where the code begins. */
   line: number;
   code: string;
-  /** The expected output, line by line: the text after `// →` behind each `console.log`. */
+  /** The expected output, line by line: the text after `// →` on each `console.log` line. */
   prints: readonly string[];
 }>;
 

@@ -9,7 +9,7 @@ const ignored = (path: string): boolean => /^(?:node_modules|store|dist)\b/.test
 const documents = globSync('**/*.md', { cwd: root, exclude: ignored });
 const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude: ignored });
 
-/** Null when the target exists. `path` is from the project's directory; empty: the file itself. */
+/** Returns null if the target exists. `path` is relative to the project's directory; empty: the file itself. */
 function complaint(file: string, { line, path, heading }: DocumentLink): string | null {
   if (!existsSync(join(root, path))) return `${file}:${line}: there is no ${path}`;
   if (heading === null || headingsOf(read(path)).includes(heading)) return null;

@@ -7,8 +7,8 @@ const attemptsMax = 3;
 const pauseMs = 5_000;
 
 /**
- * Makes node_modules what package-lock.json says, with `npm ci` and only when it is not. Plain JavaScript, because it
- * runs before there is anything but the Node that the machine came with. Ends the process when it cannot.
+ * Runs `npm ci` if node_modules does not match package-lock.json. Exits the process if that fails. This is plain JavaScript,
+ * because it runs on the system's Node before anything is installed.
  */
 export async function ensureInstalled() {
   const reason = whyNotInstalled();
@@ -36,16 +36,16 @@ export async function ensureInstalled() {
   process.exit(255);
 }
 
-/** A sentence part, or null when every package of the lock file is there in its version. */
+/** The reason as a phrase, or null if every package in the lock file is installed in the right version. */
 export function whyNotInstalled(root = projectRoot) {
   const installedFile = join(root, 'node_modules', '.package-lock.json');
   if (!existsSync(installedFile)) return 'node_modules is missing';
   const wanted = packagesOf(join(root, 'package-lock.json'));
-  // npm writes this file last, so it is also the mark of an installation that was not interrupted.
+  // npm writes this file last, so it also shows that the installation was not interrupted.
   const installed = packagesOf(installedFile);
   for (const [path, { version, optional }] of wanted) {
     const found = installed.get(path)?.version;
-    // An optional package is one for some other platform, except the Node of this one.
+    // Optional packages are for other platforms, except for this platform's Node.
     if (found === undefined && optional && path !== runtimePath) continue;
     if (found !== version || !existsSync(join(root, path))) return `${path} ${version} is missing`;
   }

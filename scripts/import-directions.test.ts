@@ -6,7 +6,7 @@ import { forbiddenImports, importsOf } from './import-directions.ts';
 const root = join(import.meta.dirname, '..');
 
 test('every import of the project goes along an arrow of the architecture', () => {
-  // This file is left out because of the violations that it plants.
+  // This file is skipped, because it contains deliberate violations.
   const exclude = ['node_modules/**', 'store/**', 'dist/**', 'scripts/import-directions.test.ts'];
   const paths = globSync('**/*.ts', { cwd: root, exclude });
   expect(paths).toContain('quorums/family.ts');

@@ -4,8 +4,8 @@ import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-// The package in projects of its users, installed with each package manager and run on the Node of the machine. Needs the npm
-// registry. Everything that is installed or cached lies in one temporary directory.
+// Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
+// installed and cached files are in one temporary directory.
 
 const projectRoot = join(import.meta.dirname, '..');
 const binDirectory = join(projectRoot, 'node_modules/.bin');
@@ -59,7 +59,7 @@ test(
   "Yarn installs the packed file, with Plug'n'Play",
   async () => {
     const project = newProject('yarn');
-    writeFileSync(join(project, 'yarn.lock'), ''); // a project of its own
+    writeFileSync(join(project, 'yarn.lock'), ''); // makes it a separate project
     const yarn = join(directory, 'managers/node_modules/.bin/yarn');
     await run(yarn, ['add', `ballotproof@file:${tarball}`], project);
     expect(readdirSync(project)).toContain('.pnp.cjs');
@@ -88,7 +88,7 @@ async function expectMainJob(
      console.log((await checkFile(process.argv[2])).verdict.kind, isSafe);`,
   );
   expect(await run(node, [...nodeArgs, 'use.mjs', history], project)).toContain('invalid true');
-  // The definition of a system is loaded before anything starts, and this one has a mistake that only its loader finds.
+  // A system definition is loaded before anything starts. This one has an error that only the loader detects.
   writeFileSync(
     join(project, 'my-kv.mjs'),
     `import { defineSystem } from 'ballotproof/system';
@@ -106,7 +106,7 @@ function newProject(name: string): string {
   return project;
 }
 
-/** What a program prints on the Node of the machine. Caches of package managers lie in the temporary directory. */
+/** Runs a program on the system's Node and returns its output. Package manager caches are in the temporary directory. */
 async function run(file: string, args: readonly string[], cwd: string, status = 0): Promise<string> {
   const path = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== binDirectory);
   const env = {
@@ -116,7 +116,7 @@ async function run(file: string, args: readonly string[], cwd: string, status = 
     XDG_STATE_HOME: join(directory, 'state'),
     YARN_GLOBAL_FOLDER: join(directory, 'yarn'),
     YARN_ENABLE_TELEMETRY: '0',
-    YARN_ENABLE_IMMUTABLE_INSTALLS: '0', // Yarn's default where CI is set
+    YARN_ENABLE_IMMUTABLE_INSTALLS: '0', // Yarn enables this by default if CI is set
   };
   const { exitCode, stdout, stderr } = await execa(file, args, { cwd, env, reject: false });
   expect(exitCode, `${file} ${args.join(' ')}\n${stdout}\n${stderr}`).toBe(status);

@@ -4,8 +4,8 @@ import { parseArgs } from 'node:util';
 import { ensureInstalled } from './ensure-installed.mjs';
 import { projectRoot, runProgram } from './run-program.mjs';
 
-// `npm run pack`: installs what is missing, then writes `ballotproof-VERSION.tgz` and prints where it is. Exit status: 0
-// written, 254 wrong usage, else that of npm.
+// `npm run pack`: installs missing packages, then writes `ballotproof-VERSION.tgz` and prints its path. Exit status: 0 written, 254
+// wrong usage, else that of npm.
 
 const out = outDirectory();
 if (out === null) {
@@ -13,13 +13,13 @@ if (out === null) {
   process.exit(254);
 }
 await ensureInstalled();
-rmSync(join(projectRoot, 'dist'), { recursive: true, force: true }); // has chunks of older sources
+rmSync(join(projectRoot, 'dist'), { recursive: true, force: true }); // may contain stale chunks
 const status = await runProgram('npm', ['pack', '--loglevel=error', '--pack-destination', out]);
 const { name, version } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
 if (status === 0) console.log(join(out, `${name}-${version}.tgz`));
 process.exit(status);
 
-/** Null when the arguments make no sense. */
+/** Returns null if the arguments are invalid. */
 function outDirectory() {
   try {
     return resolve(parseArgs({ options: { out: { type: 'string' } } }).values.out ?? projectRoot);

@@ -6,8 +6,8 @@ const root = join(import.meta.dirname, '..');
 const modules = join(root, 'node_modules');
 
 /**
- * Readies a checkout to run the command: on the Node of its packages, from bundles of the sources as they are. Ends the
- * process when another Node has carried out the command, or when the checkout cannot.
+ * Prepares a checkout to run the command on its own Node, from up-to-date bundles. Exits the process if another Node has run the
+ * command, or if the checkout cannot run it.
  */
 export async function readyCheckout() {
   if (!existsSync(join(modules, 'commander'))) {

@@ -41,7 +41,7 @@ test('a command runs the sources as they are, and makes bundles only when one ha
   expect(await run('use.mjs')).toBe('function');
 });
 
-/** What a program of the checkout prints. */
+/** Runs a program of the checkout and returns its output. */
 async function run(...args: readonly string[]): Promise<string> {
   const { all } = await execa(process.execPath, args, { cwd: checkout, reject: false, all: true });
   return all;

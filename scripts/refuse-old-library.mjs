@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-// scripts/bundle.mjs copies this beside the bundles of the library, which import it first. In a checkout the sources may have
-// changed since; a package has no scripts, and nothing happens.
+// scripts/bundle.mjs copies this file next to the library bundles, which import it first. In a checkout, the sources may have
+// changed since the build. An installed package has no scripts, so there it does nothing.
 
 const bundler = new URL('../scripts/bundle.mjs', import.meta.url);
 if (existsSync(bundler) && process.features.require_module === true) {

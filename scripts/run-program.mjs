@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 /** The directory of package.json. */
 export const projectRoot = join(fileURLToPath(import.meta.url), '..', '..');
 
-/** Where npm puts the programs of the packages, the Node that the project runs on among them. */
+/** The directory where npm puts the executables of packages, including the project's Node. */
 export const binDirectory = join(projectRoot, 'node_modules', '.bin');
 
 /**
- * Runs a program in the foreground, in the project's directory and on the project's Node, and resolves with its exit
- * status (128 + n after signal n; 255 when it cannot be started). Signals to this process are the program's to answer.
+ * Runs a program in the foreground, in the project's directory and on the project's Node, and resolves with its exit status (128 +
+ * n after signal n; 255 when it cannot be started). Signals to this process are forwarded to the program.
  */
 export async function runProgram(file, args, { cwd = projectRoot, path = projectPath(), env = {} } = {}) {
   const child = spawn(file, args, { cwd, stdio: 'inherit', env: { ...process.env, ...env, PATH: path } });
@@ -37,7 +37,7 @@ function projectPath() {
 function passSignalsOn(child) {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
   const passOn = (signal) => {
-    // A terminal has given Ctrl-C to the program as well, and twice could mean something else to it.
+    // A terminal sends Ctrl-C to the program too, and the program may treat a second one differently.
     if (signal !== 'SIGINT' || !isatty(0)) child.kill(signal);
   };
   for (const signal of signals) process.on(signal, passOn);

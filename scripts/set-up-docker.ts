@@ -13,7 +13,7 @@ import { $, retry, sleep } from 'zx';
 const enginePackages = ['docker.io', 'iptables', 'procps'];
 /** For the base image. libfaketime is also used for clock faults on local processes. */
 const toolPackages = ['debootstrap', 'debian-archive-keyring', 'libfaketime'];
-/** Compose, for clusters in Compose files: the plugin of Ubuntu, and the program of Debian. */
+/** Compose, for clusters in Compose files: a plugin on Ubuntu, a standalone program on Debian. */
 const composePackages = ['docker-compose-v2', 'docker-compose'];
 const baseImage = 'ballotproof-base:bookworm';
 const engineLog = '/var/log/ballotproof-dockerd.log';
@@ -95,7 +95,7 @@ async function startEngine(): Promise<void> {
   } else {
     say(`Starting dockerd; it logs to ${engineLog} ...`);
     const hasControlGroups = existsSync('/sys/fs/cgroup/cgroup.controllers') || existsSync('/sys/fs/cgroup/cpu');
-    if (!hasControlGroups) await $({ nothrow: true, quiet: true })`cgroupfs-mount`; // what systemd does elsewhere
+    if (!hasControlGroups) await $({ nothrow: true, quiet: true })`cgroupfs-mount`; // systemd does this on other machines
     const log = openSync(engineLog, 'a');
     spawn('dockerd', [], { detached: true, stdio: ['ignore', log, log], cwd: '/' }).unref();
   }

@@ -6,7 +6,7 @@ import { Shell } from './shell.ts';
 /** Short runs, for continuous integration: `npm run acceptance -- --short`. */
 export const isShort: boolean = process.env['ACCEPTANCE_SHORT'] === 'true';
 
-/** The test of an acceptance case: `shell` starts programs as a user does, in a directory of the test's own. */
+/** Declares an acceptance test. `shell` starts programs as a user would, in a separate directory for each test. */
 export const test: TestAPI<{ shell: Shell }> = base.extend<{ shell: Shell }>({
   shell: async ({ signal, task }, use) => {
     const directory = process.env['ACCEPTANCE_DIRECTORY'];
@@ -22,7 +22,7 @@ export const test: TestAPI<{ shell: Shell }> = base.extend<{ shell: Shell }>({
 /** For a test that has no short form: short runs skip it. */
 export const longTest: ReturnType<typeof test.skipIf> = test.skipIf(isShort);
 
-/** Prints an observation that no promise depends on. */
+/** Prints an observation that does not affect the test result. */
 export function observe(observation: string): void {
   console.log(`  ${observation}`);
 }

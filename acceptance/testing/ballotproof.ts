@@ -4,13 +4,13 @@ import { type Program, type ProgramResult, projectDirectory, type Shell } from '
 
 const program = join(projectDirectory, 'bin', 'ballotproof.mjs');
 
-/** How the command ended. `results` is what `--json` printed; null: it printed no results. */
+/** The result of the command. `results` is the output of `--json`; null: it printed no results. */
 export type CommandResult = ProgramResult & Readonly<{ results: RunResults | null }>;
 
-/** The command while it runs. */
+/** The running command. */
 export type Controller = Omit<Program, 'ended'> & Readonly<{ ended: Promise<CommandResult> }>;
 
-/** Starts the command; it ends with the test at the latest. */
+/** Starts the command. It is stopped at the end of the test if it is still running. */
 export function startBallotproof(shell: Shell, arguments_: readonly string[]): Controller {
   const started = shell.start([process.execPath, program, ...arguments_]);
   const ended = started.ended.then((result) => ({ ...result, results: printedJson<RunResults>(result.stdout) }));
@@ -22,7 +22,7 @@ export function ballotproof(shell: Shell, arguments_: readonly string[]): Promis
   return startBallotproof(shell, arguments_).ended;
 }
 
-/** `run register` in the test's own store, with the results as JSON. */
+/** Runs `run register` in the test's store, with JSON output. */
 export function runRegister(shell: Shell, options: string, environment = 'process'): Promise<CommandResult> {
   return ballotproof(shell, registerArguments(shell, options, environment));
 }
@@ -33,7 +33,7 @@ export function registerArguments(shell: Shell, options: string, environment = '
   return ['run', 'register', '--environment', environment, ...options.split(' '), ...store];
 }
 
-/** What a command printed with `--json`, whose form the caller knows; null: it printed no JSON. */
+/** Parses the `--json` output of a command without validating it; null: it printed no JSON. */
 export function printedJson<Printed>(stdout: string): Printed | null {
   try {
     return JSON.parse(stdout) as Printed;
@@ -42,14 +42,14 @@ export function printedJson<Printed>(stdout: string): Printed | null {
   }
 }
 
-/** What a command printed with `--json`. @throws an error with what it wrote to stderr when it printed no JSON */
+/** Parses the `--json` output of a command. @throws Error with its stderr if it printed no JSON */
 export function expectJson<Printed>({ stdout, stderr, status }: ProgramResult): Printed {
   const printed = printedJson<Printed>(stdout);
   if (printed === null) throw new Error(`exit status ${status} without results: ${stderr}`);
   return printed;
 }
 
-/** The results of a run. @throws an error with what the command wrote to stderr when it printed none */
+/** The results of a run. @throws Error with the command's stderr if it printed none */
 export function expectResults(result: CommandResult): RunResults {
   return expectJson<RunResults>(result);
 }

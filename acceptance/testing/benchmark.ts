@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { observe } from './acceptance-test.ts';
 import { projectDirectory, type Shell } from './shell.ts';
 
-/** Runs a benchmark as `npm run bench -- NAME` does, and returns what it prints. */
+/** Runs a benchmark like `npm run bench -- NAME`, and returns its output. */
 export async function benchmark(shell: Shell, ...arguments_: readonly string[]): Promise<string> {
   const program = join(projectDirectory, 'bench', 'main.ts');
   const { status, stdout, stderr } = await shell.run([process.execPath, program, ...arguments_]);

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Far enough apart that `ballotproof` takes a signal for a second one, and not for an echo of the first. */
+/** Long enough that `ballotproof` treats each signal as a new one, not as a duplicate. */
 const signalEveryMs = 500;
 const signalsMax = 60;
 
 /**
- * Ends a process and all others of its group. `ballotproof` removes its cluster at the second SIGTERM, so that signals are
- * repeated; after 30 s SIGKILL follows.
+ * Stops a process and the rest of its group. SIGTERM is repeated, because `ballotproof` removes its cluster on the second one.
+ * SIGKILL follows after 30 s.
  */
 export async function endProcessGroup(pid: number): Promise<void> {
   for (let sent = 0; sent < signalsMax; sent += 1) {
@@ -16,7 +16,7 @@ export async function endProcessGroup(pid: number): Promise<void> {
   signalGroup(pid, 'SIGKILL');
 }
 
-/** False: no process of the group is left. */
+/** Returns false if the group has no processes left. */
 function signalGroup(pid: number, signal: NodeJS.Signals): boolean {
   try {
     return process.kill(-pid, signal);

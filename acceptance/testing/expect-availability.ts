@@ -8,7 +8,7 @@ const systems = ['5/3/3/4', '10/8/3/7', '10/6/5/8', '5/5/1/3', 'examples/grid-2x
 const pathsOfEach = 4;
 const withinMs = 120_000;
 
-/** Checks that each path makes progress with the number of dead nodes that it survives, and stops with one more. */
+/** Checks that each path makes progress with as many dead nodes as it tolerates, and stops with one more. */
 export async function expectAvailability(shell: Shell, environment: string): Promise<void> {
   for (const system of isShort ? systems.slice(0, 1) : systems) {
     const options = ['--environment', environment, '--seed', '7', '--store', shell.storeDirectory, '--json'];

@@ -4,7 +4,7 @@ import { isShort } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 
-/** Unsafe settings, and whether a coordinator that stops at two possible values prevents that both are chosen. */
+/** Unsafe settings. `stopPrevents`: two values are not chosen if a coordinator stops when it finds two possible values. */
 const settings = [
   { sizes: '4/2/2/4', stopPrevents: false },
   { sizes: '5/2/4/3', stopPrevents: false },
@@ -15,7 +15,7 @@ const settings = [
 const tries = 5;
 const withinMs = 60_000;
 
-/** Breaks unsafe settings on real nodes, several times each, and checks that each run is convicted. */
+/** Breaks unsafe settings on real nodes, several times each, and checks that every run detects the violation. */
 export async function expectCounterexamples(shell: Shell, environment: string): Promise<void> {
   for (const { sizes, stopPrevents } of isShort ? settings.slice(0, 1) : settings) {
     for (const onBrokenPick of ['choose', 'stop'] as const) {
@@ -28,7 +28,7 @@ export async function expectCounterexamples(shell: Shell, environment: string): 
   }
 }
 
-/** The unsafe quorums are convicted by `judges`, and the nearest safe ones are valid. */
+/** Checks that `judges` report a violation for the unsafe quorums, and that the nearest safe ones are valid. */
 async function expectConviction(shell: Shell, command: readonly string[], judges: readonly string[]): Promise<void> {
   const broken = await ballotproof(shell, [...command, '--store', shell.storeDirectory]);
   const [result] = expectJson<{ results: readonly BreakResult[] }>(broken).results;

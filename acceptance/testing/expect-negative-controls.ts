@@ -3,7 +3,7 @@ import { isShort } from './acceptance-test.ts';
 import { type CommandResult, expectResults, runRegister } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 
-/** Checks that local reads under partitions, and nodes that forget, are convicted with the evidence named. */
+/** Checks that local reads under partitions and nodes that lose their state are caught, and that the report names the evidence. */
 export async function expectNegativeControls(shell: Shell, environment: string): Promise<void> {
   const timeLimit = isShort ? 20 : 40;
   const localReads = `--reads local --nemesis partition --time-limit ${timeLimit} --seed 7`;
@@ -18,7 +18,7 @@ export async function expectNegativeControls(shell: Shell, environment: string):
   expectConviction(await runRegister(shell, amnesia, environment));
 }
 
-/** Returns the sentences that convict. */
+/** Returns the messages of the violations. */
 function expectConviction(result: CommandResult): string {
   const { verdict, sentence, findings } = expectResults(result);
   expect.soft([verdict, result.status], sentence).toEqual(['invalid', 1]);

@@ -6,7 +6,7 @@ import type { Shell } from './shell.ts';
 
 const convictedMin = 15;
 
-/** Plays the schedule of each mutant to real nodes, and checks that it convicts them and acquits the correct node. */
+/** Plays the schedule of each mutant on real nodes, and checks that the mutant is caught and the correct node passes. */
 export async function expectPlayedMutants(shell: Shell, environment: string): Promise<void> {
   const some = isShort ? ['--only', 'no-k2a,recovery-too-small'] : [];
   const options = ['--environment', environment, ...some, '--tries', '5', '--store', shell.storeDirectory, '--json'];

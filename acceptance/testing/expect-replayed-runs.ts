@@ -3,7 +3,7 @@ import { isShort } from './acceptance-test.ts';
 import { ballotproof, expectResults, runRegister } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 
-/** Checks that the recorded inputs of each node make it do the same again, bit for bit. */
+/** Checks that replaying the recorded inputs of each node reproduces its behavior bit for bit. */
 export async function expectReplayedRuns(shell: Shell, environment: string): Promise<void> {
   for (let seed = 1; seed <= (isShort ? 2 : 10); seed += 1) {
     const torture = `--nodes 3 --nemesis kill,pause,partition --nemesis-interval 3 --time-limit 10 --seed ${seed}`;

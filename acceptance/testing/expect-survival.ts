@@ -5,7 +5,7 @@ import type { Shell } from './shell.ts';
 
 export type SafeSetting = Readonly<{ options: string; hasFastRounds: boolean; okMin: number }>;
 
-/** Five safe settings, with the operations that have to succeed in a minute. */
+/** Five safe settings, each with the number of operations that must succeed in a minute. */
 export const safeSettings: readonly SafeSetting[] = [
   {
     options: '--nodes 5 --protocol fast-flexible --phase1 3 --classic 3 --fast 4',

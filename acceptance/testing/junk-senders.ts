@@ -8,23 +8,23 @@ const everyMs = 10;
 
 type Sender = (socket: Socket) => void;
 
-/** What nobody should send, one kind each; most leave the connection open and say nothing more. */
+/** One sender for each kind of invalid data. Most leave the connection open and send nothing more. */
 const senders: readonly Sender[] = [
   (socket) => void socket.write(randomBytes(randomInt(1, 64 * 1024))),
-  // the head of a frame of 4 GB, and as much of it as is taken
+  // the header of a 4 GB frame, and as much of its payload as the node accepts
   (socket) => void socket.write(Buffer.concat([Buffer.from([255, 255, 255, 255]), randomBytes(256 * 1024)])),
-  // half of a frame that is small enough to be permitted
+  // half of a frame within the size limit
   (socket) => void socket.write(Buffer.concat([Buffer.from([0, 2, 0, 0]), Buffer.alloc(64 * 1024, 'x')])),
   (socket) => void socket.write(encodeFrame({ kind: 'hello', version: 999 })),
   (socket) =>
     void socket.write(encodeFrame({ kind: 'hello', role: 'peer', version: 999, from: 'n2', to: 'n1', incarnation: 1 })),
-  // a client in good order that talks nonsense from then on
+  // a valid client hello, followed by an invalid request
   (socket) => {
     socket.write(encodeFrame({ kind: 'hello', version: clientProtocolVersion }));
     socket.write(encodeFrame({ kind: 'request', id: -1, client: {}, sequence: 'x', operation: [] }));
   },
   (socket) => void socket.write(`GET /${'x'.repeat(100_000)} HTTP/1.1\r\nx: ${'y'.repeat(100_000)}`),
-  () => {}, // half-open: never says a word
+  () => {}, // half-open: sends nothing
 ];
 
 /** Sends junk of all kinds to `ports` until it is disposed. `sent` counts connections. */
@@ -42,7 +42,7 @@ export class JunkSenders implements Disposable {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** One connection after the other, whatever becomes of it; the oldest of many goes, so that this process stays bounded as well. */
+  /** Keeps opening connections, even if they fail. Above the limit it closes the oldest, to bound the memory of this process too. */
   #send(port: number): void {
     if (this.#isOver) return;
     const socket = connect({ host: '127.0.0.1', port });

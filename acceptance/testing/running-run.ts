@@ -7,10 +7,10 @@ import type { Shell } from './shell.ts';
 
 const startTimeoutMs = 30_000;
 
-/** A run that was started and is under way: its controller and its directory. */
+/** An active run: its controller and its directory. */
 export type RunningRun = Readonly<{ controller: Controller; directory: string }>;
 
-/** Starts a run with a seed that no other run of the shell has, and waits until it has put `opsMin` lines on file. */
+/** Starts a run with a seed that is unique in this shell, and waits until it has written `opsMin` lines. */
 export async function startRun(shell: Shell, options: string, seed: number, opsMin: number): Promise<RunningRun> {
   const controller = startBallotproof(shell, registerArguments(shell, `${options} --seed ${seed}`));
   let directory: string | null = null;
@@ -25,7 +25,7 @@ export async function startRun(shell: Shell, options: string, seed: number, opsM
   return { controller, directory };
 }
 
-/** The whole lines of a file that may end in the middle of one; none when there is no such file. */
+/** The complete lines of a file whose last line may be partial; empty if the file does not exist. */
 export function linesOf(path: string): string[] {
   try {
     return readFileSync(path, 'utf8').split('\n').slice(0, -1);
@@ -34,7 +34,7 @@ export function linesOf(path: string): string[] {
   }
 }
 
-/** The history of a run as far as it is on file; the recorder wrote it. */
+/** The history that the run's recorder has written so far. */
 export function historyOf({ directory }: RunningRun): Op[] {
   return linesOf(join(directory, 'history.jsonl')).map((line) => JSON.parse(line) as Op);
 }
@@ -50,7 +50,7 @@ function linesOfCommand(pid: string): string[] {
   try {
     return readFileSync(join('/proc', pid, 'cmdline'), 'utf8').split('\0');
   } catch {
-    return []; // it ended meanwhile
+    return []; // the process has exited
   }
 }
 

@@ -16,7 +16,7 @@ function newShell(signal: AbortSignal): Readonly<{ shell: Shell; directory: stri
   return { shell: new Shell({ directory, runningDirectory, signal }), directory, runningDirectory };
 }
 
-/** Ends with status 7 at the second SIGTERM, and shows by a file that it runs. */
+/** A program that creates a file once it runs, and exits with status 7 on the second SIGTERM. */
 const stubborn = (ready: string): string => `
 let signals = 0;
 process.on('SIGTERM', () => { signals += 1; if (signals === 2) process.exit(7); });

@@ -6,7 +6,7 @@ import { endProcessGroup } from './end-process-group.ts';
 /** The directory of package.json. */
 export const projectDirectory: string = join(import.meta.dirname, '..', '..');
 
-/** How a program ended, and how long it took. `status` undefined: a signal ended it, or it could not be started. */
+/** The result and duration of a program. `status` is undefined if a signal ended it or it could not be started. */
 export type ProgramResult = Readonly<{
   status: number | undefined;
   stdout: string;
@@ -14,7 +14,7 @@ export type ProgramResult = Readonly<{
   durationMs: number;
 }>;
 
-/** A program while it runs. */
+/** A running program. */
 export type Program = Readonly<{
   pid: number | undefined;
   kill(signal: NodeJS.Signals): void;
@@ -25,11 +25,11 @@ export type Program = Readonly<{
 export type ProgramPlace = Readonly<{ cwd?: string; env?: Readonly<Record<string, string | undefined>> }>;
 
 export type ShellOptions = Readonly<{
-  /** For the files of one test. */
+  /** The directory for the files of one test. */
   directory: string;
-  /** Holds a file per running program, named after its process id, so that a killed test leaves a trace of it. */
+  /** Holds one file per running program, named after its pid, so that the programs of a killed test can be found. */
   runningDirectory: string;
-  /** Ends every program. */
+  /** Aborting it stops every program. */
   signal: AbortSignal;
 }>;
 
@@ -51,14 +51,14 @@ export class Shell implements AsyncDisposable {
     return join(this.directory, 'store');
   }
 
-  /** @throws the reason of the signal when it has aborted */
+  /** @throws the signal's reason if it was aborted */
   start(
     [file = '', ...arguments_]: readonly string[],
     { cwd = projectDirectory, env = {} }: ProgramPlace = {},
   ): Program {
     this.signal.throwIfAborted();
     console.log(`  $ ${file === process.execPath ? 'node' : file} ${arguments_.join(' ')}`);
-    // In a process group of its own it can be ended together with the programs that it starts.
+    // A separate process group lets us stop the program together with its children.
     const child = execa(file, arguments_, { cwd, env, reject: false, stdin: 'ignore', detached: true, cleanup: false });
     const { pid } = child;
     if (pid !== undefined) this.#noteStart(pid);

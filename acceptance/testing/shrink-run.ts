@@ -3,13 +3,13 @@ import { ballotproof, printedJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 
 const operationsMax = 12;
-/** Of faults and message rules together. */
+/** The limit for faults and message rules together. */
 const faultsMax = 6;
 
-/** What `shrink` came to: whether that is small enough for a person, in words, and how long it took. */
+/** The result of `shrink`: whether the scenario is small enough to read, a description of it, and the duration. */
 export type ShrunkRun = Readonly<{ isSmall: boolean; words: string; durationMs: number }>;
 
-/** Shrinks what `arguments_` say, as a user would. */
+/** Runs `shrink` with `arguments_`, as a user would. */
 export async function shrinkRun(shell: Shell, ...arguments_: readonly string[]): Promise<ShrunkRun> {
   const store = ['--store', shell.storeDirectory, '--json'];
   const { status, stdout, stderr, durationMs } = await ballotproof(shell, ['shrink', ...arguments_, ...store]);

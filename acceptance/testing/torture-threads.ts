@@ -18,7 +18,7 @@ export class TortureThreads implements AsyncDisposable {
     this.#signal = signal;
   }
 
-  /** Runs every seed of a range; in parts, in their order. */
+  /** Splits a range of seeds into parts and runs them. The results are in seed order. */
   torture(range: SeedRange): Promise<readonly SeedRangeResult[]> {
     const parts: SeedRange[] = [];
     for (let from = range.from; from <= range.through; from += seedsPerTask) {
@@ -27,7 +27,7 @@ export class TortureThreads implements AsyncDisposable {
     return Promise.all(parts.map((part): Promise<SeedRangeResult> => this.#run('tortureSeeds', part)));
   }
 
-  /** The first seed at which a mutant is convicted; null: no seed convicts it. */
+  /** The first seed that catches a mutant; null: none does. */
   convict(mutant: string): Promise<Conviction> {
     return this.#run('convictMutant', { name: mutant, seedsMax: mutantSeedsMax });
   }
@@ -41,7 +41,7 @@ export class TortureThreads implements AsyncDisposable {
   }
 }
 
-/** Checks that every mutant of these rows of docs/protocol-bugs.md is convicted. */
+/** Checks that every mutant in these rows of docs/protocol-bugs.md is caught. */
 export async function expectConvictions(threads: TortureThreads, rows: readonly number[]): Promise<void> {
   const wanted = [...mutants.values()].filter(({ number }) => rows.includes(number));
   expect.soft(new Set(wanted.map(({ number }) => number)), 'rows with a mutant').toEqual(new Set(rows));

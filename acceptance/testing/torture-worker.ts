@@ -6,7 +6,7 @@ import { convictingJudges, drawScenario, type Protocol, runScenario } from '#sim
 /** Seeds `from` to `through` of one setting. */
 export type SeedRange = Readonly<{ protocol: Protocol; from: number; through: number; faults: 'all' | 'none' }>;
 
-/** What a range of seeds showed, added up. */
+/** The totals for a range of seeds. */
 export type SeedRangeResult = Readonly<{
   seeds: number;
   violations: readonly Readonly<{ seed: number; setting: string; judge: string; message: string }>[];
@@ -15,7 +15,7 @@ export type SeedRangeResult = Readonly<{
   settings: readonly string[];
 }>;
 
-/** Which seed convicted a mutant, and by which judge; null: none up to `seedsMax`. */
+/** The seed and the judge that caught a mutant; null: no seed up to `seedsMax` did. */
 export type Conviction = Readonly<{ seed: number; judge: string }> | null;
 
 /** Runs the scenario of every seed of a range. Called in a thread of a pool. */
@@ -37,8 +37,8 @@ export function tortureSeeds({ protocol, from, through, faults }: SeedRange): Se
 }
 
 /**
- * The first seed at which a mutant is convicted, with the assertions of the nodes switched off. A broken node may also
- * stall or stop; only the word of an oracle, or of the checker on the clients' history, counts.
+ * The first seed that catches a mutant, with the assertions of the nodes switched off. A broken node may also stall or stop, but
+ * only violations from an oracle or the history checker count.
  */
 export function convictMutant({ name, seedsMax }: Readonly<{ name: string; seedsMax: number }>): Conviction {
   const mutant = mutants.get(name);

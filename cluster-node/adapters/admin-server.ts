@@ -16,7 +16,7 @@ export type AdministeredNode = Readonly<{
   status(): NodeStatus;
   digest(): StateDigest;
   /**
-   * Handles a request for a round. Returns the reason if it is refused, else null. If it is absent, the port refuses such
+   * Handles a request for a round. Returns the reason for a refusal, else null. Without this function, the port refuses all such
    * requests.
    */
   steer?: (event: RoundsEvent) => string | null;
@@ -49,7 +49,7 @@ export function adminServer(node: AdministeredNode): Server {
   const onQuorums = async (request: IncomingMessage): Promise<Answer> => {
     const file = await bodyOf(request, quorumsBytesMax);
     if (file === null) return { status: 400, body: { error: `a quorum file has at most ${quorumsBytesMax} bytes` } };
-    limit.introduced(request.socket); // the outcome may take longer than the deadline of strangers
+    limit.introduced(request.socket); // the outcome may take longer than the deadline for unidentified connections
     const result = await node.changeQuorums(file);
     if (result.kind === 'changed') return { status: 200, body: { number: result.number } };
     return { status: result.kind === 'refused' ? 400 : 503, body: { error: result.reason } };

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { replaceFile, syncDirectory } from './durable-files.ts';
 
-/** The node does nothing else meanwhile, and the default quality would stall it for longer than an election timeout. */
+/** Compression blocks the node, and the default quality would take longer than an election timeout. */
 const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 
 /** The earlier parts of a file, numbered and compressed, in `<file>.archive/`. Only the audit of a run reads them. */
@@ -23,7 +23,7 @@ export class Archive {
     return [...new Set(numbers)].sort((one, other) => one - other);
   }
 
-  /** Null: the part is damaged. */
+  /** Returns null if the part is damaged. */
   read(number: number): Buffer | null {
     const path = this.#pathOf(number);
     if (existsSync(path)) return readFileSync(path);

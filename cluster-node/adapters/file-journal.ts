@@ -18,9 +18,9 @@ import { replaceFile, syncDirectory } from './durable-files.ts';
 const appending = constants.O_APPEND | constants.O_CREAT | constants.O_RDWR;
 
 /**
- * A journal in one file. Each append is on disk before `done` is called, unless a mutant never syncs: the file is opened so that a write
- * ends when it is synced, which takes one step instead of two. `done` is called after the messages that arrived meanwhile have been read, so
- * that the next append holds the records of all of them.
+ * A journal in one file. Each append is on disk before `done` is called, except with a mutant that never syncs. The file is opened
+ * for synchronous writes, which takes one step instead of two. `done` is called only after the node has read the messages that
+ * arrived in the meantime, so that the next append holds the records of all of them.
  */
 export class FileJournal implements JournalStorage {
   /** The content of the file when it was opened, without a torn tail. */
@@ -81,7 +81,7 @@ export class FileJournal implements JournalStorage {
   }
 }
 
-/** The whole file. `readFileSync` refuses 2 GiB and more, and a node that cannot read its journal never returns. */
+/** Reads the whole file. `readFileSync` refuses 2 GiB and more, and a node that cannot read its journal can never restart. */
 function contentOf(descriptor: number): Buffer {
   const bytes = Buffer.allocUnsafe(fstatSync(descriptor).size);
   for (let at = 0; at < bytes.length; ) {

@@ -10,7 +10,7 @@ const flushEveryMs = 50;
 const flushAtBytes = 256 * 1024;
 /** The maximum size of a file. Batches beyond it are not recorded and cannot be replayed. */
 const sizeBytesMax = 512 * 1024 * 1024;
-/** The size that the files of earlier incarnations may have together, so that a run for hours does not fill the disk. */
+/** The maximum total size of the files of earlier incarnations, so that a long run does not fill the disk. */
 export const earlierBytesMax: number = 64 * 1024 * 1024;
 
 /**
@@ -38,7 +38,7 @@ export class InputFile implements InputLog {
     this.#timer.unref();
   }
 
-  /** Adds a frame whose messages are about to be delivered, at least the first one. */
+  /** Adds a frame. At least its first message is about to be delivered. */
   arrived(bundle: PeerBundle): void {
     if (!this.#isClosed) this.#arrived.arrived(bundle);
   }
@@ -75,7 +75,7 @@ export class InputFile implements InputLog {
   }
 }
 
-/** Each incarnation is replayed from its own inputs and the journal, so later ones do not need those of the oldest. */
+/** Each incarnation is replayed from its own inputs and the journal, so removing the oldest files does not affect later ones. */
 function removeOldest(directory: string): void {
   const newestFirst = readdirSync(directory).sort((one, other) => Number(other) - Number(one));
   let sizeBytes = 0;

@@ -4,7 +4,7 @@ import { messagesPerFrameMax, peerFrameBytesMax } from './peer-protocol.ts';
 /** A frame as JSON, and how many messages it has. */
 export type PeerFrame = Readonly<{ json: string; messages: number }>;
 
-/** The share of a frame that is used, because a character has up to three bytes. */
+/** Only part of a frame is used, because a character takes up to three bytes. */
 const lengthMax = peerFrameBytesMax / 4;
 
 /** Splits messages into as few frames as the peer's size limit allows. An oversized message is sent in a separate frame. */

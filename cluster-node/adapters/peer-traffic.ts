@@ -8,7 +8,7 @@ export class PeerTraffic {
     return { ...this.#counts };
   }
 
-  /** Counts a frame of `bytes` bytes with `messages` messages, which was sent. */
+  /** Counts a sent frame of `bytes` bytes with `messages` messages. */
   sent(messages: number, bytes: number): void {
     this.#counts.sentMessages += messages;
     this.#counts.sentBytes += bytes;

@@ -14,7 +14,7 @@ export class TraceFile {
   readonly #incarnation: number;
   readonly #timer: NodeJS.Timeout;
   #descriptor: number;
-  /** The number of the open file in the archive, until a new file could be opened. */
+  /** The archive number of the open file, kept until a new file has been opened. */
   #part: number | null = null;
   #lines: string[] = [];
 
@@ -34,7 +34,7 @@ export class TraceFile {
     this.#lines.push(
       JSON.stringify({ ...event, atNs: Number(process.hrtime.bigint()), incarnation: this.#incarnation }),
     );
-    // Rounds are rare, and the audit needs them to know the leader that a kill has hit.
+    // Rounds are rare, and the audit needs them to identify the leader that was killed.
     if (this.#lines.length >= flushAtLines || event.kind === 'round') this.flush();
   }
 

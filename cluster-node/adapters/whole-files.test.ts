@@ -21,7 +21,7 @@ beforeEach(() => {
 const large = 'x'.repeat(50_000);
 
 describe('a journal with snapshots', () => {
-  /** One life of a node that forgets each decision at once. Returns what it appended. */
+  /** Runs one incarnation of a node that forgets each decision immediately. Returns the appended data. */
   async function live(decisions: number): Promise<Buffer> {
     const file = new FileJournal(path);
     let instance = file.found.frames;

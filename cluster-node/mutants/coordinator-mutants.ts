@@ -35,7 +35,7 @@ export const coordinatorMutants: readonly Mutant[] = [
     system: sizes(3, 3, 1, 2),
     rules: broken({
       recoveryRound: (round) => withStep(round, 1),
-      // otherwise it would not even wait for reports
+      // otherwise the coordinator would not wait for reports at all
       decide: (reports, round, from, rounds) =>
         paxosRules.decide(reports, round === from ? withStep(round, 2) : round, from, rounds),
       mayVote: (round, promised, vote) => round >= promised && (vote === null || vote.round <= round),

@@ -74,8 +74,7 @@ export const pickingMutants: readonly Mutant[] = [
 const free: Pick = { kind: 'free', case: 'K1', candidates: [] };
 
 /**
- * Rules whose coordinators wait for as many reports as the correct ones, and then pick a value in another way. `pick`: the correct
- * one.
+ * Rules whose coordinators wait for the correct number of reports, but then pick the value differently. `pick` is the correct pick.
  */
 function picks(wrongly: (reports: Reports, rounds: Rounds, pick: Pick) => Pick): Rules {
   return broken({

@@ -11,7 +11,7 @@ import type { Step } from './step.ts';
 import { noOp, type Value, type Vote } from './value.ts';
 
 /**
- * An acceptor in plain data. `open`: the fast round in which it votes for proposals, with the instance of each value.
+ * An acceptor as plain data. `open`: the fast round in which it votes for proposals, with the instance of each value.
  */
 export type AcceptorDescription = Readonly<{
   promised: Round;
@@ -211,7 +211,7 @@ export class Acceptor {
     this.#castVote(instance, { round, value }, tell, step);
   }
 
-  /** The nodes from whose votes it recovers a collision of the fast round `round`; null: it does not. */
+  /** The nodes whose votes it uses to recover a collision of the fast round `round`; null: it does not recover them. */
   reportersFor(round: Round): NodeSet | null {
     const open = this.#openNow();
     return open?.round === round ? (open.reporters ?? null) : null;

@@ -5,7 +5,7 @@ import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
 
 const entriesPerAnswer = 256;
-/** An answer ends with the value that exceeds this number of characters, so that it fits into a frame for any values. */
+/** An answer ends after the first value that takes it past this many characters, so that it always fits into a frame. */
 const lengthPerAnswer = 5 * 1024 * 1024;
 
 /** Fetches decisions that this node missed, and answers the same request of other nodes. protocol.md 4.5. */
@@ -27,12 +27,12 @@ export class CatchUp {
     this.#learner = learner;
   }
 
-  /** The complete state, for comparisons at the same time. */
+  /** The complete state, for comparing replicas at the same clock time. */
   describe(): unknown {
     return [this.#leaderChosenThrough, this.#askedFrom];
   }
 
-  /** Asks `peer` for the missing decisions, at most once per heartbeat from the same instance on. */
+  /** Asks `peer` for the missing decisions. The same request is sent at most once per heartbeat. */
   ask(peer: number, step: Step): void {
     const from = this.#learner.chosenThrough + 1;
     if (this.#askedFrom === from && step.nowMs - this.#askedAtMs < step.pace.heartbeatMs) return;

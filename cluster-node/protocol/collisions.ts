@@ -14,9 +14,9 @@ import type { Step } from './step.ts';
 import type { Vote } from './value.ts';
 
 /**
- * Detects the collisions of a coordinator's open fast round, and collects the reports with which each is recovered in
- * a later step of the same round. A recovery with enough reports is returned, so that the coordinator picks a value,
- * and is forgotten here. protocol.md 4.4.
+ * Detects the collisions of a coordinator's open fast round, and collects the reports needed to recover each in a later step of the
+ * same round. Once a recovery has enough reports, it is removed and returned, so that the coordinator picks a value.
+ * protocol.md 4.4.
  */
 export class Collisions {
   readonly #configuration: ReplicaConfiguration;
@@ -61,7 +61,7 @@ export class Collisions {
       : null;
   }
 
-  /** Starts the recovery of `instance` if its commands have the missing votes in other instances. */
+  /** Starts the recovery of `instance` if the votes that its commands lack went to other instances. */
   recoverIfStranded(instance: number, round: Round, survivors: NodeSet, step: Step): Recovery | null {
     if (this.#recoveries.has(instance) || !this.#rivals.isStranded(instance, round, survivors)) return null;
     return this.#recover(instance, round, { certain: true, survivors }, step);
@@ -131,7 +131,7 @@ export class Collisions {
     this.#watchedSinceMs.clear();
   }
 
-  /** The awaited nodes, if some are down. */
+  /** The nodes to wait for while some are down. */
   survivors(answering: NodeSet): NodeSet | null {
     const { nodes } = this.#rounds;
     const awaited = this.#rules.awaited(answering, nodes);

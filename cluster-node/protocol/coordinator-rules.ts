@@ -16,13 +16,13 @@ type Phase2a = MessageOf<'phase2a'>;
  * protocol.md 2.1, 2.3, 4.2 to 4.4, 4.9.
  */
 export type CoordinatorRules = Readonly<{
-  /** A round that the next one of a restarted coordinator has to exceed, given a round from its journal. */
+  /** Given a round from the journal, the round that a restarted coordinator's next round has to exceed. */
   rememberedRound(recorded: Round): Round;
   /** The first instance that phase 1 covers. */
   asksFrom(chosenThrough: number, highestChosen: number): number;
   /** Does a 1b of round `reported` count for the round `begun`? */
   countsReport(reported: Round, begun: Round): boolean;
-  /** The acceptor for which a report from `sender` counts, when `counted` have reported. */
+  /** The acceptor that a report from `sender` is credited to. `counted`: the acceptors that have already reported. */
   reporter(sender: number, counted: NodeSet, nodes: number): number;
   /** Does a report count while `missing` of its parts have not arrived? */
   isComplete(missing: number): boolean;
@@ -58,8 +58,8 @@ export type CoordinatorRules = Readonly<{
   /** The n of the next round, above those of `seen` and with the quorums of `setting`. */
   nextNumber(seen: readonly Round[], setting: number): number;
   /**
-   * The last instance in which a command counts that makes older quorums obsolete. Everything up to `chosenThrough` is known, and some
-   * later instances up to `highestChosen`.
+   * The last instance in which a command can make older quorums obsolete. The node knows all values up to `chosenThrough`, and some
+   * later ones up to `highestChosen`.
    */
   settledThrough(chosenThrough: number, highestChosen: number): number;
   /**

@@ -28,8 +28,8 @@ import { noOp, type Value } from './value.ts';
 export type CoordinatorMode = 'idle' | 'asking' | 'classic' | 'draining' | 'fast';
 
 /**
- * A coordinator in plain data. `next`: the instance of the next command, once it leads; `recovers`: the collisions that
- * it recovers.
+ * A coordinator as plain data. `next`: the instance of the next command, once it leads; `recovers`: the collisions that it is
+ * recovering.
  */
 export type CoordinatorDescription = Readonly<{
   mode: CoordinatorMode;
@@ -248,8 +248,8 @@ export class Coordinator {
   }
 
   /**
-   * Tells all other nodes about a decision that this node counted. Returns false if this node does not lead the round
-   * of the decision.
+   * Announces a decision that this node counted to all other nodes. Returns false if this node does not lead the round of the
+   * decision.
    */
   announce(instance: number, value: Value, round: Round, step: Step): boolean {
     if (!this.leads || withStep(round, 0) !== this.#round) return false;
@@ -263,8 +263,7 @@ export class Coordinator {
   }
 
   /**
-   * Stops the work on a decided instance, and proposes the values that lost there again. `isExecuted`: tells which commands are
-   * executed.
+   * Stops the work on a decided instance, and proposes its losing values again. `isExecuted`: whether a command has been executed.
    */
   onChosen(
     instance: number,
@@ -307,7 +306,7 @@ export class Coordinator {
     this.#considerFast(step);
   }
 
-  /** True once too few nodes for a decision have answered for an election timeout. */
+  /** True once an election timeout has passed without answers from enough nodes for a decision. */
   isCutOff(step: Step): boolean {
     return this.leads && this.#heartbeats.isCutOff(this.#family, this.#mode === 'fast', step);
   }

@@ -54,7 +54,7 @@ describe('a pick', () => {
   });
 });
 
-/** Quorum sizes (N, L, R, F), with votes of one fast round that tell safe from unsafe quorums. */
+/** Quorum sizes (N, L, R, F), with votes of one fast round that distinguish safe from unsafe quorums. */
 describe('with quorum sizes', () => {
   test('3,3,3,3: all reported, with two values, so nothing was chosen', () => {
     const seen = reports(vote(x), vote(y), null);

@@ -76,7 +76,7 @@ export class Decisions {
     for (const to of this.#configuration.names.keys()) this.sendIfChosen(to, decision.instance, step);
   }
 
-  /** Handles decisions that another node reported; `source` says how it knows them. */
+  /** Handles decisions that another node reported. `source`: how that node learned them. */
   onReported(entries: readonly ChosenEntry[], source: DecisionSource, step: Step): void {
     const { acceptor, learner } = this.#roles;
     const believed = learner.believed(entries, (instance) => acceptor.voteIn(instance));

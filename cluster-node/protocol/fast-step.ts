@@ -29,7 +29,7 @@ export class FastStep {
   #from = 0;
   #reporters: Pick<MessageOf<'any'>, 'reporters'> = {};
 
-  /** `proposals`: the open 2a; an instance with one needs no recovery. */
+  /** `proposals`: the pending 2a messages. An instance that has one needs no recovery. */
   constructor(
     configuration: ReplicaConfiguration,
     rules: Rules,
@@ -82,8 +82,8 @@ export class FastStep {
   }
 
   /**
-   * While nodes are down, starts the recovery of the instances around a vote that cannot be decided any more. One acceptor that
-   * skips an instance would otherwise stop the log until a timeout. Returns the recoveries that have enough reports.
+   * While nodes are down, starts the recovery of instances near a vote if they can no longer be decided. Otherwise one acceptor
+   * that skips an instance would block the log until a timeout. Returns the recoveries that have enough reports.
    */
   recoverAround(voted: number, answering: NodeSet, step: Step): readonly Recovery[] {
     const survivors = this.#collisions.survivors(answering);

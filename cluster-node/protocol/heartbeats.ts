@@ -58,9 +58,9 @@ export class Heartbeats {
   }
 
   /**
-   * True once too few nodes for these quorums have answered for an election timeout. `isFast`: a fast round is open. It needs a fast
-   * quorum, a phase-1 quorum to change to a classic round, or enough nodes to recover every instance. A leader that has none of
-   * them must step down: the nodes that hear it follow it, and another candidate that reaches more nodes may need them.
+   * True once an election timeout has passed without enough answers for these quorums. `isFast`: a fast round is open. The leader
+   * then needs a fast quorum, a phase-1 quorum to change to a classic round, or enough nodes to recover every instance. Without any
+   * of these it must step down: its heartbeats keep followers from joining a candidate that reaches more nodes.
    */
   isCutOff(quorums: QuorumFamily, isFast: boolean, step: Step): boolean {
     const keepsFastRound = (answering: NodeSet): boolean =>

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { InstanceMap } from './instance-map.ts';
 
-/** Mostly close together, sometimes far apart. */
+/** Instances that are mostly close together, and sometimes far apart. */
 const instances = fc.oneof(
   { weight: 9, arbitrary: fc.integer({ min: 1, max: 600 }) },
   { arbitrary: fc.maxSafeNat(), weight: 1 },

@@ -130,7 +130,7 @@ export class Leadership {
       this.arm(step);
       return false;
     }
-    // a candidate gives up when it hears from a leader
+    // a candidate gives up when it receives a leader's heartbeat
     if (round > this.#coordinator.round || this.#coordinator.mode === 'asking') this.#coordinator.stepDown(step);
     this.#followed = from;
     this.#heardAtMs = step.nowMs;
@@ -197,7 +197,7 @@ export class Leadership {
   }
 }
 
-/** A broken node may send any number: the rounds of a setting must not run out. */
+/** A broken node may send any round number, which must not use up the rounds of a setting. */
 function hasNumbersLeft(round: Round): boolean {
   return roundNumber(round) % roundsPerSetting < roundsPerSetting / 2;
 }

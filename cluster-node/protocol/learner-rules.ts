@@ -15,7 +15,7 @@ export type Ballot = Readonly<{ instance: number; round: Round; value: Value }>;
 export type LearnerRules = Readonly<{
   /** The key of a vote: votes of an instance with equal keys are counted together. */
   tallyKey(round: Round, value: Value): string;
-  /** The acceptor for which a vote from `sender` counts, when the votes of `counted` are counted already. */
+  /** The acceptor that a vote from `sender` is credited to. `counted`: the acceptors whose votes are already counted. */
   voter(sender: number, counted: NodeSet, nodes: number): number;
   /**
    * The ballot to count for a vote that an acceptor reports to a new leader; null: none. The acceptor has the vote on disk,
@@ -36,7 +36,7 @@ export type LearnerRules = Readonly<{
    */
   executes(wallMs: number, lastWallMs: number): boolean;
   /**
-   * The outcome that a home node tells its client when the command `value` is chosen, before it is executed; null: the client waits.
+   * The outcome that a home node sends to its client when `value` is chosen but not yet executed; null: the client waits.
    */
   outcomeWhenChosen(value: Value): CommandOutcome | null;
   /** The key under which an executed command of a client is looked up. `acknowledged` may differ between attempts. */

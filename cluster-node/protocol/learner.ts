@@ -17,7 +17,7 @@ export type Decision = Readonly<{ instance: number; round: Round; value: Value; 
 /** The result of `learn`: the value is new, was known, or contradicts the known one. */
 export type Learned = 'new' | 'known' | 'contradiction';
 
-/** A learner in plain data. `tallies`: by instance, and there by the key of the votes. */
+/** A learner as plain data. `tallies` are grouped by instance, then by vote key. */
 export type LearnerDescription = Readonly<{
   chosen: readonly ChosenEntry[];
   tallies: readonly (readonly [number, readonly (readonly [string, Tally])[]])[];
@@ -193,7 +193,7 @@ export class Learner {
     return { instance, value };
   }
 
-  /** The known values from instance `from` on: at most `entriesMax`, up to the one that exceeds `lengthMax` characters in all. */
+  /** The known values from instance `from` on. Stops after `entriesMax` values, or once their total length exceeds `lengthMax`. */
   chosenFrom(from: number, entriesMax: number, lengthMax: number = Number.POSITIVE_INFINITY): readonly ChosenEntry[] {
     const entries: ChosenEntry[] = [];
     let length = 0;

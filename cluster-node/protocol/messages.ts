@@ -54,7 +54,7 @@ export type Message =
   | Readonly<{ kind: 'heartbeat'; round: Round; next: number; chosenThrough: number; settled?: number }>
   /** `recorded`: the sender has the chosen values up to this instance on disk. */
   | Readonly<{ kind: 'heartbeat-ack'; round: Round; chosenThrough: number; recorded?: number }>
-  /** A home node asks the leader up to which instance it must apply commands before it may answer a read. */
+  /** A home node asks the leader for a read index: the last instance that it must apply before it may answer a read. */
   | Readonly<{ kind: 'read-request'; id: number }>
   | Readonly<{ kind: 'read-index'; id: number; instance: number }>
   /**

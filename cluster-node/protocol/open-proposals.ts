@@ -9,7 +9,7 @@ import { noOp, type Value } from './value.ts';
 /** A 2a with a value, while its instance is undecided. */
 type Proposal = { readonly round: Round; readonly value: Value; sentAtMs: number };
 
-/** The 2a messages with a value that a coordinator has sent, each until its instance is decided. protocol.md 4.2. */
+/** The 2a messages with a value that a coordinator has sent. Each is kept until its instance is decided. protocol.md 4.2. */
 export class OpenProposals {
   readonly #nodes: number;
   readonly #learner: Learner;

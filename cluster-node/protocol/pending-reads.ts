@@ -10,8 +10,8 @@ const pendingMax = 10_000;
 type PendingRead = { readonly value: Value | null; readonly known: number; askedAtMs: number; instance: number | null };
 
 /**
- * The requests of this node for a read index: the instance up to which it has to apply before it may answer a read from
- * its own state.
+ * This node's requests for a read index. The node must apply all instances up to that index before it may answer a read from its
+ * own state.
  */
 export class PendingReads {
   readonly #reads = new Map<number, PendingRead>();
@@ -37,7 +37,7 @@ export class PendingReads {
 
   /** Returns the id of the new request, or null when too many reads are pending. `known`: every decision up to this instance is known. */
   add(value: Value | null, known: number, step: Step): number | null {
-    // without an index for itself the node may never answer the others
+    // the node's own request is exempt from the limit: without that index it may never answer the pending reads
     if (value !== null && this.#reads.size >= pendingMax) return null;
     this.#id += 1;
     this.#reads.set(this.#id, { value, known, askedAtMs: step.nowMs, instance: null });

@@ -27,7 +27,7 @@ type Confirmation = {
 export type ReadBasis = Readonly<{ round: Round; instance: number }>;
 
 /**
- * The leader's side of reads that are not in the log. It tells a home node up to which instance to apply, once it is
+ * The leader's side of reads that are not in the log. It sends a home node the read index (the last instance to apply), once it is
  * certain that no higher round had a leader when the read arrived. protocol.md 4.7 (b) and (c).
  *
  * There are two ways to be certain. By confirmation: after the read arrived, acceptors that meet every phase-1 quorum

@@ -47,7 +47,7 @@ export type ReadRules = Readonly<{
    * valid. A new grant would break that lease.
    */
   mayGrant(isTaken: boolean): boolean;
-  /** The time from which the holder of a lease counts it, given when it asked for it and when the acceptor's answer arrived. */
+  /** The start of a lease for its holder, given the times of the request and of the acceptor's answer. */
   leaseFromMs(askedAtMs: number, answeredAtMs: number): number;
   /** The time by which leases are measured, in milliseconds. */
   leaseNowMs(clocks: Pick<Step, 'nowMs' | 'wallMs'>): number;

@@ -25,8 +25,8 @@ export type ReadMessage = Extract<
 export type ReadingRoles = Readonly<{ acceptor: Acceptor; learner: Learner; coordinator: Coordinator }>;
 
 /**
- * Reads by index and by lease, for all roles of a node: the home node asks and waits, the leader answers up to which
- * instance to apply, and the acceptor confirms and grants leases. protocol.md 4.7.
+ * Reads by index and by lease, for all roles of a node: the home node asks and waits, the leader answers with a read index, and the
+ * acceptor confirms and grants leases. protocol.md 4.7.
  */
 export class Reads {
   readonly #configuration: ReplicaConfiguration;
@@ -120,8 +120,8 @@ export class Reads {
   }
 
   /**
-   * Asks `leader` up to which instance to apply before `value` is answered; with null, up to which instance commands
-   * may be executed.
+   * Asks `leader` for the read index that `value` needs. If `value` is null, the index only determines which commands may be
+   * executed.
    */
   ask(value: Value | null, leader: number | null, step: Step): void {
     const id = this.#pending.add(value, this.#roles.learner.chosenThrough, step);

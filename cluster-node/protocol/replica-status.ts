@@ -30,7 +30,7 @@ export type ReplicaStatus = Readonly<{
   changedQuorums: Readonly<{ number: number; system: QuorumSystem; isSettled: boolean }> | null;
 }>;
 
-/** A replica in plain data. `office`: the leader that it follows, and the highest round that it knows of. */
+/** A replica as plain data. `office`: the leader that it follows, and the highest round that it knows of. */
 export type ReplicaDescription = Readonly<{
   learner: LearnerDescription;
   acceptor: AcceptorDescription;

@@ -56,7 +56,7 @@ export class Replica {
     restoreRecord(record, this.#roles, this.#rules);
   }
 
-  /** The promise for all instances and the number of votes that its acceptor remembers, for the record of a start. */
+  /** The acceptor's promise for all instances and its number of votes, for the journal record of a start. */
   get memory(): Readonly<{ promised: Round; votes: number }> {
     const { promised, votes } = this.#roles.acceptor;
     return { promised, votes: votes + this.#votesInSnapshot };

@@ -3,9 +3,9 @@ import { isRound, roundNumber, roundOwner, roundStep, roundsPerSetting, settingO
 const steps = ['', ', fast', ', recovery', ', coordinated recovery'] as const;
 
 /**
- * A round as text: `round 2 of n1`, `round 2 of n1, fast`, `round 5 of n1 with quorums 1` after a change of the quorums, or `no round`
- * for 0. `names`: the nodes in the order of
- * their indices. Put a comma after it in a sentence, because the step follows a comma. protocol.md section 1.
+ * A round as text: `round 2 of n1`, `round 2 of n1, fast`, `round 5 of n1 with quorums 1` after a change of the quorums, or `no
+ * round` for 0. `names`: the node names by index. In a sentence, put a comma after it, because the step follows a comma.
+ * protocol.md section 1.
  */
 export function roundWords(round: number, names: readonly string[]): string {
   if (round === 0) return 'no round';

@@ -48,7 +48,7 @@ export class Rounds {
     return this.#families.length - 1;
   }
 
-  /** The latest settled setting: everything that older ones have chosen is known, so that phase 1 need not ask their quorums. */
+  /** The latest settled setting. All values chosen under older settings are known, so phase 1 does not need their quorums. */
   get settled(): number {
     return this.#settled;
   }
@@ -89,14 +89,14 @@ export class Rounds {
   }
 
   /**
-   * The lowest round of which phase 1 of `round` needs a quorum. In the instances that a coordinator has to complete nothing was chosen
-   * below it, and nothing will be. protocol.md 4.12.
+   * The lowest round whose quorums phase 1 of `round` needs. In the instances that a coordinator has to complete, nothing was or
+   * will be chosen below that round. protocol.md 4.12.
    */
   firstAsked(round: Round): Round {
     const setting = Math.min(this.#settled, this.#rules.settingOf(round));
     if (setting === 0) return noRound;
     const lowest = roundOf(nextNumber([], setting), 0, 0);
-    // a mutant numbers its rounds in another way, so that there is no lowest one
+    // a mutant numbers its rounds differently, so a setting has no lowest round
     return this.#rules.settingOf(lowest) === setting ? lowest : noRound;
   }
 

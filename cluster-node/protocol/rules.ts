@@ -16,8 +16,7 @@ export type Rules = RoundRules & AcceptorRules & CoordinatorRules & LearnerRules
 /** Rules that concern the whole node. */
 export type NodeRules = Readonly<{
   /**
-   * The quorums that coordinators and learners use. `reachable`: returns the nodes from which something arrived
-   * recently, and this node.
+   * The quorums that coordinators and learners use. `reachable` returns this node and the nodes that sent a message recently.
    */
   quorums(configured: QuorumFamily, reachable: () => NodeSet): QuorumFamily;
   /** The records from which a restarted node restores its state, given its journal. */
@@ -33,11 +32,11 @@ export type NodeRules = Readonly<{
   /** The number of instances below the durable watermark that are kept in memory. protocol.md 4.8. */
   keptInstances: number;
   /**
-   * The instance up to which a node reports that it has all chosen values on disk. `onDisk`: the instance up to which it
-   * really has them; `known`: the instance up to which it knows them.
+   * The last instance that a node reports as being on disk, with all before it. `onDisk`: the last such instance that really is;
+   * `known`: the instance up to which it knows all chosen values.
    */
   reportsRecorded(onDisk: number, known: number): number;
-  /** The rank, among the latest `samples` syncs, of the sync that the timeouts are based on; 1: the slowest. */
+  /** Which of the latest `samples` syncs determines the timeouts, as a rank; 1: the slowest. */
   timeoutSync(samples: number): number;
   /** The election timeout, as a fraction of the base time of all timeouts. See `paceOf`. */
   electionShare: number;

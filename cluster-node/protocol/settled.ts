@@ -3,10 +3,9 @@ import type { Rules } from './rules.ts';
 type SettledRules = Pick<Rules, 'keptInstances' | 'reportsRecorded'>;
 
 /**
- * The durable watermark: every node has the chosen values up to this instance on disk. No node will ask for them, not
- * even after a restart, so they need not stay in memory: a coordinator asks for votes, and a learner for values, above
- * what it knows to be chosen. Followers report the state of their disk to the leader, and the leader reports the
- * minimum to all. protocol.md 4.8.
+ * The durable watermark: every node has the chosen values up to this instance on disk. They need not stay in memory, because no
+ * node will ask for them, even after a restart: coordinators and learners ask only about instances above those that they know to be
+ * chosen. Followers report the state of their disk to the leader, and the leader reports the minimum to all. protocol.md 4.8.
  */
 export class Settled {
   readonly #rules: SettledRules;

@@ -1,6 +1,6 @@
 import { fullNodeSet, type NodeSet, nodeSetSize, type QuorumFamily } from '#quorums';
 
-/** Examining the halves of a larger set takes too long for a node. */
+/** Checking every split of a larger set would block the node for too long. */
 const reportersMax = 14;
 const known = new WeakMap<QuorumFamily, Map<NodeSet, boolean>>();
 

@@ -16,7 +16,7 @@ export interface StateMachine {
   apply(value: Value): Readonly<{ outcome: CommandOutcome; isDuplicate: boolean }>;
   /** The outcome of a command that was applied before, else null. */
   outcomeOf(value: Value): CommandOutcome | null;
-  /** Gives a new state machine the state of a snapshot. */
+  /** Loads a snapshot into a new state machine. */
   restore(state: string): void;
   /** The result of a read in the state of this replica; null for other commands. */
   readLocally(value: Value): CommandOutcome | null;

@@ -1,6 +1,6 @@
 import type { Held, ListElement, MicroOperation, Scalar } from '../client-protocol.ts';
 
-/** The values that a transaction has given to keys. */
+/** The values that a transaction has written, by key. */
 export type Changes = ReadonlyMap<string, Held>;
 
 /** How operations treat data. A data bug replaces one of these rules. */

@@ -8,8 +8,8 @@ export const listLengthMax = 1024;
 export const answeredElementsMax = 2048;
 
 /**
- * The replicated data of transactions: each key holds a list or a scalar. A list is replaced and never changed, so that an answer can
- * keep what it read.
+ * The replicated data of transactions: each key holds a list or a scalar. Lists are replaced instead of modified, so that an answer
+ * can keep a reference to the list that it read.
  */
 export class TransactionStore {
   readonly #rules: DataRules;

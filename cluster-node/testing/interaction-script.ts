@@ -127,7 +127,7 @@ class StoryTeller {
     this.#running.command(this.#index(node), encodeCommand({ client, sequence: 1, acknowledged: 0, operation }));
   }
 
-  /** Without conditions it delivers until no message is left; with conditions it delivers once. */
+  /** Without conditions, delivers until no message is left. With conditions, delivers only the messages now in flight. */
   #deliver(words: readonly string[]): void {
     const isMeant = this.#meant(words);
     let delivered = this.#running.deliver(isMeant);

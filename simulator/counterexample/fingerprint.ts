@@ -10,8 +10,7 @@ export type ExpectedChoice = Readonly<{
 }>;
 
 /**
- * Identifies the violation for which a scenario was made. A run with another violation proves nothing about the
- * quorums.
+ * Identifies the violation that a scenario was built to show. A run with another violation proves nothing about the quorums.
  */
 export type Fingerprint = Readonly<{
   instance: number;

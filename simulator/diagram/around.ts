@@ -36,9 +36,8 @@ export function eventsAround(
 export type DiagramScope = Readonly<{ around: Around; rows: number; isWhole: boolean }>;
 
 /**
- * The events so far that the diagram of the whole run may show, so that the rest of a long run can be dropped: the events
- * around a time, or the last rows. For an instance, all client requests are kept, since the value of the instance is not
- * known yet.
+ * Selects the recorded events that the final diagram may need, so that a long run can drop the rest: the events around a time, or
+ * the last rows. For an instance, all client requests are kept, since the value of the instance is not known yet.
  */
 export function relevantEvents(
   events: readonly RecordedEvent[],

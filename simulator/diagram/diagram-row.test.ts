@@ -59,7 +59,7 @@ test('a node that is down has no line until it starts', () => {
   ];
   const [, crash = '', ask = '', start = '', fault = ''] = diagramText(diagramRows(events, names), names);
   expect(crash).toMatch(/│ +✗ +│ +│/);
-  expect(ask).toMatch(/●─+┼─+▶│/); // past n2 alone
+  expect(ask).toMatch(/●─+┼─+▶│/); // crosses only n2
   expect(start).toMatch(/│ +▲ +│ +│/);
   expect(fault).toMatch(/│ +│ +! +│/);
 });

@@ -1,6 +1,6 @@
 /**
- * The words of a text in lines of at most `lengthMax` characters. A longer word is cut. What does not fit into `linesMax` lines is left out,
- * with a mark.
+ * Wraps a text into lines of at most `lengthMax` characters, and splits longer words. Text beyond `linesMax` lines is cut off, and
+ * the cut is marked.
  */
 export function wrappedLines(text: string, lengthMax: number, linesMax: number): readonly string[] {
   // users may have typed a megabyte

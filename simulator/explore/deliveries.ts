@@ -32,8 +32,8 @@ export class Deliveries {
   }
 
   /**
-   * Deliveries to a node in this state. `inboxes` has one entry for each sender: the id of the set of messages that it
-   * has sent to the node.
+   * The possible deliveries to a node in this state. `inboxes` has one entry per sender: the id of the set of messages that it has
+   * sent to the node.
    */
   to({ node, hasIssuedCommand, leadsFast }: LocalState, inboxes: readonly number[]): readonly Delivery[] {
     const mayIssueCommand = !hasIssuedCommand && this.#scope.homes.includes(node);

@@ -17,7 +17,7 @@ export type Exploration = Readonly<{
   orders: number;
   states: number;
   transitions: number;
-  /** Number of node states, for the round order with the most. */
+  /** The highest number of node states in any round order. */
   localStates: number;
   /** Length of the longest shortest path to a state. */
   depth: number;

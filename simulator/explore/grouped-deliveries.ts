@@ -101,8 +101,8 @@ function onePerSender(pending: readonly PendingMessage[]): readonly (readonly Pe
 const recovery = 'recovery';
 
 /**
- * Messages with a common key can complete a quorum together at `node`, or the votes from which it recovers a collision. Messages
- * without a key take effect alone.
+ * Messages with the same key can together complete a quorum at `node`, or the set of votes that it needs to recover a collision.
+ * Messages without a key take effect individually.
  */
 function quorumKeys(scope: ExploreScope, node: number, message: Message): readonly string[] {
   if (message.kind === 'phase1b') return [`reports ${message.round} ${message.from}`];

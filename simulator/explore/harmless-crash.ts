@@ -5,8 +5,8 @@ import type { ExploredNode } from './explored-node.ts';
 import { mayBegin } from './relevant-state.ts';
 
 /**
- * True if a crash has taken no ability from `explored`, so that the exploration can skip it. `before` is the
- * description of the node before the crash.
+ * True if `explored` can do everything after a crash that it could do before, so that the exploration can skip the crash. `before`
+ * is the description of the node before the crash.
  *
  * The simple case is an equal description. Otherwise, consider a node that will start no more rounds and send no more
  * commands. Besides the values that it believes chosen, it loses only:
@@ -31,7 +31,7 @@ export function isHarmlessCrash(scope: ExploreScope, explored: ExploredNode, bef
 }
 
 /**
- * True if a crash during an event has left `crashed` with the same disk as `finished`, which has handled the whole event. A crash right
+ * True if `crashed`, which crashed during an event, has the same disk as `finished`, which handled the whole event. A crash right
  * after the event then leads to the same state. It only adds messages, which may be lost anyway.
  */
 export function isLikeCrashAfter(scope: ExploreScope, crashed: ExploredNode, finished: ExploredNode): boolean {

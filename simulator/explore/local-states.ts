@@ -62,9 +62,9 @@ export class LocalStates {
   readonly #dominating: number[][] = [];
   readonly #stepped: Map<string, readonly Outcome[]>[] = [];
   readonly #own: (readonly Outcome[])[] = [];
-  /** Numbers lists of inboxes, each as a shorter list and one more inbox. */
+  /** Assigns ids to lists of inboxes. Each list is a pair of a shorter list and one more inbox. */
   readonly #inboxLists = new PairTable();
-  /** Numbers the pairs of a state and a list of inboxes, for `#byInboxes`. */
+  /** Assigns ids to pairs of a state and a list of inboxes, for `#byInboxes`. */
   readonly #situations = new PairTable();
   readonly #byInboxes: (readonly Outcome[])[] = [];
   readonly #permuted = new Map<NodePermutation, number[]>();
@@ -88,7 +88,7 @@ export class LocalStates {
     return this.#intern(new ExploredNode(this.#parts, node), null);
   }
 
-  /** Possible results of events in state `id` that no message causes: rounds, commands and crashes. */
+  /** The possible outcomes of local events (rounds, commands and crashes) in state `id`. */
   own(id: number): readonly Outcome[] {
     const known = this.#own[id];
     if (known !== undefined) return known;
@@ -97,7 +97,7 @@ export class LocalStates {
     return next;
   }
 
-  /** Possible results in state `id` of messages from the sets `inboxes`, one for each sender. */
+  /** The possible outcomes of delivering messages to a node in state `id`. `inboxes` has one set of messages per sender. */
   byMessages(id: number, inboxes: readonly number[]): readonly Outcome[] {
     let key = 0;
     for (const inbox of inboxes) key = this.#inboxLists.idOf(key, inbox) + 1;
@@ -188,12 +188,12 @@ export class LocalStates {
       if (isNarrow(this.#scope)) this.#addDominating(this.#intern(explored, { from: id, by: event }), id);
       return [];
     }
-    // A command without effect is sent later, when it has one.
+    // If the command has no effect now, it is sent later instead.
     if (event.kind === 'command' && !silent.includes(false)) return [];
     const outcomes = [this.#outcome(explored, id, event, sentBefore)];
     if (!mayCrash || event.kind === 'crash' || event.kind === 'crash-within') return outcomes;
     for (const [index, { frames, leavesEarly }] of batches.entries()) {
-      // Before any visible effect, with nothing on disk, this equals a crash without the event.
+      // If nothing was sent or written yet, this is the same as a crash without the event.
       const hasActed = silent.slice(0, index).includes(false) || leavesEarly;
       for (let kept = hasActed ? 0 : 1; kept < Math.max(1, frames); kept += 1) {
         const within: LocalEvent = { kind: 'crash-within', event, batches: index, frames: kept };

@@ -54,8 +54,8 @@ export function effectiveMessages(message: Message, messageFilter: MessageFilter
  * - A node that has ended a phase 1 or a recovery, even by a crash, never resumes it, and each round starts only once.
  *   `effectiveMessages` keeps the votes in such a report.
  * - Votes are counted until the chosen value is known.
- * - Otherwise a message can only tell a node about a round or about a higher instance. The first can prevent a round of
- *   its own, which another round order covers. The second makes it ask for votes in instance 2, where none are cast.
+ * - Otherwise a message can only reveal a round or a higher instance to a node. The first can prevent one of its own
+ *   rounds, which another round order covers. The second makes it ask for votes in instance 2, where none are cast.
  * - An ANY that opens the round from instance 2 on, or sends acceptors there, only prevents votes in instance 1.
  */
 function isObsolete(message: Message, messageFilter: MessageFilter): boolean {

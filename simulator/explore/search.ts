@@ -124,8 +124,8 @@ export class Search {
   }
 
   /**
-   * True if a known state can do everything that `row` can, because it differs only in nodes that may still crash more
-   * often. At least one node from `from` on has to be such a node, unless an earlier one is (`isLess`).
+   * True if a known state can do everything that `row` can, because it differs only in nodes that have more crashes left. At least
+   * one node from `from` on must differ in this way, unless an earlier one does (`isLess`).
    */
   #isDominated(row: Int32Array, from: number, isLess: boolean): boolean {
     if (from === this.#nodes) return isLess && this.#table.has(this.#canonical.of(row));

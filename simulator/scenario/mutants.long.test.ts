@@ -6,7 +6,7 @@ import { runScenario } from './run-scenario.ts';
 import { convictingJudges, type SimViolation } from './sim-outcome.ts';
 
 const seedsMax = 500;
-/** Those that need no more than what a drawn scenario does. */
+/** The mutants that a random scenario is enough to catch. */
 const names = [
   'unsynced-vote',
   'stale-accept',
@@ -29,7 +29,7 @@ function mutantNamed(name: string): Mutant {
   return mutant;
 }
 
-/** A broken node may also stop or stall; only the word of those counts that say what it did wrong. */
+/** A broken node may also stop or stall. Only judges that name the broken rule count. */
 function firstConviction({ rules, system, reads = 'log' }: Mutant): SimViolation | null {
   for (let seed = 1; seed <= seedsMax; seed += 1) {
     const scenario = drawScenario(seed, { system, reads, onBrokenPick: 'choose' });

@@ -9,7 +9,7 @@ import type { SimScenario } from './sim-scenario.ts';
 
 const read = (text: string): SimScenario => parseScenario(JSON.parse(text));
 const small: SimScenario = drawScenario(3, { operations: 4, nodes: 3 });
-/** What is said about `small` with some fields replaced, as a file might have them. */
+/** The error message for `small` with some fields replaced, as they might appear in a file. */
 const refusal = (fields: Readonly<Record<string, unknown>>): string => {
   const file = { ...(JSON.parse(scenarioText(small)) as object), ...fields };
   try {

@@ -38,7 +38,7 @@ describe('quorums that are not sizes', () => {
   });
 });
 
-/** As a wrong `quorumFamily` would answer, while the oracles know the system itself. */
+/** Simulates a bug in `quorumFamily`. The oracles still use the real quorum system. */
 describe('a family that takes too few nodes for a quorum is convicted', () => {
   const sabotages: Readonly<Record<string, Rules['quorums']>> = {
     'phase-1': (family) => ({ ...family, isPhase1: oneMissing(family.nodes, (set) => family.isPhase1(set)) }),
@@ -60,7 +60,7 @@ describe('a family that takes too few nodes for a quorum is convicted', () => {
   );
 });
 
-/** True of the sets that one node more, or none, makes a quorum. */
+/** Accepts the sets that are quorums or lack only one node. */
 function oneMissing(nodes: number, isQuorum: (set: NodeSet) => boolean): (set: NodeSet) => boolean {
   const everyNode = Array.from({ length: nodes }, (_, node) => node);
   return (set) => everyNode.some((node) => isQuorum(set | (1 << node)));

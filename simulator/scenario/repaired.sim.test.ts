@@ -6,7 +6,7 @@ import { runScenario } from './run-scenario.ts';
 
 const directory = join(import.meta.dirname, '../../testdata/repaired');
 
-// In each of these scenarios the correct protocol once failed. Random ones hardly ever lead there.
+// The correct protocol once failed in each of these scenarios. Random scenarios rarely reach these states.
 test.each(readdirSync(directory))('%s passes', (name) => {
   const scenario = parseScenario(JSON.parse(readFileSync(join(directory, name), 'utf8')));
   const { violation, operations } = runScenario(scenario);

@@ -8,7 +8,7 @@ import { leaderTarget, type SimFault, type SimOperation, type SimScenario } from
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** Writes of one client each, evenly between two times, at these nodes in turn. */
+/** Writes from separate clients, evenly spaced between two times and sent round-robin to these nodes. */
 function writes(count: number, fromMs: number, untilMs: number, nodes: readonly string[]): readonly SimOperation[] {
   return Array.from({ length: count }, (_, index) => ({
     atMs: fromMs + ((untilMs - fromMs) * index) / count,
@@ -20,7 +20,7 @@ function writes(count: number, fromMs: number, untilMs: number, nodes: readonly 
   }));
 }
 
-/** Five nodes, 3/3/4, on which nothing is lost and nothing breaks but what is given. */
+/** Five nodes with quorums 3/3/4, without message loss, and with only the given faults. */
 function calm(given: Partial<SimScenario>): SimScenario {
   return {
     ...drawScenario(1, {
@@ -42,7 +42,7 @@ function answeredAfter(lostForGood: readonly string[], given: Partial<SimScenari
   return counts.ok;
 }
 
-/** Who does not lead when everything is healed. */
+/** The nodes that do not lead after healing. */
 function followersIn(scenario: SimScenario): readonly string[] {
   const look = { atMs: scenario.healAtMs - 1, kind: 'slow-links', node: leaderTarget, extraMs: 0, forMs: 1 } as const;
   const { leaders } = runScenario({ ...scenario, faults: [look] });

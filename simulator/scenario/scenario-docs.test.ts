@@ -8,7 +8,7 @@ const page = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 
 const [, example = ''] = /```json\n([^]*?)```/.exec(page) ?? [];
 const whole = JSON.parse(example) as Readonly<Record<string, unknown>>;
 
-/** What the reader of scenarios says it knows, when it is given what it does not. */
+/** The valid choices that the scenario parser lists in its error for an unknown one. */
 function knownFor(fields: Readonly<Record<string, unknown>>): readonly string[] {
   try {
     parseScenario({ ...whole, ...fields });

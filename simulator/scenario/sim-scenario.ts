@@ -57,8 +57,8 @@ export type SimNetworkSetting = Readonly<{
 }>;
 
 /**
- * The duration of a sync, drawn uniformly from the range. `garbled`: the fraction of the appends torn by a crash that have
- * full length and a wrong byte instead; absent: 0.
+ * The duration of a sync, drawn uniformly from the range. `garbled`: the fraction of appends interrupted by a crash that end up
+ * with full length and a wrong byte, instead of truncated; absent: 0.
  */
 export type SimDiskSetting = Readonly<{ syncMinMs: number; syncMaxMs: number; garbled?: number }>;
 

@@ -4,8 +4,8 @@ import type { SimJudge, SimScenario } from '../scenario/index.ts';
 const judgesOfClients: readonly (SimJudge | undefined)[] = ['linearizability', 'transactions'];
 
 /**
- * The scenario checked only by client histories, if they show a violation with its own seed or one of the next seeds. null:
- * they show none.
+ * Returns a version of the scenario that is checked only by client histories, with its own seed or one of the next seeds. null: the
+ * histories show no violation with any of them.
  */
 export function seenByClients(scenario: SimScenario, isOver: () => boolean): SimScenario | null {
   for (let seed = scenario.seed; !isOver(); seed += 1) {

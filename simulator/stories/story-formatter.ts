@@ -76,7 +76,7 @@ export class StoryFormatter {
       case 'damaged':
         return this.#end(event.node, `stops: journal damaged: ${readableText(event.reason, names)}`);
       case 'fault':
-        return null; // the command above says it
+        return null; // the command above already shows it
       case 'violation':
         return does('VIOLATION', violationText(event, names));
     }

@@ -47,7 +47,7 @@ export const coordinatorSchedules: readonly Directed[] = [
     steps: [
       phase1('n1', ['n2', 'n3']),
       passes({ kind: 'any', from: 'n1', to: 'n2', nth: 1 }),
-      // Later ANY messages would tell n3 that the instance is in use.
+      // Later ANY messages would show n3 that the instance is in use.
       passes({ kind: 'any', from: 'n1', to: 'n3', nth: 1 }),
       begins(10, 'n1', 'fast'),
       writes(30, 'n1', 'y', { client: 1 }),

@@ -25,7 +25,7 @@ export function n1ProposesX(promising: readonly string[], number?: number): read
   return [...leads('n1', 10, promising, number), writes(20, 'n1', 'x')];
 }
 
-/** n1 and n2 choose x in the first round, and the write is acknowledged. n3 receives nothing of it. */
+/** n1 and n2 choose x in the first round, and the write is acknowledged. n3 receives none of these messages. */
 export const xIsChosen: readonly Step[] = [...n1ProposesX(['n2']), phase2('n1', ['n2'])];
 
 /** n1 and n2 choose x and z in instances 1 and 2, and both writes are acknowledged. */

@@ -34,7 +34,7 @@ export const uncoordinatedSchedules: readonly Directed[] = [
       ...opensFast('n1', 10, ['n2', 'n3'], ['n2', 'n3', 'n4']),
       writes(30, 'n2', 'x', { client: 2 }),
       proposes('n2', ['n3'], 'x'),
-      // with one key, a reader can tell in which order a node has executed both
+      // with one key, a read shows the order in which a node executed both
       writes(30, 'n4', 'y', { client: 1, key: 'x' }),
       proposes('n4', ['n1'], 'y'),
       hears('n1', 'n2', 1),
