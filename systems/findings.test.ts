@@ -7,7 +7,7 @@ import { knownSystems } from './known-systems.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
 
-/** What the page has to say of a finding; it adds how often it was seen, and after how many seconds. */
+/** The expected table row of a finding. The page adds how often it was seen, and after how many seconds. */
 function row({ name, sentence, published, kind, version }: Finding): string {
   return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${kind}, ${version} |`;
 }

@@ -1,4 +1,4 @@
-/** The options of `run` that make a difference, by their names on the command line. */
+/** The relevant options of `run`, by their command-line names. */
 export type FindingOptions = Readonly<Record<string, string | readonly string[]>>;
 
 /** A published finding that one command reproduces: plain data. */
@@ -9,7 +9,7 @@ export type Finding = Readonly<{
   /** The original publication. */
   published: Readonly<{ title: string; url: string }>;
   /**
-   * `same version`: as in the report; `same mechanism`: the same thing in another version; `documented`: the vendor's documentation
+   * `same version`: as in the report; `same mechanism`: the same problem in another version; `documented`: the vendor's documentation
    * admits it.
    */
   kind: 'same version' | 'same mechanism' | 'documented';
@@ -43,7 +43,7 @@ export const findings: readonly Finding[] = [
   {
     name: 'etcd-locks',
     sentence:
-      'A client that pauses for longer than its lease still thinks that it has the lock, and so does the next one.',
+      'A client that pauses for longer than its lease still acts as the lock holder while the next client holds the lock.',
     published: jepsen('etcd 3.4.3', 'etcd-3.4.3'),
     kind: 'same version',
     version: 'etcd 3.4.23',
@@ -151,7 +151,7 @@ export const findings: readonly Finding[] = [
     },
     control: { set: ['isolation=serializable'] },
     controlSentence:
-      'Serializable transactions have no write skew. Repeatable read keeps what PostgreSQL promises: snapshot isolation.',
+      'Serializable transactions have no write skew. Repeatable read provides snapshot isolation, as PostgreSQL promises.',
   },
   {
     name: 'postgres-long-fork',

@@ -7,7 +7,7 @@ import { type DrawnRun, drawPaxosViolation } from './paxos/diagram/draw-violatio
 import { type GivenOption, paxosOptions, quorumOptions } from './paxos/plan/paxos-options.ts';
 import type { PaxosPlan } from './paxos/plan/paxos-plan.ts';
 
-/** The fields of a run's plan that concern its system. Those of the built-in node are among the others. */
+/** The fields of a run's plan that concern its system. The built-in node's fields are at the top level of the plan. */
 export type SystemPlan = Readonly<{
   system?: PlannedDefinition;
   scenario: string;

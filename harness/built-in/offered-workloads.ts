@@ -3,7 +3,7 @@ import { workloadNames } from '../plan/run-plan.ts';
 
 /**
  * The values of `--workload` for the built-in node: every workload, and the combination that was asked for, such as `register,bank`.
- * @throws UsageError when that names an unknown workload, or one twice
+ * @throws UsageError for an unknown or repeated workload
  */
 export function offeredWorkloads(asked: string = ''): readonly string[] {
   if (!asked.includes(',')) return workloadNames;

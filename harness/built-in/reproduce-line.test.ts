@@ -7,7 +7,7 @@ import { playPlan } from '../replay/play/play-plan.ts';
 import { reproduceLine } from '../report/reproduce-line.ts';
 import { type AskedPaxosRun, preparePaxosRun } from './prepare-paxos-run.ts';
 
-/** What commander would make of the line. */
+/** The options that commander would parse from the line. */
 function asked(line: string): AskedPaxosRun {
   const words = (line.split('   #')[0] ?? '').split(' --').slice(1);
   const options = words.map((word) => {

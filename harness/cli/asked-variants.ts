@@ -4,7 +4,7 @@ import { oneOf } from '#foundation';
 /** The options of a command that choose variants of the protocol, as given by commander. */
 export type VariantOptions = Readonly<{ votes?: string; recovery?: string; firstLeader?: string }>;
 
-/** The flags and help texts of these options; each help text still lacks the default. */
+/** The flags and help texts of these options; the caller appends the defaults. */
 export const variantFlags: readonly (readonly [name: keyof VariantOptions, flags: string, help: string])[] = [
   ['votes', '--votes <to>', 'recipients of fast-round votes: proposer, or everybody'],
   ['recovery', '--recovery <how>', 'how collisions are recovered: coordinated, new-round or uncoordinated'],

@@ -87,7 +87,7 @@ export async function checkCommand(path: string | undefined, options: CheckComma
   return await checkHistoryFile(path, options, { signal: interrupts.stop, isJson });
 }
 
-/** Whether `path` is the directory of a run, and not a file or the directory of a Jepsen run. */
+/** Whether `path` is the directory of a run, rather than a file or the directory of a Jepsen run. */
 function isRun(path: string): boolean {
   try {
     return statSync(path).isDirectory() && (existsSync(join(path, 'plan.json')) || historyInStore(path) === null);

@@ -21,7 +21,7 @@ function start(...args: readonly string[]): Started {
 
 const run = ['run', '--environment', 'docker', '--nodes', '3', '--seed', '7'];
 
-/** What the run of `store/latest` has in the engine. */
+/** The containers and networks of the run in `store/latest`. */
 function owned(): Promise<readonly string[]> {
   return objectsOfDirectory(realpathSync(join(store, 'latest')));
 }

@@ -18,7 +18,7 @@ const startRun = (...args: readonly string[]): Started =>
   startBallotproof('run', '--environment', 'process', '--store', store, ...args);
 const run = (...args: readonly string[]): Promise<Ended> => startRun(...args).ended;
 
-/** What the run of `store/latest` owns: process ids of its nodes. */
+/** The process ids of the nodes of the run in `store/latest`. */
 function owned(): readonly { pid: number; startTicks: number; bootId: string; pidNamespace: string }[] {
   const text = readFileSync(join(store, 'latest', 'owned.jsonl'), 'utf8').trim();
   return text
@@ -62,7 +62,7 @@ describe('a run', () => {
     expect(realpathSync(join(store, 'latest'))).toBe(realpathSync(results.directory));
 
     const again = await callBallotproof('check', results.directory, '--json');
-    // The sources may have been committed to meanwhile; everything else comes from the files.
+    // The commit of the sources may have changed meanwhile. Everything else comes from the files.
     const { commit: _, reproduce: __, ...repeated } = JSON.parse(again.stdout) as Record<string, unknown>;
     expect(results).toMatchObject(repeated);
     const bare = await callBallotproof('check', join(results.directory, 'history.jsonl'));

@@ -18,7 +18,7 @@ const bystanderName = `ballotproof-bystander-${process.pid}`;
 let store = '';
 let bystander: Docker.Container;
 
-/** What changes when somebody restarts, pauses, reconfigures or replaces a container. */
+/** The properties that change when a container is restarted, paused, reconfigured or replaced. */
 async function stateOf(container: Docker.Container): Promise<unknown> {
   const { Id, State, RestartCount, NetworkSettings, HostConfig } = await container.inspect();
   return { Id, State, RestartCount, NetworkSettings, HostConfig };
@@ -32,7 +32,7 @@ function startRun(...args: readonly string[]): Started {
   return start('run', '--environment', 'docker', '--seed', '7', ...args);
 }
 
-/** What the run of `store/latest` has in the engine. */
+/** The engine objects of the run in `store/latest`. */
 function owned(): Promise<readonly string[]> {
   return objectsOfDirectory(realpathSync(join(store, 'latest')));
 }
@@ -47,7 +47,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
   beforeAll(async () => {
     const engine = await engineOrThrow();
     const image = await ensureNodeImage(engine);
-    // It has the container name and the port that the Compose file asks for.
+    // It has the container name and the port that the Compose file specifies.
     bystander = await engine.docker.createContainer({
       name: bystanderName,
       Image: image,

@@ -21,8 +21,8 @@ import { type DocumentedCommand, documentedCommands } from './testing/documented
 const root = join(import.meta.dirname, '..', '..');
 
 /**
- * How far each command is taken beyond the parser: to the plan, before anything starts. A command that is not listed has
- * passed when the parser accepts it. The arguments are those of commander's actions.
+ * Extra checks after parsing: each builds the plan of its command and starts nothing. Other commands pass if the parser accepts them. The
+ * arguments are those of commander's actions.
  */
 const plans: Readonly<Record<string, (args: readonly string[], options: never) => unknown>> = {
   run: ([scenario], { system, ...options }: RunCommandOptions) =>
@@ -45,7 +45,7 @@ const plans: Readonly<Record<string, (args: readonly string[], options: never) =
   'quorum measure': ([file], options: MeasureOptions) => askedSystem(askedFile(file, options), options),
 };
 
-/** Definitions of users are those in `examples/systems`. The module on the page describes the same system as `my-kv.yaml`. */
+/** User definitions are taken from `examples/systems`. The module on the page describes the same system as `my-kv.yaml`. */
 function exampleOf(system: string): string {
   const file = system.replace(/^\.\/my-system\.mts$/, './my-kv.yaml');
   return file.startsWith('./') ? join(root, 'examples/systems', file) : system;
@@ -65,12 +65,12 @@ async function refusal(argv: readonly string[]): Promise<string | null> {
   }
 }
 
-/** Whether a text only mentions a command, such as `ballotproof quorum check`. Then it has to exist, and no more. */
+/** Whether a text only mentions a command, such as `ballotproof quorum check`. Such a command only has to exist. */
 function isNameOnly(argv: readonly string[]): boolean {
   return argv.length <= 2 && argv.every((word) => /^[a-z]+$/.test(word));
 }
 
-/** Parses a command line. `prepare` is given each command that it may name, once that has its options. */
+/** Parses a command line. `prepare` receives each command that the line may name, after its options are added. */
 async function parse(
   argv: readonly string[],
   { prepare = () => undefined, writeOut = () => undefined }: Partial<Prepared>,

@@ -7,7 +7,7 @@ import { documentedCommands } from './testing/documented-commands.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
-/** Commands that start no real nodes and print the same each time. */
+/** Commands that start no real nodes and always print the same output. */
 const repeatable = [
   'check',
   'hunt',
@@ -20,12 +20,12 @@ const repeatable = [
   'shrink',
 ];
 
-// What the commands write is removed, and what they read is there.
+// A temporary directory for the commands' output files, with links to their input files.
 const directory = mkdtempSync(join(tmpdir(), 'documented-output-'));
 for (const name of ['examples', 'testdata']) symlinkSync(join(root, name), join(directory, name));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** A command behind `$` in a code block, with the output below it. */
+/** A command after `$` in a code block, with the output below it. */
 type Shown = Readonly<{ place: string; argv: readonly string[]; output: string }>;
 
 const shown = globSync(['*.md', 'docs/**/*.md'], { cwd: root })
@@ -41,7 +41,7 @@ function shownOutputs(file: string, text: string): readonly Shown[] {
   });
 }
 
-/** The documented output as parts that follow each other in the real one; a line `…` stands for lines that are left out. */
+/** The documented output as parts that must appear in order in the real output. A line `…` stands for omitted lines. */
 function partsOf(output: string): readonly string[] {
   return output.split(/^…\n/m).filter((part) => part !== '');
 }

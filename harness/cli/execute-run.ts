@@ -150,7 +150,7 @@ function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSign
 function patienceOf(execution: RunExecution): Readonly<Record<keyof typeof patience.whole, number>> {
   if (execution.stop.aborted) return patience.interrupted;
   if (hasMessages(execution.plan)) return patience.steered;
-  // A system that is slow to start may be as slow to recover, unless it promises otherwise.
+  // A system that is slow to start may be equally slow to recover, unless it promises otherwise.
   const { container, process: local } = execution.system;
   const startMs = execution.plan.system?.promisesRecovery === true ? 0 : ((container ?? local)?.readyTimeoutMs ?? 0);
   return { ...patience.whole, readyMs: Math.max(patience.whole.readyMs, startMs) };

@@ -16,7 +16,7 @@ const common = { kind: 'test', seed: 1, directory: null, reproduce: 'npx ballotp
 const passed: NightRecord = { ...common, command: 'run bank', verdict: 'valid', sentence: 'fine', fingerprint: null };
 const failed: NightRecord = { ...common, command: 'run set', verdict: 'invalid', sentence: 'lost', fingerprint: 'f' };
 
-/** A store with one night. Without records the night is not finished. */
+/** A store with one night. A night without records is unfinished. */
 function storeWith(shard: string, ...records: readonly NightRecord[]): string {
   const store = mkdtempSync(join(folder, 'store-'));
   const files = NightFiles.open(store, 'tests: [run bank, run set]', new Date());

@@ -23,7 +23,7 @@ export type Reproduction = Readonly<{
   tryOnce: (isControl: boolean) => Promise<Try>;
 }>;
 
-/** Alternates between runs of a finding and of its control. A run that ends unknown has proved nothing, and is repeated once. */
+/** Alternates between runs of a finding and of its control. A run that ends as `unknown` has proved nothing, and is repeated once. */
 export async function reproduceFinding(
   name: string,
   { count, signal, say, tryOnce }: Reproduction,

@@ -119,7 +119,7 @@ function systemOfDefinedPlan({ system, nodes, workload }: RunPlan, { name, defin
   return definedSystem({ name, definition, settings, nodes, workload, image: system?.image ?? null });
 }
 
-/** The default scenario has the same name as the workload, or as several workloads with commas between them. */
+/** The default scenario is named after the workload, or after the comma-separated list of workloads. */
 function scenarioOf(workload: string = runDefaults.workload): string {
   return workload.includes(',') || scenarios.some(({ name }) => name === workload) ? workload : runDefaults.workload;
 }

@@ -1,4 +1,4 @@
-/** How the harness has ended a node's process. */
+/** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
 
 /** As in a shell, the status after a signal is 128 plus the signal number. */
@@ -11,8 +11,8 @@ const askedStatus: Readonly<Record<AskedEnd, readonly string[]>> = {
 };
 
 /**
- * Whether `status`, for example `was ended by SIGKILL`, is the expected result of that end. `choosesStatus`: the program is not ours, and
- * may end with any status after SIGTERM, unless a signal has ended it.
+ * Whether `status`, for example `was ended by SIGKILL`, is the expected result of that end. `choosesStatus`: a third-party program may exit
+ * with any status after SIGTERM, unless a signal ended it.
  */
 export function isAskedEnd(
   asked: AskedEnd,

@@ -10,8 +10,7 @@ export type Testimony = Readonly<{
 }>;
 
 /**
- * The same without violations that the record does not support. `alarms`: the nodes' alarms, whether or not they count as
- * evidence.
+ * The verdicts without the violations that the record does not support. `alarms`: the nodes' alarms, whether or not they count as evidence.
  */
 export type Believed = Readonly<{
   verdicts: readonly NamedVerdict[];

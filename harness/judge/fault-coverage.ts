@@ -6,7 +6,7 @@ import type { WindowFacts } from './run-facts.ts';
 /** How often one fault hit one kind of target, and with which effect. All zero: it never happened. */
 export type FaultCoverage = Readonly<{
   kind: FaultKind;
-  /** The kind with its variant, for example `partition ring`, or the name of a fault that a definition adds. */
+  /** The kind with its variant, for example `partition ring`, or the name of a custom fault. */
   fault: string;
   /** A word such as `leader`, or the name of a node; null: the fault chooses its own targets. */
   target: string | null;
@@ -82,7 +82,7 @@ function isEntry(text: string, nodes: readonly string[]): boolean {
   }
 }
 
-/** Names of zones, and of faults that a definition adds, are unknown here. They are only listed if they were planned. */
+/** Names of zones, and of custom faults, are unknown here. They are only listed if they were planned. */
 function askedFaults(nemesis: string, nodes: readonly string[]): readonly AskedFault[] {
   return nemesis
     .split(',')

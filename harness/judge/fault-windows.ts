@@ -86,7 +86,7 @@ export function faultTargets(fault: WindowFault): string {
       return `${linksText(fault.links)}, ${troubleText(fault.trouble)}`;
     case 'overlap':
       return fault.faults.map(faultTargets).join(' and ');
-    case 'quorum': // stage after stage
+    case 'quorum': // the stages in order
       return fault.stages.map(({ faults }) => faults.map(faultTargets).join(' and ')).join(', then ');
     case 'clock':
       return Object.entries(fault.skews)

@@ -14,7 +14,7 @@ const asked: AskedPaxosRun = {
   nemesis: 'partition,kill',
 };
 
-/** Each changes the files of a good run to what the broken harness would have written. */
+/** Each changes the files of a good run to look as if a broken harness had written them. */
 const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> = {
   'final reads are skipped': [
     {

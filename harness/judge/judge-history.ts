@@ -3,7 +3,7 @@ import type { RunWorkload } from '../run/workloads.ts';
 
 export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;
 
-/** The verdict on what clients saw: by a model in a thread, or by the function of a definition. */
+/** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
 export function judgeHistory(
   ops: readonly Op[],
   { question }: Pick<RunWorkload, 'question'>,

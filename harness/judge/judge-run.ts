@@ -32,7 +32,7 @@ export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal 
 
 /**
  * Judges a run from its files; the same files give the same judgement.
- * @throws OperatingError RUN_UNREADABLE, or HistoryError when the history is not one
+ * @throws OperatingError RUN_UNREADABLE, or HistoryError when the history is malformed
  */
 export async function judgeRun(files: RunFiles, limits: JudgingLimits): Promise<Judgement> {
   const plan = readPlan(files);
@@ -66,7 +66,7 @@ export async function judgeRun(files: RunFiles, limits: JudgingLimits): Promise<
   };
 }
 
-/** The cost differs each time, but judgements have to repeat. */
+/** The cost varies between checks, but judgements must be reproducible. */
 function withoutCost(verdict: HistoryVerdict & Readonly<{ cost?: unknown }>): HistoryVerdict {
   const { cost: _, ...judged } = verdict;
   return judged;

@@ -69,7 +69,7 @@ export type SystemFacts = Pick<
 
 /** The input of the verdict table: plain data, derived from the files of a run. */
 export type RunFacts = Readonly<{
-  /** The system's own facts about itself and this run. */
+  /** The facts that the system reports about itself and this run. */
   system: SystemFacts;
   /** The requested kinds of fault. */
   faultKinds: readonly FaultKind[];
@@ -102,7 +102,7 @@ export type RunFacts = Readonly<{
   /** The verdicts on the clients' history and on the protocol's claims. */
   verdicts: readonly NamedVerdict[];
   selfTests: readonly SelfTestFacts[];
-  /** Where the record of the harness contradicts itself or the files of the nodes, in sentences. */
+  /** The contradictions within the harness's record, or between it and the nodes' files, as sentences. */
   contradictions: readonly string[];
   /** Other differences between that record and the files of the nodes. */
   doubts: readonly string[];

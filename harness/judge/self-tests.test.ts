@@ -6,7 +6,7 @@ import { runSelfTests } from './self-tests.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };
 
-/** Writes of 1 to 4, each followed by a read of it, key after key. */
+/** Writes 1 to 4 to each key in turn, and reads each value back. */
 function history(keys: readonly string[]): readonly Op[] {
   const operations = keys.flatMap((key) =>
     [1, 2, 3, 4].flatMap((value) => [{ key, f: 'write', value } as const, { key, f: 'read', value } as const]),

@@ -30,7 +30,7 @@ const cases: readonly Case[] = [
     { isDefined: true, unexpectedExits: [{ node: 'n3', status: 'exited with status 2', logTail: 'panic\n' }] },
     'invalid',
     1,
-    'n3 ended by itself (exited with status 2); its last words: panic',
+    'n3 ended by itself (exited with status 2); last log line: panic',
   ],
   [
     'stall after the final heal',
@@ -96,7 +96,7 @@ const cases: readonly Case[] = [
     { unexpectedExits: [{ node: 'n3', status: 'status 1', logTail: 'starting\nthe disk is full\n' }] },
     'unknown',
     2,
-    'n3 ended by itself (status 1); its last words: the disk is full',
+    'n3 ended by itself (status 1); last log line: the disk is full',
   ],
   [
     'no operation succeeded',

@@ -221,7 +221,7 @@ export const verdictTable: readonly VerdictRow[] = [
     name: "the host's clock moved",
     verdict: 'unknown',
     find: ({ hostClockMovedMs: movedMs, clocks }) => {
-      if (clocks === null) return []; // then the nemesis changed no clocks, and nothing is concluded from them
+      if (clocks === null) return []; // no clock faults were injected, so the verdict does not depend on clocks
       if (movedMs === null) return ["the run did not record whether the host's clock moved"];
       return movedMs > hostClockMovedMaxMs
         ? [
@@ -285,7 +285,7 @@ function isCrash({ status }: UnexpectedExit, { isDefined = false }: RunFacts): b
 }
 
 function exitSentence({ node, status, logTail }: UnexpectedExit): string {
-  return `${node} ended by itself (${status}); its last words: ${lastLine(logTail)}`;
+  return `${node} ended by itself (${status}); last log line: ${lastLine(logTail)}`;
 }
 
 function few(count: number): string {

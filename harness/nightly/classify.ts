@@ -2,7 +2,7 @@ import type { Finding, NightRecord, NightSummary } from './night.ts';
 import { nightNotes } from './night-notes.ts';
 import type { KnownFinding, Suite } from './suite.ts';
 
-/** `earlier`: the summaries of earlier nights, the last one first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
+/** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
 export type NightResults = Readonly<{
   suite: Pick<Suite, 'known' | 'controls' | 'tests'>;
   records: readonly NightRecord[];

@@ -25,7 +25,7 @@ export class NightFiles {
     this.directory = join(store, nightsName, name);
   }
 
-  /** Opens the night that was interrupted, if the suite is the same, else a new one that begins at `now`. */
+  /** Resumes the interrupted night if its suite is the same. Otherwise opens a new night that begins at `now`. */
   static open(store: string, suiteText: string, now: Date): NightFiles {
     const [last] = namesIn(store);
     if (last !== undefined) {
@@ -50,7 +50,7 @@ export class NightFiles {
     return join(this.directory, 'suite.yaml');
   }
 
-  /** Null: the night is not finished. */
+  /** Null if the night is unfinished. */
   get summary(): NightSummary | null {
     return readNight(this.directory);
   }
@@ -66,7 +66,7 @@ export class NightFiles {
     });
   }
 
-  /** The summaries of earlier nights, the last one first. */
+  /** The summaries of earlier nights, newest first. */
   get earlier(): readonly NightSummary[] {
     return summariesIn(this.#store).slice(this.summary === null ? 0 : 1);
   }
@@ -99,7 +99,7 @@ export class NightFiles {
   }
 }
 
-/** The summaries of all nights of a store, the last one first. */
+/** The summaries of all nights of a store, newest first. */
 function summariesIn(store: string): readonly NightSummary[] {
   return namesIn(store).flatMap((name) => readNight(join(store, nightsName, name)) ?? []);
 }

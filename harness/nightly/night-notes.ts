@@ -1,7 +1,7 @@
 import type { NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 
-/** The tests that proved less than they should, in sentences: flaky ones, those that stayed `unknown`, and those without time. Pure. */
+/** Notes on inconclusive tests: those that were flaky, stayed `unknown`, or did not run for lack of time. Pure. */
 export function nightNotes(tests: readonly SuiteTest[], records: readonly NightRecord[]): readonly string[] {
   return tests.flatMap(({ command }) => {
     const own = records.filter((record) => record.kind !== 'control' && record.command === command);

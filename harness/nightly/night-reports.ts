@@ -87,7 +87,7 @@ export function summaryMarkdown(summary: NightSummary): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** All nights of a store as one page, the last one first. */
+/** All nights of a store as one page, newest first. */
 export function indexOfNights(nights: readonly NightSummary[]): string {
   return htmlPage('Nights', ['<h1>Nights</h1>', ...nights.map(nightSection)]);
 }

@@ -8,7 +8,7 @@ export type NightRecord = CommandOutcome &
     seed: number;
     /** For a regression: its fingerprint from an earlier night. */
     expects?: string;
-    /** Whether it repeats an `unknown` one. */
+    /** Whether it is the retry of an `unknown` command. */
     isRepetition?: boolean;
   }>;
 
@@ -17,7 +17,10 @@ export type Finding = Readonly<{
   fingerprint: string;
   sentence: string;
   times: number;
-  /** `new`: in no earlier night; `back`: not in the last one; `again`: in the last one, too; `known`: listed; `expired`: listed for too long. */
+  /**
+   * `new`: not seen in any earlier night; `back`: seen earlier, but not in the last night; `again`: also seen in the last night; `known`:
+   * listed; `expired`: listed for too long.
+   */
   state: 'new' | 'back' | 'again' | 'known' | 'expired';
   ticket: string | null;
   first: NightRecord;
@@ -32,7 +35,7 @@ export type NightSummary = Readonly<{
   tookMs: number;
   /** `unknown`: no test reached a verdict. */
   verdict: keyof typeof nightVerdicts;
-  /** Tests that were flaky, stayed unknown or had no time, in sentences (default: none). */
+  /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
   /** Default: the whole suite. */
   shard?: Shard;

@@ -9,7 +9,7 @@ export type NightPerformance = Readonly<{
   done: readonly NightRecord[];
   /** Failures of earlier nights, which are tried again. */
   regressions: readonly NightRecord[];
-  /** Milliseconds since the night began, interruptions left out. */
+  /** Milliseconds since the night began, excluding interruptions. */
   nowMs: () => number;
   newSeed: () => number;
   run: (request: Pick<CommandRequest, 'command' | 'seed' | 'timeLimitMs'>) => Promise<CommandOutcome>;
@@ -43,7 +43,7 @@ export async function performNight(performance: NightPerformance): Promise<reado
   const fits = ({ command }: Pick<SuiteTest, 'command'>): boolean =>
     !signal.aborted && chooseTest([{ command, weight: 1 }], records, leftMs()) !== null;
 
-  // An interruption may have cut the shrinking off.
+  // An interrupt may have stopped the shrinking.
   const last = done.at(-1);
   if (last !== undefined && isFirstOfItsKind(last, done)) await shrink(last, leftMs());
   for (const { command } of suite.controls) {

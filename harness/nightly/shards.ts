@@ -27,10 +27,10 @@ export function readShards(
 ): Readonly<{ suitePath: string; records: readonly NightRecord[] }> {
   const nights = stores.map((path) => {
     const files = NightFiles.last(resolve(path));
-    if (files === null) throw new UsageError(`${path} has no night; specify the --store of a shard.`);
+    if (files === null) throw new UsageError(`${path} contains no nightly run; specify the --store of a shard.`);
     const { summary, suitePath } = files;
     if (summary === null)
-      throw new UsageError(`the night in ${path} is not finished; rerun its command to continue it.`);
+      throw new UsageError(`the nightly run in ${path} has not finished; rerun its command to resume it.`);
     return { path, summary, suitePath };
   });
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));

@@ -5,7 +5,7 @@ import { type Fields, YamlValue } from '#systems';
 /** A suite of tests for one night. */
 export type Suite = Readonly<{
   timeLimitMs: number;
-  /** Files of passed runs are removed when all runs of the night take more. */
+  /** Files of passed runs are removed when the runs of the night exceed this size. */
   keepBytes: number;
   tests: readonly SuiteTest[];
   /** Tests that have to fail, because something in them is broken on purpose. */
@@ -13,7 +13,7 @@ export type Suite = Readonly<{
   known: readonly KnownFinding[];
 }>;
 
-/** A command of Ballotproof. Those with a greater weight get more of the time. */
+/** A Ballotproof command. Commands with a greater weight get more time. */
 export type SuiteTest = Readonly<{ command: string; weight: number }>;
 
 /** A finding that is being worked on. It does not fail a night before `until`. */
@@ -29,7 +29,7 @@ export function readSuite(path: string): Suite {
   try {
     text = readFileSync(path, 'utf8');
   } catch {
-    throw new UsageError(`${path}: there is no such file. docs/nightly.md shows one.`);
+    throw new UsageError(`${path}: there is no such file. docs/nightly.md has an example.`);
   }
   const file = YamlValue.parse(path, text);
   const fields = file.fields(['time-limit', 'keep', 'tests', 'controls', 'known']);

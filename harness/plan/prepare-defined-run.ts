@@ -133,7 +133,7 @@ function numberedNodes(count: string): readonly string[] {
   return Array.from({ length: wholeNumber('--nodes', count, 1, nodesMax) }, (_, index) => `n${index + 1}`);
 }
 
-/** @throws UsageError when the definition has no nodes for the environment that was asked for */
+/** @throws UsageError when the definition has no nodes for the requested environment */
 function refuseEnvironment(
   environment: string | undefined,
   { name, definition }: Pick<LoadedDefinition, 'name' | 'definition'>,
@@ -145,7 +145,7 @@ function refuseEnvironment(
   }
   if (environment === 'process' && definition.start === 'first-alone') {
     throw new UsageError(
-      `--environment process: the first node of ${name} has to start alone, which only containers do; use --environment docker.`,
+      `--environment process: the first node of ${name} has to start alone, which works only in containers; use --environment docker.`,
     );
   }
   if (environment === 'process' && definition.processes !== undefined) {

@@ -31,10 +31,10 @@ type Zones = NonNullable<FaultNames['zones']>;
 export type PlannedSystem<Own> = Readonly<{
   nodes: readonly string[];
   quorums: QuorumFamily;
-  /** The same quorums as data, if they can be changed while the system runs. */
+  /** The quorums as data, if they can be changed while the system runs. */
   changeableQuorums?: QuorumSystem;
   own: Own;
-  /** Defaults that replace those of `run`, also if all faults follow the quorums. */
+  /** Defaults that replace those of `run`, even if all faults are quorum faults. */
   defaults?: Partial<RunRequest>;
   quorumFaultDefaults?: Partial<RunRequest>;
   /** Options of the workload `append` that replace `appendDefaults`. */
@@ -45,15 +45,15 @@ export type PlannedSystem<Own> = Readonly<{
   simulatedNodesMax: number | null;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
-  /** The faults that its definition adds, each with the reason why it cannot work in this run, or null. */
+  /** The custom faults of its definition, each with the reason why it cannot work in this run, or null. */
   ownFaults?: Readonly<Record<string, string | null>>;
   /** Whether the first partition cuts nodes off completely (default: false). */
   isolatesFirst?: boolean;
-  /** Kinds of faults that the system cannot have, with the reason. */
+  /** The kinds of fault that the system does not support, with the reason. */
   refusedFaults?: Readonly<Partial<Record<FaultKind, string>>>;
   /** The workloads for which there are clients. */
   workloads: readonly string[];
-  /** Operations that it does not have, such as `cas` (default: none). */
+  /** Unsupported operations, such as `cas` (default: none). */
   without?: readonly string[];
   /** Whether its nodes report the leader (default: true). */
   hasLeader?: boolean;

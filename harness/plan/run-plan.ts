@@ -64,6 +64,6 @@ export type RunPlan = Readonly<{
   zones?: Readonly<Record<string, readonly string[]>>;
   /** Additional delay of each message between nodes. */
   linkDelayMs: number;
-  /** The same for each link, from the node of the row to the node of the column; replaces `linkDelayMs`. */
+  /** The delay of each link, from the node of the row to the node of the column; replaces `linkDelayMs`. */
   linkDelaysMs?: readonly (readonly number[])[];
 }>;

@@ -32,12 +32,12 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'set',
-    description: 'elements that are added and must all be there at the end',
+    description: 'a set that must contain all added elements at the end',
     options: { workload: 'set' },
   },
   {
     name: 'queue',
-    description: 'elements that must all come out of a queue in order',
+    description: 'a queue that must deliver all elements in order',
     options: { workload: 'queue' },
   },
   {

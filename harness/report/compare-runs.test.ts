@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { compareRuns } from './compare-runs.ts';
 
-/** Thirty seconds with a write every 100 ms, each of which takes `tookMs`. */
+/** Thirty seconds with a write every 100 ms. Each write takes `tookMs`. */
 function run(tookMs: number): readonly Op[] {
   const ops = Array.from({ length: 300 }, (_, place): Op[] => {
     const timeNs = place * 1e8;

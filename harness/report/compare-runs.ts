@@ -14,8 +14,8 @@ export type ComparedFigure = Readonly<{
 const sliceNs = 1e9;
 
 /**
- * Compares two runs second by second: the median over their seconds, with its interval, of throughput and latency without faults, and of
- * throughput during each kind of fault. Figures that only one run has are left out.
+ * Compares two runs by their per-second medians, each with its interval: throughput and latency without faults, and throughput during each
+ * kind of fault. Figures that only one run has are left out.
  */
 export function compareRuns(one: readonly Op[], other: readonly Op[]): readonly ComparedFigure[] {
   const [first, second] = [figuresOf(one), figuresOf(other)];

@@ -16,7 +16,7 @@ export function coverageRows(coverage: readonly FaultCoverage[]): readonly (read
   ];
 }
 
-/** Lists the coverage gaps: faults and targets that the run could have drawn, and the kinds that were not asked for. */
+/** Lists the coverage gaps: faults and targets that the run could have drawn, and the kinds that were not requested. */
 export function neverHappened(coverage: readonly FaultCoverage[]): readonly string[] {
   const asked = coverage.filter(({ isAsked }) => isAsked);
   const planned = new Set(asked.filter(isPlanned).map(({ fault }) => fault));

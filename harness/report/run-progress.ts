@@ -2,7 +2,7 @@ import { faultText, nemesisEvent } from '../judge/fault-windows.ts';
 import { leaderText } from '../run/leader-spans.ts';
 import type { RunEvent, RunPhase } from '../run/run-event.ts';
 
-/** Adds up the events of a run to a line of progress. */
+/** Summarizes the events of a run in a progress line. */
 export class RunProgress {
   #phase: RunPhase = 'start';
   #ok = 0;

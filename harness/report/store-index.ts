@@ -55,7 +55,7 @@ function parsedRun(line: string): IndexedRun | null {
   }
 }
 
-/** All runs of a store as one page. Without a script it lacks only the search. */
+/** All runs of a store as one page. Only the search needs a script. */
 export function indexPage(runs: readonly IndexedRun[]): string {
   const rows = runs.map(({ directory, verdict, sentence, what, seed, commit }) => {
     const link = `<a href="${escapedXml(encodeURI(`${directory}/report.html`))}">${escapedXml(directory)}</a>`;

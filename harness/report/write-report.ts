@@ -32,8 +32,8 @@ export type RunResults = Readonly<{
   Judgement;
 
 /**
- * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains a wrong history in
- * `violation.html` and beside it.
+ * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
+ * history in `violation.html` and the related files.
  */
 export async function writeReport(
   files: RunFiles,
@@ -91,7 +91,7 @@ function drawingOf(files: RunFiles, { plan, facts }: Judgement, ops: readonly Op
   });
 }
 
-/** The operations that cannot be left out of an explanation. */
+/** The essential operations of an explanation. */
 function operationsOf(explanation: Explanation): readonly Operation[] {
   if (explanation.kind === 'plain') return explanation.operations;
   const operations = explanation.kind === 'transactions' ? explanation.transactions : explanation.operations;

@@ -11,7 +11,7 @@ const refused: Completion = { kind: 'indefinite', error: 'connection-refused', s
 type Given = Readonly<{
   findsOtherNodes: boolean;
   down: Set<string>;
-  /** How a node answers that is down. */
+  /** The response of a node that is down. */
   refusal?: Completion;
   clientOf?: (process: number) => number;
 }>;

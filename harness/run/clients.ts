@@ -10,7 +10,7 @@ export type ClientsOptions = Readonly<{
   rng: Rng;
   resendFraction: number;
   opTimeoutMs: number;
-  /** Whether a process gives up its operations after a second at most (default: none does). */
+  /** Whether a process abandons its operations after at most a second (default: false). */
   isImpatient?: (process: number) => boolean;
   /**
    * Whether a client fails over to the next node when its own refuses connections, as database drivers do (default: its
@@ -29,7 +29,7 @@ const impatientTimeoutMs = 1000;
 export class Clients implements AsyncDisposable {
   readonly #options: ClientsOptions;
   readonly #clients = new Map<number, ProcessClient>();
-  /** The nodes of clients that have left their first one. */
+  /** The current node of each client that has failed over. */
   readonly #moved = new Map<number, string>();
 
   constructor(options: ClientsOptions) {

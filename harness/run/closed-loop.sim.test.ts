@@ -7,7 +7,7 @@ async function opsOf({ history }: RunFiles): Promise<readonly Op[]> {
   return (await readHistory(history)).ops;
 }
 
-/** How long each client did nothing after an operation, in nanoseconds. */
+/** How long each client was idle after an operation, in nanoseconds. */
 function pausesNs(ops: readonly Op[]): readonly number[] {
   const endedNs = new Map<unknown, number>();
   return ops.flatMap(({ process, type, timeNs, final }) => {

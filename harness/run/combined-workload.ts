@@ -60,7 +60,7 @@ async function verdictOf(
   ops: readonly Op[],
   limits: HistoryLimits,
 ): Promise<HistoryVerdict> {
-  if (ops.length === 0) return { kind: 'unknown', model: '', reasons: ['none of its clients did anything'] };
+  if (ops.length === 0) return { kind: 'unknown', model: '', reasons: ['its clients performed no operations'] };
   return judgeHistory(ops, { question }, limits);
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { HostClockGuard } from './host-clock-guard.ts';
 
-/** A clock whose hands are set by the test; each look at one may take a while. */
+/** A clock that the test sets. Each reading may take some time. */
 class HandClock {
   monotonicMs = 5000;
   aheadMs = 1_000_000;

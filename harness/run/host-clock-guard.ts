@@ -16,7 +16,7 @@ export class HostClockGuard {
     this.look();
   }
 
-  /** The largest change of the difference between both clocks from one sample to the next. */
+  /** The largest change in the offset between the two clocks from one sample to the next. */
   get movedMs(): number {
     return Math.max(0, this.#toMs - this.#fromMs);
   }

@@ -48,7 +48,7 @@ async function run(generator: Generator, answer: Answer, processes = [0, 1], abo
       },
     },
   });
-  await clock.sleep(10_000); // whatever comes after the end would come by now
+  await clock.sleep(10_000); // long enough for any late event to occur
   return { ops, left, retired, sentAfterInvoke };
 }
 

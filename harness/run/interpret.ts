@@ -157,7 +157,7 @@ function newWake(): PromiseWithResolvers<void> {
   return wake;
 }
 
-/** Operations that record the request, because their response says nothing more. */
+/** Operations that record the request, because their response adds no information. */
 const echoed: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'enqueue', 'release']);
 
 /** `fail` only if the operation certainly had no effect: the response says so, or no byte was sent. */

@@ -36,7 +36,7 @@ const finalReadCount: RunWorkload['finalReadCount'] = (keys, nodes) => keys.leng
 const withFinalReads = { keysOf, finalReads: registerFinalReads, finalReadCount, hasReads: true } as const;
 const withoutFinalReads = { keysOf, finalReads: () => each([]), finalReadCount: () => 0, hasReads: false } as const;
 
-/** Workloads over several objects with keys. The built-in node has all of them, and other systems may. */
+/** Workloads over several objects with keys. The built-in node has all of them. Other systems may have some. */
 export const keyedWorkloads: Readonly<Record<Exclude<WorkloadName, 'register' | 'append'>, RunWorkload>> = {
   'rw-register': {
     ops: ({ append }) => registerTransactionOps(append),

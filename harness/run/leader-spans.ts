@@ -1,6 +1,6 @@
 import type { StatusReport } from '#ports';
 
-/** From the first to the last time at which a leader was seen, in milliseconds of the run. */
+/** The first and the last time at which a leader was seen, in milliseconds since the run began. */
 export type LeaderSpan = Readonly<{ text: string; startMs: number; endMs: number }>;
 
 /** Tracks the leaders over time, from the nodes' reports. */
@@ -22,7 +22,7 @@ export class LeaderSpans {
   }
 }
 
-/** For example `n2 in fast round 3`; null: there is no leader. Leaders of lower rounds were deposed and do not know it yet. */
+/** For example `n2 in fast round 3`; null: there is no leader. Leaders of lower rounds are stale and are ignored. */
 export function leaderText(reports: readonly StatusReport[]): string | null {
   const [first] = reports
     .filter(({ leads }) => leads)

@@ -8,7 +8,7 @@ import { workloadOf } from './workloads.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };
 
-/** Tickets must never be given out twice. */
+/** A ticket must never be issued twice. */
 const tickets: WorkloadDefinition = {
   next: () => ({ f: 'ticket' }),
   final: [{ f: 'last' }],

@@ -55,6 +55,12 @@ async function verdictOf(judge: HistoryJudge, ops: readonly Op[]): Promise<Histo
 
 function planted(plant: NonNullable<WorkloadDefinition['plant']>, ops: readonly Op[], choose: Choice): Planting {
   const wrong = plant(ops, seededRng(choose(2 ** 31)));
-  if (wrong === null) return { kind: 'no-place', reason: 'the definition found no place for one' };
-  return { kind: 'planted', ops: wrong, sentence: 'the copy that the definition made', key: null, changedIndices: [] };
+  if (wrong === null) return { kind: 'no-place', reason: 'the definition could not plant a violation' };
+  return {
+    kind: 'planted',
+    ops: wrong,
+    sentence: 'the violation that the definition planted',
+    key: null,
+    changedIndices: [],
+  };
 }

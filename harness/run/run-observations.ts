@@ -21,7 +21,7 @@ export type RunObservations = Readonly<{
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string }>[];
-  /** As seen once a second. Absent: an older run. */
+  /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
   recorderLagP99Ms: number;

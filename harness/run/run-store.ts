@@ -126,8 +126,8 @@ export function newDirectory(parent: string, name: string): string {
 }
 
 /**
- * Creates parents one by one, because with `recursive` Node loops forever in file systems that deny the existence of a parent,
- * such as /proc.
+ * Creates parents one by one, because with `recursive` Node loops forever in file systems that report an existing parent as missing, such
+ * as /proc.
  */
 function makeDirectory(path: string): void {
   if (existsSync(path)) return;

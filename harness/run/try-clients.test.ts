@@ -10,7 +10,7 @@ const never = new AbortController().signal;
 const ok: Completion = { kind: 'ok', value: null };
 const plan = preparePaxosRun('register', { seed: '1', nodes: '3' });
 
-/** Tries clients whose reads end as `answer` says, given the node and the number of its reads so far. */
+/** Tries clients whose read results come from `answer`, which gets the node and its number of reads so far. */
 async function attempt(
   answer: (node: string, reads: number) => Completion,
   name = 'register',

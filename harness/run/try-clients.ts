@@ -18,7 +18,7 @@ export type ClientTrial = Readonly<{
 const readsPerSecond = 20;
 const writeEveryMs = 100;
 
-/** A first write, to an object that the run will not use. Other workloads have one object for all. */
+/** A first write, to an object that the run will not use. Other workloads have only one shared object. */
 const firstWrites: Readonly<Record<string, Pick<PlannedOp, 'f' | 'key' | 'value'>>> = {
   register: { f: 'write', key: 'r999999', value: 1 },
   append: { f: 'txn', value: [['append', 'a999999', 1]] },
@@ -26,7 +26,7 @@ const firstWrites: Readonly<Record<string, Pick<PlannedOp, 'f' | 'key' | 'value'
 
 /**
  * Reads once through each node before the workload begins, and writes once. These operations are not part of the history. A client that
- * always fails is found here, and not at the end of a run that shows nothing.
+ * always fails is detected here, instead of after a useless run.
  * @throws UsageError with the last error, when the client of a node does not succeed in time
  */
 export async function tryClients(

@@ -7,7 +7,7 @@ import { workloadOf } from './workloads.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };
 
-/** Two appends one after the other, each followed by reads of the whole list. */
+/** Two appends  in sequence, each followed by reads of the whole list. */
 function soundHistory(): readonly Op[] {
   const transactions = [
     [['append', 'a0', 1]],

@@ -40,7 +40,7 @@ import { ownWorkload } from './own-workload.ts';
 export type RunWorkload = Readonly<{
   /** Endless: the run limits the time. */
   ops: (plan: RunPlan) => Generator;
-  /** Reads everything through each node, and the number of these reads. */
+  /** The final reads of everything through each node, and their number. */
   finalReads: (keys: readonly string[], nodes: readonly string[]) => Generator;
   finalReadCount: (keys: readonly string[], nodes: readonly string[]) => number;
   /** Whether clients read while faults are in force. All of them write. */
@@ -131,8 +131,8 @@ export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency' | 'system
   Partial<Pick<RunPlan, 'concurrency'>>;
 
 /**
- * The workload of a run, whose transactions are held to the consistency model of its plan. Several names with commas between them are one
- * workload that runs all of them. `own`: the workloads that the definition of the system adds.
+ * The workload of a run. Its transactions are checked against the consistency model of the plan. Comma-separated names give one combined
+ * workload. `own`: the workloads that the definition of the system adds.
  */
 export function workloadOf(plan: PlannedWorkload, own: Readonly<Record<string, WorkloadDefinition>> = {}): RunWorkload {
   const { workload: name, consistency, system, concurrency = 1 } = plan;
@@ -148,7 +148,7 @@ export function workloadOf(plan: PlannedWorkload, own: Readonly<Record<string, W
   return withinTime(consistency === undefined ? workload : heldTo(consistency, workload));
 }
 
-/** The transactions of `workload`, held to another consistency model. */
+/** The transactions of `workload`, checked against another consistency model. */
 function heldTo(consistency: string, workload: RunWorkload): RunWorkload {
   const hasRealTime = anomaliesForbiddenBy([consistency]).has('G-single-realtime');
   const plantings = Object.entries(workload.plantings).filter(

@@ -5,7 +5,7 @@ import { shellQuoted } from '#foundation';
 export type HistoryMatchers<Result> = Readonly<{
   /** `model`: one of `historyModels`. Default: inferred from the operations. */
   toBeLinearizable(model?: string): Result;
-  /** Holds transactions to a consistency model, one of `consistencyModels`. */
+  /** Checks transactions against a consistency model, one of `consistencyModels`. */
   toSatisfyConsistency(model: string): Result;
 }>;
 
@@ -36,12 +36,16 @@ function matched(verdict: HistoryVerdict, options: string): Matched {
             ...evidence.map((sentence) => `  - ${sentence}`),
             ...(minimal.length === 0
               ? []
-              : ['', 'The few operations that show it, and how to check them again:', ...repeated(minimal, options)]),
+              : [
+                  '',
+                  'A minimal set of operations that shows the violation, and the command to check it:',
+                  ...repeated(minimal, options),
+                ]),
           ].join('\n'),
   };
 }
 
-/** A command for a shell that checks `lines`. */
+/** A shell command that checks `lines`. */
 function repeated(lines: readonly string[], options: string): readonly string[] {
   return [`npx ballotproof check${options} /dev/stdin <<'END'`, ...lines.map((line) => line.trimEnd()), 'END'];
 }

@@ -51,7 +51,7 @@ const transaction = (process: number, type: 'invoke' | 'ok', ...value: unknown[]
 };
 
 test('transactions satisfy a consistency model or not', () => {
-  // each reads the register that the other writes, before it does
+  // each transaction reads a key before the other one writes it
   const skew = [
     transaction(0, 'invoke', ['r', 'x', null], ['append', 'y', 1]),
     transaction(1, 'invoke', ['r', 'y', null], ['append', 'x', 1]),

@@ -41,7 +41,7 @@ export function definedTitle({ name, set }: PlannedDefinition, nodes: number): s
   return [name, ...settings, nodes === 1 ? 'one node' : `${nodes} nodes`].join(', ');
 }
 
-/** Each line of a log that has one of `patterns` in it, once. */
+/** The distinct log lines that contain one of `patterns`. */
 async function alarmsIn({ node, log }: CollectedNode, patterns: readonly string[]): Promise<readonly Alarm[]> {
   if (log === null) return [];
   const messages = new Set<string>();

@@ -124,7 +124,7 @@ function processSetup(parts: DefinedSystemParts, secrets: Secrets): ProcessSetup
   };
 }
 
-/** Calls a function of the definition; if it throws, a UsageError names it. */
+/** Calls a function of the definition. If it throws, throws a UsageError with the function's name. */
 function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T) => T {
   return (key, call) => {
     try {
@@ -153,7 +153,7 @@ async function prepareAt(
   }
 }
 
-/** Whether a definition says where its image or its containers come from. */
+/** Whether a definition specifies the source of its image or its containers. */
 export function canRunInContainers(definition: SystemDefinition): boolean {
   const { packages, image, dockerfile, compose, containers } = definition;
   return [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined);

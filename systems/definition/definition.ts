@@ -1,18 +1,18 @@
 import type { ClusterNode, LocalNode, OwnFault, StartOccasion } from '#ports';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
-/** The values of `--set key=value`, over the defaults of the definition. */
+/** The values of `--set key=value`, merged over the definition's defaults. */
 export type Settings = Readonly<Record<string, string>>;
 
 /**
- * Throw this when an operation certainly had no effect. After any other error its outcome is unknown, which costs the checker power but
- * never gives a wrong verdict. Reads have no effect in any case.
+ * Throw this when an operation certainly had no effect. After any other error its outcome is unknown, which weakens the check but never
+ * gives a wrong verdict. Reads have no effect in any case.
  */
 export class DefiniteFailure extends Error {
   override readonly name = 'DefiniteFailure';
 }
 
-/** No connection was made, so that nothing was sent. A client may then turn to another node. */
+/** No connection was made, so nothing was sent. A client may then switch to another node. */
 export class NotConnected extends DefiniteFailure {
   readonly isSent = false;
 }
@@ -46,26 +46,26 @@ export type SystemDefinition = Readonly<{
   containers?: string;
   /** Which services are the nodes (default: those with the same image; for running containers, all of them). */
   services?: readonly string[];
-  /** How many nodes a cluster has, unless `--nodes` says otherwise. Externally defined nodes determine their own count. */
+  /** The number of nodes; `--nodes` overrides it. Externally defined nodes determine their own count. */
   nodes?: number;
-  /** The zones of the nodes, unless `--zones` says otherwise: `2,1`, or `a=n1,n2;b=n3`. Faults can aim at them. */
+  /** The zones of the nodes, such as `2,1` or `a=n1,n2;b=n3`; `--zones` overrides them. Faults can target zones. */
   zones?: string;
   /** The settings and their defaults. Others are refused. */
   settings?: Settings;
   /** The values that a setting may have; `number`: whole numbers from 0. A setting that is not named here may have any value. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
   /**
-   * Environment variables of this program that the nodes get too, such as `PASSWORD`. Their values are also in `s`. Neither the store nor a
-   * report has them.
+   * Environment variables that are passed on to the nodes, such as `PASSWORD`. Their values are also in `s`. They never appear in the store
+   * or in reports.
    */
   secrets?: readonly string[];
   /** Environment variables of a node. */
   environment?: (s: Settings, at: ClusterNode) => Readonly<Record<string, string>>;
   /** Files that a container gets before its first start: path → text. */
   files?: (at: ClusterNode, s: Settings) => Readonly<Record<string, string>>;
-  /** The shell command that runs a node in the foreground; absent: what the image starts by itself. */
+  /** The shell command that runs a node in the foreground; absent: the image's default command. */
   command?: (at: ClusterNode, s: Settings, occasion: StartOccasion) => string;
-  /** Shell commands that run beside `command` in each container, in the foreground. `kill@NAME` and `pause@NAME` hit one of them alone. */
+  /** Shell commands that run beside `command` in each container, in the foreground. `kill@NAME` and `pause@NAME` hit only the named one. */
   processes?: Readonly<Record<string, (at: ClusterNode, s: Settings) => string>>;
   /**
    * The shell command that runs a node as a process of this machine, for `--environment process`, in the folder of the definition. With it,
@@ -89,40 +89,40 @@ export type SystemDefinition = Readonly<{
   ready: (at: ClusterNode, s: Settings) => Promise<unknown>;
   /** Called once when all nodes are ready, for example to create tables. */
   prepare?: (at: ClusterNode, s: Settings) => Promise<unknown>;
-  /** Whether the node believes that it leads. */
+  /** Whether the node reports that it is the leader. */
   leader?: (at: ClusterNode, s: Settings) => Promise<boolean>;
   /** The number of connected nodes needed for progress; absent: no progress is promised during a fault. */
   needs?: 'majority' | number;
   /**
-   * The consistency model that the documentation of the system promises for the transactions of `append`, by a name that `check
-   * --consistency` knows (default: strict-serializable).
+   * The consistency model that the documentation of the system promises for the transactions of `append`, as a value of
+   * `check --consistency` (default: strict-serializable).
    */
   promises?: (s: Settings) => string;
   /** The default load for the system. The command line overrides it. */
   load?: Load;
-  /** Operations that the system does not have, such as `cas`. The workloads do without them. */
+  /** Unsupported operations, such as `cas`. The workloads omit them. */
   without?: readonly string[];
   /**
-   * Whether the system promises to serve clients again within 20 seconds after all faults have been healed. A run in which it does not is
-   * then `invalid`, else `unknown`.
+   * Whether the system promises to serve clients again within 20 seconds after all faults have been healed. A run that does not recover is
+   * `invalid` if this is set, and `unknown` otherwise.
    */
   promisesRecovery?: boolean;
-  /** Texts in a node's log that mean that it has noticed damage. */
+  /** Log texts which show that a node has detected damage. */
   alarms?: readonly string[];
   /** Custom faults, for `--nemesis NAME`. */
   ownFaults?: Readonly<Record<string, OwnFault>>;
   /** Custom workloads. Their clients are in `workloads`, under the same name. */
   ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
-  /** Opens a session of a client at a node, by the name of the workload. */
+  /** For each workload name, a function that opens a client session at a node. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;
 }>;
 
-/** Returns the definition of a fault. TypeScript then checks it and knows its types. */
+/** Returns the fault definition unchanged, so that TypeScript checks it and infers its types. */
 export function defineFault(definition: OwnFault): OwnFault {
   return definition;
 }
 
-/** Returns the definition. TypeScript then checks it and knows its types. */
+/** Returns the definition unchanged, so that TypeScript checks it and infers its types. */
 export function defineSystem(definition: SystemDefinition): SystemDefinition {
   return definition;
 }

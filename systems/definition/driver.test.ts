@@ -8,7 +8,7 @@ import { loadDriver } from './driver.ts';
 const project = mkdtempSync(join(tmpdir(), 'ballotproof-driver-'));
 afterAll(() => rmSync(project, { recursive: true }));
 
-/** Puts a package into the project. */
+/** Installs a package in the project. */
 function install(name: string, manifest: object, source: string): void {
   const folder = join(project, 'node_modules', name);
   mkdirSync(folder, { recursive: true });

@@ -26,7 +26,7 @@ export async function loadDriver<Driver>(name: string, project: string = process
   }
 }
 
-/** The file that the project would load; null: it has no such package, or one for `import` only. */
+/** The file that the project would load; null: it has no such package, or the package supports only `import`. */
 function pathIn(project: string, name: string): string | null {
   try {
     return createRequire(join(project, 'any.js')).resolve(name);

@@ -10,7 +10,7 @@ export type LoadedDefinition = Readonly<{ name: string; source: string; definiti
 
 /**
  * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file.
- * @throws UsageError that says what is wrong with it
+ * @throws UsageError with a description of the problem
  */
 export async function loadDefinition(source: string): Promise<LoadedDefinition> {
   const known = source.replace(/^(\.\/)?systems\//, '').replace(/\/$/, '');

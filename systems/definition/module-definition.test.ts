@@ -11,7 +11,7 @@ const rest = 'nodes: 3, ready: async () => true, workloads: { register: () => ({
 const sound = `import { DefiniteFailure, defineSystem } from 'ballotproof/system';
 export default defineSystem({ dockerfile: './built', alarms: [new DefiniteFailure('x').name], ${rest} });`;
 
-/** Files of definitions, with a part of what becomes of each. */
+/** Definition files, each with a fragment of the expected result. */
 const cases = {
   'sound.ts': [sound, `"dockerfile":"${join(folder, 'built')}"`],
   'sound.mjs': [sound, '"alarms":["DefiniteFailure"]'],
@@ -27,7 +27,7 @@ const cases = {
   'no-javascript.mjs': ['\n\nconst = 3;', 'no-javascript.mjs:3: Unexpected token'],
 } as const;
 
-/** The tests have a loader of their own, so that Node itself loads the definitions, all in one process. */
+/** The test runner has its own loader, so the definitions are loaded by plain Node, all in one process. */
 const loader = `
 const { loadDefinition } = await import(process.argv[1]);
 const outcomes = await Promise.all(process.argv.slice(2).map((path) =>

@@ -11,8 +11,7 @@ import { textOf } from './session-endpoint.ts';
 const own = 'ballotproof/system';
 
 /**
- * The definition that a TypeScript or JavaScript module exports. It may import `ballotproof/system` also where the package is not
- * installed.
+ * The definition that a TypeScript or JavaScript module exports. It may import `ballotproof/system` even if the package is not installed.
  * @throws UsageError that names the file, and the line if it is known
  */
 export async function moduleDefinition(path: string): Promise<SystemDefinition> {
@@ -66,7 +65,7 @@ function lineIn(file: string, error: unknown): string {
 
 const checkTimeoutMs = 10_000;
 
-/** All keys of a definition. The compiler knows when one is missing here. */
+/** All keys of a definition. The compiler reports a missing one. */
 const keys: Readonly<Record<keyof SystemDefinition, true>> = {
   packages: true,
   image: true,

@@ -24,7 +24,7 @@ export function processFaults(names: readonly string[]): Readonly<Record<string,
     names.flatMap((name) => {
       const { launcher, pid, killed } = filesOf(name);
       const send = (signal: string): string => `kill -${signal} -$(cat ${pid})`;
-      // The environment has the log of a node at this path in its container.
+      // The environment mounts the node's log at this path in the container.
       const relaunch = `[ -e ${pid} ] || setsid -f sh ${launcher} >>/node/node.log 2>&1`;
       return [
         [`kill@${name}`, processFault(name, 'gone', { inject: `touch ${killed}; ${send('KILL')}`, heal: relaunch })],
@@ -67,7 +67,7 @@ async function stateOf(name: string, node: ClusterNode, { run }: NodeControl): P
   return letter === 'Z' ? 'gone' : 'running';
 }
 
-/** In the container. `killed` exists from a kill until the launcher has seen the end. */
+/** Paths in the container. `killed` exists from a kill until the launcher has seen the exit. */
 function filesOf(name: string): Readonly<Record<'launcher' | 'pid' | 'killed', string>> {
   const stem = `/tmp/ballotproof-${name}`;
   return { launcher: `${stem}.sh`, pid: `${stem}.pid`, killed: `${stem}.killed` };

@@ -7,7 +7,7 @@ export type PlannedDefinition = Readonly<{
   source: string;
   /** The settings given with `--set`. */
   set: Readonly<Record<string, string>>;
-  /** The value of `--image`; null: that of the definition. */
+  /** The value of `--image`; null: the definition's image. */
   image: string | null;
   /** Whether its nodes are defined elsewhere; absent: no. */
   isForeign?: boolean;
@@ -15,6 +15,6 @@ export type PlannedDefinition = Readonly<{
   alarms: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;
-  /** Whether the definition has the workload of the run. */
+  /** Whether the run's workload is a custom workload of the definition. */
   hasOwnWorkload?: boolean;
 }>;

@@ -13,7 +13,7 @@ afterEach(() => {
   delete process.env[variable];
 });
 
-/** A system whose client and readiness tell the secret in their errors. */
+/** A system whose client and readiness check leak the secret in their errors. */
 function leaky(): ReturnType<typeof definedSystem> {
   const leak = (s: Readonly<Record<string, string>>): never => {
     throw new Error(`login with ${s[variable]} failed`);

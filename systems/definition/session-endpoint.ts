@@ -62,7 +62,7 @@ function closeSession(session: Session | null): void {
     .catch(() => undefined);
 }
 
-/** A read has no effect, whatever happened to it. */
+/** A read has no effect, regardless of its outcome. */
 function isRead(f: string, value: unknown): boolean {
   if (f === 'read') return true;
   return (
@@ -70,7 +70,7 @@ function isRead(f: string, value: unknown): boolean {
   );
 }
 
-/** Definitions may import another copy of the class, so that only the name counts. */
+/** Compares the name, because definitions may import another copy of the class. */
 function isDefinite(error: unknown): boolean {
   return error instanceof Error && error.name === 'DefiniteFailure';
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DefiniteFailure } from './definition.ts';
 import { type SqlConnection, sqlTransactions } from './sql-transactions.ts';
 
-/** A server that answers `failing` with an error, and remembers its statements. */
+/** A server that answers `failing` with an error, and records its statements. */
 function server(failing: string | null = null): SqlConnection & Readonly<{ statements: string[] }> {
   const statements: string[] = [];
   const run = async (statement: string): Promise<void> => {

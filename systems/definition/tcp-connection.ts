@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { NotConnected } from './definition.ts';
 
-/** An answer at the beginning of what was received: the request that it belongs to, and its length in bytes. */
+/** The first answer in the received data: its request, and its length in bytes. */
 export type Answer<T> = Readonly<{ id: string | number; answer: T; bytes: number }>;
 
 /** Reads one answer; null: it is not complete yet. */

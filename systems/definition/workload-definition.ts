@@ -13,7 +13,7 @@ export type WorkloadDefinition = Readonly<{
   next: (number: number, random: Rng) => Operation;
   /** Operations after all faults have been healed. Each is sent to every node, until it succeeds. */
   final?: readonly Operation[];
-  /** The name of a data model that `check --model` knows, or a function. */
+  /** A data model of `check --model`, or a function. */
   check: string | HistoryJudge;
   /**
    * Returns a copy of a valid history with a planted violation, or null if none can be planted. `check` must detect it, or
@@ -22,7 +22,7 @@ export type WorkloadDefinition = Readonly<{
   plant?: (history: readonly Op[], random: Rng) => readonly Op[] | null;
 }>;
 
-/** Returns the definition. TypeScript then checks it and knows its types. */
+/** Returns the definition unchanged, so that TypeScript checks it and infers its types. */
 export function defineWorkload(definition: WorkloadDefinition): WorkloadDefinition {
   return definition;
 }

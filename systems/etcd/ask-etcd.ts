@@ -4,7 +4,7 @@ import { NotConnected } from '../definition/definition.ts';
 /** The response of etcd's gateway, which takes JSON over HTTP. 64-bit numbers are strings. */
 export type Answer = Readonly<Record<string, unknown>>;
 
-/** Sends a request to a node. @throws NotConnected if no connection was made, else an error that leaves the outcome open */
+/** Sends a request to a node. @throws NotConnected if no connection was made, else an error that means an unknown outcome */
 export async function askEtcd(at: ClusterNode, path: string, body: object, timeoutMs = 2000): Promise<Answer> {
   const request = { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(timeoutMs) };
   const answer = await fetch(`http://${at.address}:2379/v3/${path}`, request).catch((error: unknown) => {

@@ -11,7 +11,7 @@ type Status = Readonly<{ leader?: string; header: Readonly<{ member_id: string }
 export const etcd: SystemDefinition = defineSystem({
   packages: ['etcd-server'],
   nodes: 3,
-  // `serializable` reads are answered by one node alone, and may be stale. `lease`: seconds that a lock outlives its client.
+  // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
   settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '' },
   command: ({ name, all }, _settings, occasion) =>

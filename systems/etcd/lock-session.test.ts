@@ -8,7 +8,7 @@ const settings = { lease: '0.04', renewal: 'yes' };
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Answers like etcd's gateway; `waitMs`: how long a client waits for the lock. Returns the paths that were asked for. */
+/** Answers like etcd's gateway; `waitMs`: how long a client waits for the lock. Returns the paths that were requested. */
 function answerAsEtcd(waitMs: number): string[] {
   const paths: string[] = [];
   vi.stubGlobal('fetch', async (url: string) => {

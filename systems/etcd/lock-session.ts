@@ -7,7 +7,7 @@ const acquireTimeoutMs = 4500;
 /** A lock belongs to a lease, which the client renews until it releases the lock. */
 type Held = Readonly<{ key: unknown; lease: unknown; renewal: NodeJS.Timeout }>;
 
-/** One lock for all clients. A client keeps it as long as its lease lives: etcd takes it away from one that is silent for too long. */
+/** One lock for all clients. A client holds it until its lease expires, which happens if the client is silent for too long. */
 export function lockSession(at: ClusterNode, { lease: seconds, renewal: isRenewed }: Settings): Session {
   let held: Held | null = null;
   let isClosed = false;

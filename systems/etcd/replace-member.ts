@@ -37,8 +37,8 @@ export const replaceMember: OwnFault = {
 };
 
 /**
- * Changes the members. The killed one may have been the leader, and a cluster takes a new member only when the others have been
- * connected for some seconds, so a change is tried until it succeeds.
+ * Changes the membership, and retries until that succeeds. The killed member may have been the leader, and a cluster accepts a new member
+ * only after the others have been connected for some seconds.
  */
 async function change(helper: ClusterNode, path: string, request: object): Promise<Answer> {
   let answer: Answer = {};

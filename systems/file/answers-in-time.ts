@@ -2,7 +2,7 @@ import type { Session } from '../definition/definition.ts';
 
 const answerTimeoutMs = 2_500;
 
-/** Asks a new session once, and closes it. Rejects without an answer in time: a frozen server still accepts connections. */
+/** Sends one request in a new session, and closes it. Rejects on timeout, because a frozen server still accepts connections. */
 export async function answersInTime<Opened extends Session, Answer>(
   session: Opened,
   ask: (session: Opened) => Promise<Answer>,

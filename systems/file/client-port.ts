@@ -2,8 +2,7 @@ import type { ClusterNode } from '#ports';
 import { DefiniteFailure } from '../definition/definition.ts';
 
 /**
- * The port of a node for clients: that of a process of this machine, else `port` of the definition, else the first that its container
- * publishes.
+ * The client port of a node: the port of its local process, else `port` of the definition, else the first published port of its container.
  * @throws DefiniteFailure
  */
 export function clientPort(port: number | null, at: Pick<ClusterNode, 'name' | 'port' | 'ports'>): number {

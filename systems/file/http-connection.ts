@@ -23,7 +23,7 @@ export class HttpConnection {
   readonly #protocol: 'http:' | 'https:';
   readonly #open = new Set<ClientRequest>();
 
-  /** With `tls`, the authority of a certificate is checked and its names are not: nodes have new addresses in each run. */
+  /** With `tls`, the issuer of a certificate is checked but not its host names, because nodes have new addresses in each run. */
   constructor(tls: ClientTls | null) {
     const options = { keepAlive: true, maxSockets: 1 };
     this.#agent =

@@ -13,7 +13,7 @@ export type HttpRegister = Readonly<{
   port: number | null;
   /** Null: plain HTTP. */
   tls: ClientTls | null;
-  /** Succeeds when a node serves clients; null: when it answers a read. */
+  /** A request that succeeds when a node serves clients; null: a read is used. */
   ready: RequestLine | null;
   read: RequestLine;
   write: RequestLine;
@@ -21,9 +21,9 @@ export type HttpRegister = Readonly<{
   cas: RequestLine | null;
   /** The location of the version in a read response, if `cas` names the version instead of the old value. */
   version: AnswerPart | null;
-  /** Statuses that say that a request had no effect, besides those of `refusals`. */
+  /** Statuses which mean that a request had no effect, in addition to `refusals`. */
   fail: readonly number[];
-  /** Statuses with which a node refuses a request because it does not lead. */
+  /** Statuses with which a node refuses a request because it is not the leader. */
   notLeader: readonly number[];
   /** The request that checks whether a node leads; null if the system does not report it. */
   leader: RequestLine | null;
@@ -72,7 +72,7 @@ export class HttpSession implements Session {
     await (ready === null ? this.#read('ready') : this.#ask(ready, {}));
   }
 
-  /** Whether the node says `true` or its own name. */
+  /** Whether the node answers `true` or its own name. */
   async leads(): Promise<boolean> {
     const { leader } = this.#register;
     if (leader === null) return false;
@@ -84,7 +84,7 @@ export class HttpSession implements Session {
     this.#connection.close();
   }
 
-  /** An answer without a value when there is no such key. */
+  /** Returns an answer without a value if the key does not exist. */
   async #read(key: string): Promise<HttpAnswer> {
     const { read } = this.#register;
     const answer = await this.#send(read, { key });
@@ -123,7 +123,7 @@ export class HttpSession implements Session {
     return accepted(await this.#send(line, values), line);
   }
 
-  /** Sends a request. It goes to another node of the cluster only after one has said that it did not perform it. */
+  /** Sends a request. It is sent to another node of the cluster only after a node has reported that it did not perform it. */
   async #send(line: RequestLine, given: Readonly<Record<string, string>>): Promise<HttpAnswer> {
     const { fail, notLeader } = this.#register;
     const port = clientPort(this.#register.port, this.#at);
@@ -156,7 +156,7 @@ export class HttpSession implements Session {
     }
   }
 
-  /** Where a redirect leads. Nothing outside of the cluster is ever asked. @throws DefiniteFailure */
+  /** The target of a redirect. Requests never go outside the cluster. @throws DefiniteFailure */
   #placeOf(location: string, from: Place): Place {
     const [protocol, usualPort] = this.#register.tls === null ? ['http:', 80] : ['https:', 443];
     const base = `${protocol}//${from.host}:${from.port}${from.target}`;

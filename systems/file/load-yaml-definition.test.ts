@@ -131,7 +131,7 @@ function consul({ method, key, query, body }: Asked, data: Map<string, string>):
   return [200, true];
 }
 
-/** Has the version of a value in a header. */
+/** Returns the version of a value in a header. */
 function etag({ method, key, headers, body }: Asked, data: Map<string, string>): Answer {
   const [version = '0', value = ''] = data.get(key)?.split(' ') ?? [];
   if (method === 'GET') return value === '' ? [404, ''] : [200, value, { ETag: `"${version}"` }];
@@ -141,7 +141,7 @@ function etag({ method, key, headers, body }: Asked, data: Map<string, string>):
   return [204, ''];
 }
 
-/** Takes and gives JSON, and has no compare-and-set. A missing key is null. */
+/** Accepts and returns JSON, and has no compare-and-set. A missing key is null. */
 function json({ method, key, body }: Asked, data: Map<string, string>): Answer {
   if (method === 'POST') data.set(key, JSON.stringify((JSON.parse(body) as { value: unknown }).value));
   return [200, { item: { value: JSON.parse(data.get(key) ?? 'null') as unknown } }];
@@ -240,7 +240,7 @@ describe('a client of a store', () => {
     const definition = load(
       `image: x\nport: ${leader.port}\nnotLeader: [503]\nleader: GET /leader -> item.value\nregister:\n${shapes.json[1]}\n`,
     );
-    // Both listen on the same port, each on an address of its own.
+    // Both listen on the same port, each on its own address.
     await using _follower = await storeServer(() => [503, 'not leader'], { host: '127.0.0.2', port: leader.port });
     const at = (name: string, address: string) => ({ name, index: 0, address, all: ['n1', 'n2'] });
     const follower = at('n2', '127.0.0.2');

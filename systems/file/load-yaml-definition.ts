@@ -9,7 +9,7 @@ import { YamlValue } from './yaml-value.ts';
 /**
  * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/your-own-system.md describes
  * the format.
- * @throws UsageError that names the file, the line and what would be right
+ * @throws UsageError with the file, the line and the expected value
  */
 export function loadYamlDefinition(path: string): SystemDefinition {
   const file = YamlValue.parse(path, readFileSync(path, 'utf8'));

@@ -181,7 +181,7 @@ function valuesOf(
   };
 }
 
-/** The placeholders that mean something else for a process of this machine: `@` is the address of a node, with its port. */
+/** The placeholders that differ for a local process: `@` is the address of a node, with its port. */
 function placesOf({ name, port, peers, data, all }: LocalNode): Placeholders {
   const own = `127.0.0.1:${port}`;
   const list = (names: readonly string[]) => (form: string | null) =>
@@ -220,7 +220,7 @@ function refuseForForeign(fields: Fields): boolean {
 
 const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;
 
-/** Where the nodes come from. */
+/** The source of the nodes. */
 function originIn(
   file: YamlValue,
   fields: Fields,

@@ -8,7 +8,7 @@ import { ProgramSession } from './program-session.ts';
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-client-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A client whose program answers each operation `op` with what `expression` says. */
+/** A client whose program answers each operation `op` with the value of `expression`. */
 function sessionOf(expression: string): ProgramSession & Disposable {
   writeFileSync(
     join(folder, 'client.mjs'),

@@ -2,7 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { DefiniteFailure, type Session } from '../definition/definition.ts';
 
-/** A program that speaks to a node. `command` is for the shell. */
+/** A program that connects to a node. `command` is a shell command. */
 export type ClientProgram = Readonly<{
   command: string;
   folder: string;

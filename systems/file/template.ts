@@ -6,7 +6,7 @@ export type PlaceholderValue = string | ((form: string | null) => string);
 /** `{name}`, `{name:form}` and `{name|base64}`. `${name}` belongs to the shell, and JSON has quotes after its braces. */
 const placeholder = /(?<!\$)\{(?<name>\w+)(?::(?<form>[^{}|]*))?(?<base64>\|base64)?\}/g;
 
-/** Replaces the placeholders in `template`. `encode` prepares a value for its place, for example for an address. */
+/** Replaces the placeholders in `template`. `encode` escapes a value for its context, for example a URL. */
 export function filled(
   template: string,
   values: Readonly<Record<string, PlaceholderValue>>,

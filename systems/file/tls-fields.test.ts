@@ -27,7 +27,7 @@ function load(line: string, port = 1): SystemDefinition {
   return loadYamlDefinition(path);
 }
 
-/** Reads from a server that demands the certificate of the client. */
+/** Reads from a server that requires a client certificate. */
 async function readWith(tls: string): Promise<unknown> {
   const options = { cert: text('n1.pem'), key: text('n1.key'), ca: text('client.pem'), requestCert: true };
   await using server = createServer(options, (_request, response) => void response.end('7'));

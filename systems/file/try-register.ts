@@ -11,14 +11,14 @@ export type RegisterTrial = Readonly<{
   timeoutMs?: number;
 }>;
 
-/** An operation of the trial that went wrong. `isWrong`: it had a wrong result, rather than just failing. */
+/** A failed trial operation. `isWrong`: it had a wrong result, rather than just failing. */
 export type FailedTrial = Readonly<{ f: 'read' | 'write' | 'cas'; what: string; isWrong: boolean }>;
 
 const answerTimeoutMs = 3_000;
 
 /**
- * Writes and reads a register before the faults begin. This finds definitions that would accuse a correct system, because they
- * take the wrong part of an answer for the value. Returns null when all is well.
+ * Writes and reads a register before the faults begin. This detects definitions that read the value from the wrong part of an answer, which
+ * would make a correct system look invalid. Returns null on success.
  */
 export async function tryRegister({ open, hasCas, timeoutMs = 15_000 }: RegisterTrial): Promise<FailedTrial | null> {
   // A system that ran before still has the keys of earlier trials.

@@ -54,7 +54,7 @@ export class YamlValue {
     );
   }
 
-  /** The values of an object that has no other keys than `known`. @throws UsageError that names the nearest one */
+  /** The values of an object whose keys must be in `known`. @throws UsageError with the nearest known key */
   fields(known: readonly string[]): Fields {
     const entries = this.entries();
     for (const [name, value] of entries) {
@@ -63,7 +63,7 @@ export class YamlValue {
     return entries;
   }
 
-  /** A text as it is written; numbers are texts too. @throws UsageError */
+  /** A string as it is written; numbers are read as strings too. @throws UsageError */
   text(): string {
     const node = this.#node;
     if (isScalar(node) && typeof node.value === 'string') return node.value.trim();
@@ -71,7 +71,7 @@ export class YamlValue {
     throw this.error(`"${this.#name}" must be a string.`);
   }
 
-  /** A list of texts; a single text is a list of one. @throws UsageError */
+  /** A list of strings; a single string counts as a list of one. @throws UsageError */
   texts(): readonly string[] {
     const node = this.#node;
     if (!isSeq(node)) return [this.text()];
@@ -89,7 +89,7 @@ export class YamlValue {
     );
   }
 
-  /** A list of texts, each one of `words`. @throws UsageError that names the nearest one */
+  /** A list of texts, each one of `words`. @throws UsageError with the nearest valid word */
   textsAmong(words: readonly string[]): readonly string[] {
     const texts = this.texts();
     const unknown = texts.find((text) => !words.includes(text));

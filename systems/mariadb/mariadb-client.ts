@@ -17,12 +17,12 @@ grant all on *.* to ballotproof;
 /** Deadlock, lock wait timeout, changed record, and in a cluster: no majority. The transaction is rolled back. */
 const undone: readonly unknown[] = [1213, 1205, 1020, 1047];
 
-/** Whether the server says that it has rolled back the transaction. */
+/** Whether the server reports that it has rolled back the transaction. */
 export function isUndone(error: unknown): boolean {
   return error instanceof Error && 'errno' in error && undone.includes(error.errno);
 }
 
-/** Connects a client. An idle connection that breaks is noticed by its next statement. */
+/** Connects a client. If an idle connection breaks, its next statement fails. */
 export async function connect({ address: host }: ClusterNode): Promise<Connection> {
   const connection = await createConnection({
     host,

@@ -17,7 +17,7 @@ type Answer = Readonly<{
   message?: Readonly<{ data?: string }>;
 }>;
 
-/** The one stream of a test: its messages have the name of the stream as their subject. */
+/** The single stream of a test. Its messages use the stream's name as their subject. */
 export class JetStream {
   readonly #client: NatsClient;
 
@@ -63,7 +63,7 @@ export class JetStream {
     if (info.error?.err_code === errors.noStream) return [];
     const { first_seq: first = 0, last_seq: last = 0 } = accepted(info).state ?? {};
     const texts: string[] = [];
-    // An empty stream begins at 0, where no message can be.
+    // An empty stream begins at 0, which is not a valid sequence number.
     for (let from = Math.max(first, 1); from <= last; from += readsAtOnce) {
       const count = Math.min(readsAtOnce, last - from + 1);
       const found = await Promise.all(

@@ -6,9 +6,9 @@ export type ClientNumbers = Readonly<{
 }>;
 
 /**
- * The number of the client that performs the operations of `process`. Each process of a history has one open operation, so a client that
- * has several is several processes. It also stays the same after an unknown outcome, which ends a process. Without pipelining, each process
- * is a client.
+ * The number of the client that performs the operations of `process`. Each process of a history has one open operation, so a client with
+ * several open operations uses several processes. The client stays the same after an unknown outcome, which ends a process. Without
+ * pipelining, each process is a client.
  */
 export function clientOfProcess(process: number, { concurrency, pipeline = 1 }: ClientNumbers): number {
   return pipeline === 1 ? process : (process % concurrency) % (concurrency / pipeline);

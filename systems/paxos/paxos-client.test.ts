@@ -6,7 +6,7 @@ import { waitUntil } from '#foundation';
 import type { Address, Attempt, Completion } from '#ports';
 import { PaxosEndpoint } from './paxos-client.ts';
 
-/** A node that sends a welcome (unless told otherwise) and passes each request to the test. */
+/** A node that sends a welcome (by default) and passes each request to the test. */
 class ScriptedNode {
   readonly server: Server = createServer((socket) => this.#take(socket));
   readonly sockets: Socket[] = [];

@@ -30,7 +30,7 @@ export type PaxosFiles = Readonly<{
   counts: ProtocolCounts;
 }>;
 
-/** The node says that change `number` of the quorums, counted from 1, made them `system`. */
+/** A node's report that quorum change `number`, counted from 1, set the quorums to `system`. */
 export type QuorumsClaim = Readonly<{ node: string; number: number; system: QuorumSystem }>;
 
 /** Whether a classic or a fast quorum chooses a value in `round`. */

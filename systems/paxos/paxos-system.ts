@@ -57,7 +57,7 @@ export function paxosSystem(plan: PaxosSettings, { roundsBy }: PaxosSteering = {
   };
 }
 
-/** How the harness and clients speak to a built-in node. */
+/** The protocol that the harness and clients use with a built-in node. */
 export const paxosContact: Pick<System, 'connect' | 'isReady' | 'status' | 'digest' | 'steering' | 'quorumControl'> = {
   connect: ({ node, client }) => new PaxosEndpoint({ node, address: client }),
   isReady: ({ adminPort }) => askHealth(adminPort),

@@ -39,7 +39,7 @@ export class RecordedNode {
     return existsSync(file) ? decodeInputs(readFileSync(file)) : null;
   }
 
-  /** Replays one incarnation with the rules that the node had, broken or not. */
+  /** Replays one incarnation with the node's original rules, even if they were broken. */
   replay(inputs: DecodedInputs): Generator<ReplayedBatch> {
     const start = this.#starts[inputs.incarnation - 1] ?? 0;
     const records = this.#frames.slice(0, start).flatMap((frame) => frame.records);
@@ -47,7 +47,7 @@ export class RecordedNode {
   }
 }
 
-/** The options of a node without its addresses, which do not change what it does. */
+/** The options of a node without its addresses, which do not affect its behaviour. */
 export function recordedOptions(plan: PaxosSettings, node: string): NodeOptions {
   const nowhere = { host: '127.0.0.1', port: 0 };
   const { args } = paxosSystem(plan).command({

@@ -16,7 +16,7 @@ const primaryPort = 5433;
 
 const isPrimary = ({ index }: ClusterNode): boolean => index === 0;
 
-/** Makes the data of this node a copy of the primary's, which it then follows. */
+/** Copies the primary's data to this node, which then follows the primary. */
 function copyPrimary({ all: [primary] }: ClusterNode): string {
   const copy = `/usr/lib/postgresql/15/bin/pg_basebackup -h ${primary} -D ${dataDirectory} -R -X stream -c fast`;
   return `rm -rf ${dataDirectory}/* && ${asPostgres(copy)}`;

@@ -13,7 +13,7 @@ const defaultPort = 5432;
 /** Serialization failure, and deadlock. The transaction is rolled back. */
 const undone: readonly unknown[] = ['40001', '40P01'];
 
-/** Connects a client. An idle connection that breaks is noticed by its next statement. */
+/** Connects a client. If an idle connection breaks, its next statement fails. */
 export async function connect({ address: host }: ClusterNode, port: number = defaultPort): Promise<Client> {
   const client = new pg.Client({
     host,

@@ -13,7 +13,7 @@ const version = '/usr/lib/postgresql/15';
 /** The packages of the image. */
 export const postgresPackages: readonly string[] = ['postgresql-15'];
 
-/** Where Debian's package keeps the data. */
+/** The data directory of Debian's package. */
 export const dataDirectory = '/var/lib/postgresql/15/main';
 
 /** A shell command that starts a server. `options` are settings of the server, such as `fsync=off`. */
@@ -34,7 +34,7 @@ export function asPostgres(command: string): string {
   return `setpriv --reuid=postgres --regid=postgres --init-groups ${command}`;
 }
 
-/** Lets every client of the run's network in. */
+/** Accepts every client in the run's network. */
 export const clientRules: Readonly<Record<string, string>> = {
   '/etc/postgresql/clients.conf': 'local all all trust\nhost all all all trust\nhost replication all all trust\n',
 };

@@ -8,8 +8,8 @@ type NodeReport = Readonly<{ running?: boolean }>;
 type QueueReport = Readonly<{ leader?: string; node?: string }>;
 
 /**
- * Whether the node sees this number of running nodes. The partitions that nodes report do not count: RabbitMQ may give up healing them, and
- * its queues work again all the same.
+ * Whether the node sees this number of running nodes. The partitions that nodes report do not count: RabbitMQ may give up healing them,
+ * although its queues work again.
  */
 export async function seesWholeCluster(address: string, count: number): Promise<boolean> {
   const nodes = (await ask(address, 'nodes')) as readonly NodeReport[];
@@ -22,7 +22,7 @@ export async function queueLeader(address: string): Promise<string | null> {
   return leader ?? node ?? null;
 }
 
-/** Mirrors all classic queues on all nodes. A mirror may take over although it lacks messages. */
+/** Mirrors all classic queues on all nodes. A mirror may take over even if it lacks messages. */
 export async function mirrorQueues(address: string): Promise<void> {
   const definition = { 'ha-mode': 'all', 'ha-sync-mode': 'automatic', 'ha-promote-on-shutdown': 'always' };
   const policy = { pattern: '.*', 'apply-to': 'queues', definition };

@@ -42,7 +42,7 @@ export async function queueSession(address: string): Promise<Session> {
       if (f === 'drain') return drain(address);
       const message = await channel.get(queueName);
       if (message === false) throw new DefiniteFailure('empty');
-      if (isClosed) throw new Error('the message came too late'); // the operation has ended without it
+      if (isClosed) throw new Error('the message came too late'); // the operation has already ended
       channel.ack(message);
       return elementOf(message);
     },
@@ -96,7 +96,7 @@ function elementOf({ content }: Readonly<{ content: Buffer }>): unknown {
 
 async function openClient(hostname: string): Promise<Client> {
   const connection = await connect({ hostname }, { timeout: connectTimeoutMs, noDelay: true });
-  connection.on('error', () => undefined); // its operations fail, too
+  connection.on('error', () => undefined); // pending operations report the error
   const channel = await connection.createConfirmChannel();
   channel.on('error', () => undefined);
   return { connection, channel };

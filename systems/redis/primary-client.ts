@@ -4,8 +4,8 @@ import { ports, primaryName } from './sentinel.ts';
 const askedAgainAfterMs = 500;
 
 /**
- * Finds the primary through the sentinel of one node, as drivers do. So a client beside a primary that is cut off keeps
- * using it, until its sentinel learns that there is another one.
+ * Finds the primary through the sentinel of one node, as drivers do. So a client beside a primary that is cut off keeps using it, until its
+ * sentinel learns of a new primary.
  */
 export class PrimaryClient {
   readonly #address: string;
@@ -17,7 +17,7 @@ export class PrimaryClient {
     this.#address = address;
   }
 
-  /** A connection to the server that the sentinel calls the primary. @throws DefiniteFailure when there is none */
+  /** A connection to the server that the sentinel reports as the primary. @throws DefiniteFailure when there is none */
   async primary(): Promise<RedisClient> {
     const nowMs = performance.now();
     if (this.#primary?.client.isOpen === true && nowMs - this.#askedAtMs < askedAgainAfterMs)

@@ -46,7 +46,7 @@ export const redis: SystemDefinition = defineSystem({
   processes: {
     sentinel: () =>
       lines(
-        // Sentinels look at the replicas every 10 s, and promote none that they have not seen for 5 s.
+        // Sentinels poll the replicas every 10 s, and promote none that they have not seen for 5 s.
         `timeout 20 sh -c 'until ${toSentinel} ping; do sleep 0.1; done' && ${toSentinel} sentinel debug info-period 1000 &`,
         serverScript('redis-sentinel', 'sentinel.conf'),
       ),
@@ -98,7 +98,7 @@ function serverScript(program: string, file: string): string {
   );
 }
 
-/** @throws Error when too few replicas acknowledge what this connection wrote: it may survive or not */
+/** @throws Error when too few replicas acknowledge this connection's writes, which may or may not survive */
 async function acknowledged(primary: RedisClient, replicas: number): Promise<void> {
   if (replicas === 0) return;
   const count = Number(await primary.ask('WAIT', replicas, acknowledgeTimeoutMs));

@@ -7,7 +7,7 @@ import type { VirtualClock } from './virtual-clock.ts';
 /** The node behind an endpoint. */
 export interface SimPort {
   readonly node: string;
-  /** False when the clients are cut from this node. */
+  /** False when the clients are cut off from this node. */
   isReachable(): boolean;
   /** False when the node accepts no connections. */
   isListening(): boolean;

@@ -87,7 +87,7 @@ describe('a probe in the simulator', () => {
     cluster.network.cut = () => undefined;
     const sabotaged: SimFaultTarget = {
       ...target,
-      badLinks: new BadLinks(seededRng(1)), // not those that the messages take
+      badLinks: new BadLinks(seededRng(1)), // a separate instance, which does not affect the messages
       nodeNamed: (name) => {
         const node = target.nodeNamed(name);
         return new Proxy(node, {

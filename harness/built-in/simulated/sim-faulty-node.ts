@@ -11,7 +11,7 @@ export class SimFaultyNode implements FaultyNode {
   readonly #clock: Clock;
   readonly #guarded: (act: () => void) => void;
 
-  /** `guarded`: performs a change that oracles check. */
+  /** `guarded` applies a change and lets the oracles check it. */
   constructor(simulated: SimNode, { clock, guarded }: Readonly<{ clock: Clock; guarded: (act: () => void) => void }>) {
     this.node = simulated.name;
     this.#simulated = simulated;

@@ -29,7 +29,7 @@ export class SimLinks implements CuttableLinks {
     this.#enforce(links);
   }
 
-  /** Observes the links for 50 ms of virtual time. A link that is cut and lets something pass is undecided. */
+  /** Observes the links for 50 ms of virtual time. A cut link that passes a message is undecided. */
   async observe(links: readonly Link[]): Promise<readonly LinkObservation[]> {
     const before = links.map((link) => this.#passed(link));
     await this.#clock.sleep(observeMs);

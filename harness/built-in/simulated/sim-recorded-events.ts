@@ -6,7 +6,7 @@ import { eventsBytes, eventsFile } from '#systems';
 /** The number of events to keep, about one minute's worth. A longer run drops its oldest events. */
 const eventsMax = 400_000;
 
-/** Remembers the messages of a run, so that the report can draw how a violation happened. */
+/** Records the messages of a run, so that the report can draw how a violation happened. */
 export class SimRecordedEvents {
   #isWhole = true;
   readonly #recorder = new RunRecorder({

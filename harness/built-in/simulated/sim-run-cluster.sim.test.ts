@@ -8,7 +8,7 @@ const { signal } = new AbortController();
 const nodes = ['n1', 'n2', 'n3'];
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
-/** A mutant whose nodes restart without their disk. An oracle objects as soon as such a node has written its first record. */
+/** A mutant whose nodes restart without their disk. An oracle reports a violation as soon as such a node has written its first record. */
 function forgetfulCluster(seed: number, observer: SimObserver | null = null): Promise<Cluster> {
   const system = paxosSystem({
     nodes,

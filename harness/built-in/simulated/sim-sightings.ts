@@ -11,7 +11,7 @@ export class SimSightings {
   readonly #usualMs: number;
   readonly #collectors: readonly SightingCollector[];
 
-  /** `started`: the options that the nodes are started with. `usualMs`: no message takes longer on a good link. */
+  /** `started`: the options that the nodes are started with. `usualMs`: the maximum delay on a good link. */
   constructor(nodes: readonly string[], started: Pick<NodeOptions, 'quorums' | 'settings'>, usualMs: number) {
     this.#usualMs = usualMs;
     this.#nodes = nodes;

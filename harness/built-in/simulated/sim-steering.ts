@@ -4,7 +4,7 @@ import type { HeldMessage, QuorumSystem, Steering } from '#ports';
 import type { SimNode } from '#simulator';
 import type { MessageGate } from '../../environments/links/message-gate.ts';
 
-/** Steers simulated nodes: messages through the gate of their network, rounds through the events that a request causes. */
+/** Steers simulated nodes. The network's gate controls their messages, and injected request events control their rounds. */
 export class SimSteering implements Steering {
   readonly #gate: MessageGate;
   readonly #nodeNamed: (name: string) => SimNode;
@@ -35,7 +35,7 @@ export class SimSteering implements Steering {
   async beginRound(name: string, kind: 'classic' | 'fast'): Promise<void> {
     const node = this.#nodeNamed(name);
     if (!node.isReady || node.isPaused) {
-      throw new OperatingError('ROUND_NOT_BEGUN', `${name} cannot begin a ${kind} round, because it does not run.`);
+      throw new OperatingError('ROUND_NOT_BEGUN', `${name} cannot begin a ${kind} round, because it is not running.`);
     }
     node.deliver({ kind: 'begin-round', roundKind: kind });
   }

@@ -96,7 +96,7 @@ export class VirtualClock implements Clock {
   }
 }
 
-/** A clock for tests, whose only events are the ends of sleeps. */
+/** A clock for tests. Its only events are sleeps that end. */
 export function standaloneClock(): VirtualClock {
   return new VirtualClock(new VirtualTime(), (error) => {
     throw error;

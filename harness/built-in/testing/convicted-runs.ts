@@ -13,7 +13,7 @@ export type ConvictedRun = Readonly<{
 /** Enough operations for a stale read, which is rarer where reads go through the log. */
 const operationsIn = { log: 100, otherwise: 200 } as const;
 
-/** Simulates `mutant` with the seeds from 1 until `count` runs are convicted or `seedsMax` are used up. */
+/** Simulates `mutant` with the seeds from 1 until `count` runs are invalid or `seedsMax` are used up. */
 export function convictedRuns(
   mutant: string,
   { count, seedsMax }: Readonly<{ count: number; seedsMax: number }>,

@@ -7,8 +7,8 @@ import { verdictSentence } from '../../report/summary.ts';
 import type { ConvictedRun } from './convicted-runs.ts';
 
 /**
- * Expects that the first sentence of the summary, the page and the minimal history of a convicted run show the same
- * contradiction, and that trying every order confirms it.
+ * Expects that the first sentence of the summary, the page and the minimal history of an invalid run show the same contradiction, and that
+ * trying every order confirms it.
  */
 export function expectOneExplanation({ name, history, verdict }: ConvictedRun): void {
   const facts = factsOfAGoodRun({ verdicts: [{ checker: 'linearizability', verdict }] });
@@ -17,7 +17,7 @@ export function expectOneExplanation({ name, history, verdict }: ConvictedRun): 
   const named = positionsIn(sentence);
   const { html, minimal } = explanationForms(verdict.explanations ?? []) ?? { html: '', minimal: [] };
 
-  // The page says the same sentence, and marks the same operations in its table.
+  // The page shows the same sentence, and marks the same operations in its table.
   const page = plainText(html);
   expect(`linearizability: ${/<p class="lead">(.*?)<\/p>/.exec(page)?.[1]}`, name).toBe(sentence);
   const [section = ''] = page.split('</section>');

@@ -4,7 +4,7 @@ import { type Circumstances, usualCircumstances } from '#quorums/report';
 import { askedSystem } from './asked-system.ts';
 import { readDelayTable } from './delay-table-file.ts';
 
-/** The options for failure probabilities and delays, on which the cost of quorums depends. */
+/** The options for failure probabilities and delays, which determine the cost of quorums. */
 export type AskedCircumstances = Readonly<{
   failure?: string;
   zoneFailure?: string;
@@ -45,7 +45,7 @@ function zonesIn(text: string, systems: readonly QuorumSystem[]): readonly Zone[
   }
 }
 
-/** @throws UsageError unless it has the nodes of the other systems */
+/** @throws UsageError unless it has the same nodes as the other systems */
 function todayIn(text: string, systems: readonly QuorumSystem[]): QuorumSystem {
   const today = askedSystem(text, {});
   const names = nodeNames(today).join();

@@ -136,7 +136,7 @@ function nodesText(system: string | undefined): string {
 function notCovered({ system, latency, zones, today, environment }: CertifyOptions): readonly string[] {
   return [
     ...(today === undefined ? ['Your current quorums: majorities were assumed; specify others with --today.'] : []),
-    ...(environment === 'sim' && system === undefined ? ['Real nodes: all of these were simulated.'] : []),
+    ...(environment === 'sim' && system === undefined ? ['Real nodes: all nodes in the tests were simulated.'] : []),
     ...(system === undefined
       ? ['Your own implementation: certify it with --system, or check its votes with "ballotproof check --claims".']
       : [

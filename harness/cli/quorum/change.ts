@@ -18,7 +18,7 @@ export type ChangeResults = Readonly<{
   number: number;
   /** The time from the request until a node led with the new quorums. */
   inForceAfterMs: number;
-  /** The time until the old quorums were not needed any more. */
+  /** The time until the old quorums were no longer needed. */
   settledAfterMs: number;
 }>;
 

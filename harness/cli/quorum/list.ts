@@ -10,7 +10,7 @@ export type ListOptions = AskedCircumstances &
 
 const preferences: readonly Preference[] = ['crashes', 'fast-latency', 'leader-change'];
 
-/** Longer lists are too long to read. */
+/** Longer lists are hard to read. */
 const nodesMax = 31;
 
 /** Lists the safe settings for a number of nodes, best first. */

@@ -85,7 +85,7 @@ function zoneLines(zones: ZonesKept | null, rows: readonly AvailabilityRow[]): r
   return [
     ...zonesText(zones, [...new Set(rows.map(({ path }) => path))]),
     ...(lost === null ? [] : [`  Before you change: ${lost}.`]),
-    '  This table is computed from the quorums. "run --nemesis kill@zone" tries it.',
+    '  This table is computed from the quorums. Test it with "run --nemesis kill@zone".',
   ];
 }
 

@@ -5,12 +5,12 @@ import type { Address, QuorumNode } from '#ports';
 import { paxosContact } from '#systems';
 import { adminPortsOf } from '../../environments/admin-ports.ts';
 
-/** The built-in nodes of a running cluster that answer. `name`: the cluster's display name. */
+/** The responding built-in nodes of a running cluster. `name`: the cluster's display name. */
 export type RunningCluster = Readonly<{ name: string; nodes: readonly QuorumNode[] }>;
 
 const answerTimeoutMs = 2_000;
 
-/** The cluster with a node at `asked`, given as `HOST:PORT`, else that of the newest run in `store` that still runs. @throws UsageError */
+/** The cluster with a node at `asked`, given as `HOST:PORT`, or else the cluster of the newest active run in `store`. @throws UsageError */
 export async function runningCluster(asked: string | undefined, store: string): Promise<RunningCluster> {
   if (asked !== undefined) {
     const node = nodeAt(addressIn(asked));

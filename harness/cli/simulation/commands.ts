@@ -54,7 +54,7 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
     )
     .option(
       '--keep <what>',
-      'harm: what clients see, if they see any; rule: the rule that was broken first',
+      'harm: the violation that clients see, if any; rule: the first rule that was broken',
       shrinkDefaults.keep,
     )
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')

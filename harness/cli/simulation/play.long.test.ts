@@ -23,7 +23,7 @@ test('a small scenario is played on real nodes, which are convicted as well', as
   expect(played).toHaveLength(3);
   const convicted = played.find(({ verdict }) => verdict === 'invalid');
   expect(convicted?.convictedBy).not.toEqual([]);
-  // what a node that was let go does by its own clock need not come as it was written
+  // after its steering ends, a node acts on its own timeouts, so later steps may differ from the script
   expect(convicted?.happened).toBeGreaterThan((convicted?.of ?? 0) / 2);
 });
 

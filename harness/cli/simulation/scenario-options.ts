@@ -5,7 +5,7 @@ import { type DrawOptions, protocols, simNodesMax } from '#simulator';
 import { planQuorums, readQuorumSystem } from '#systems';
 import { askedVariants, type VariantOptions, variantFlags } from '../asked-variants.ts';
 
-/** Options that fix properties which otherwise the seed decides, as given by commander. */
+/** Options that fix properties which the seed would otherwise choose, as parsed by commander. */
 export type ScenarioOptions = Readonly<{
   nodes?: string;
   protocol?: string;

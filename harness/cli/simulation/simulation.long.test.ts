@@ -82,7 +82,7 @@ describe('replay', () => {
     expect([all.status, all.stdout]).toEqual([0, expect.stringContaining('As recorded: the same history')]);
     expect(all.stdout).toMatch(/^\d+ earlier rows are hidden/);
     expect(all.stdout).toMatch(/heartbeat, round \d+ of n\d/);
-    expect(all.stdout).not.toContain('crashes'); // as the nodes do when all is over
+    expect(all.stdout).not.toContain('crashes'); // the shutdown at the end must not show as crashes
 
     const svg = join(store, 'instance.svg');
     const about = await run('replay', stored, '--around', '3', '--rows', '1000', '--svg', svg);

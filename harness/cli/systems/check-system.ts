@@ -20,7 +20,7 @@ export type SystemCheck = Readonly<{
   tell(finding: CheckFinding): void;
 }>;
 
-/** The workload runs for `min`, and up to `max` while there are too few operations, for example because clients start slowly. */
+/** The workload runs for `min`. It continues up to `max` if there are too few operations, for example because clients start slowly. */
 const workloadMs = { min: 3_000, max: 20_000 } as const;
 const opsWanted = 80;
 const readsMs = 15_000;

@@ -39,7 +39,7 @@ describe.skipIf(isDockerAbsent)('a check of a definition', () => {
         .replace('command: exec', 'command: rm -f /data.log; exec');
       writeFileSync(join(folder, 'my-kv.yaml'), definition);
       const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'my-kv.yaml')).ended;
-      // After problems, the logs are kept.
+      // The logs are kept if there were problems.
       rmSync(/are in (\S+)/.exec(stdout)?.[1] ?? folder, { recursive: true });
       expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  answers: they contradict each other')]);
       expect(stdout).toContain('PROBLEM  cut connection: the write arrived 2 times');

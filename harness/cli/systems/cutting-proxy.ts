@@ -2,7 +2,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { markedBytes } from './marked-bytes.ts';
 
 export type CuttingProxyParts = Readonly<{
-  /** The address of this machine on which it listens, with the same ports as the node. */
+  /** The local address on which the proxy listens. It uses the same ports as the node. */
   host: string;
   target: Readonly<{ host: string; ports: readonly number[] }>;
   /** The value of the request whose connection is cut. */
@@ -14,7 +14,7 @@ export type CuttingProxyParts = Readonly<{
  * with a given value, before any response. It counts how often that request arrives.
  */
 export class CuttingProxy implements AsyncDisposable {
-  /** How many connections clients have made. */
+  /** The number of connections that clients have opened. */
   connections = 0;
   /** How often the request arrived. */
   arrivals = 0;

@@ -2,9 +2,8 @@ import { main } from '../main.ts';
 import type { Ended } from './start-ballotproof.ts';
 
 /**
- * Runs a command line in this process and returns what it printed. The result is that of `startBallotproof`, without the
- * process startup time. Commands that react to signals need the latter, and long simulations run faster there, from
- * bundles.
+ * Runs a command line in this process and returns what it printed. It gives the same result as `startBallotproof`, without the process
+ * startup time. Commands that react to signals need the latter, and long simulations run faster there, from bundles.
  */
 export async function callBallotproof(...args: readonly string[]): Promise<Ended> {
   using stdout = captured(process.stdout);

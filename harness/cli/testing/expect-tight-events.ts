@@ -3,7 +3,7 @@ import type { QuorumSystem } from '#quorums';
 import { type PaxosFacts } from '#systems';
 import { objections, simulatedRun } from './simulated-run.ts';
 
-/** Checks that a simulated run under quorum faults is sound, with tight events in classic and in fast rounds. */
+/** Checks that a simulated run under quorum faults is valid, with tight events in classic and in fast rounds. */
 export async function expectTightEvents(quorums: QuorumSystem): Promise<void> {
   const { judgement } = await simulatedRun('register', { quorums, nemesis: 'quorum' });
   expect(objections(judgement)).toEqual([]);

@@ -24,7 +24,7 @@ export type CommandOutcome = Readonly<{
   sentence: string;
   /** Identifies the kind of violation; null if there is none. */
   fingerprint: string | null;
-  /** The run, relative to the store; null: there is none. */
+  /** The run's directory, relative to the store; null if there is none. */
   directory: string | null;
   /** The command that repeats it. */
   reproduce: string;
@@ -42,7 +42,7 @@ type Printed = Readonly<{
 }>;
 
 const program = fileURLToPath(new URL('bin/ballotproof.mjs', packageRoot));
-/** After an interrupt a run heals and judges for half a minute. */
+/** After an interrupt, a run needs up to half a minute to heal and judge. */
 const graceMs = 60_000;
 
 /** Runs one command in a separate process, so that its failure cannot end this one. */

@@ -6,11 +6,11 @@ import type { ClockSetting } from './clock-file.ts';
 import type { ClockReading } from './clock-reading.ts';
 import { clockState, measuredRate } from './clock-state.ts';
 
-/** A node whose clocks can be changed, and read as the node itself reads them. */
+/** A node whose clocks can be changed, and read from inside the node. */
 export interface ClockedNode {
   readonly node: string;
   turnClock(setting: ClockSetting): void;
-  /** Null without a response of the node. */
+  /** Null if the node does not respond. */
   readClocks(): Promise<ClockReading | null>;
 }
 
@@ -81,7 +81,7 @@ export class ClockFault implements PreparedFault {
     });
   }
 
-  /** Ends when the fault is healed, or when the clock cannot be changed; the probe then notices. */
+  /** Ends when the fault is healed, or when the clock cannot be changed; the probe detects the latter. */
   async #strobe(node: ClockedNode, { offsetsMs, everyMs }: Extract<ClockSkew, { kind: 'strobe' }>): Promise<void> {
     for (;;) {
       for (const offsetMs of offsetsMs) {
@@ -129,7 +129,7 @@ export class ClockFault implements PreparedFault {
   }
 }
 
-/** A reading with a small error; null without a response of the node. */
+/** A reading with a small error; null if the node does not respond. */
 async function goodReading(node: ClockedNode): Promise<ClockReading | null> {
   const readings: ClockReading[] = [];
   for (let count = 0; count < readingsMax; count += 1) {

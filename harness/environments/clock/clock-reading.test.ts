@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readClocks } from './clock-reading.ts';
 
-/** The correct time is `nowMs`. The node responds after a while. */
+/** The correct time is `nowMs`. The node responds after a delay. */
 function conversation(status: (nowMs: number) => unknown) {
   let nowMs = 1000;
   const clock = { nowNs: () => nowMs * 1e6, wallMs: () => 1_700_000_000_000 + nowMs, sleep: async () => {} };

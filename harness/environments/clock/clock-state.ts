@@ -2,7 +2,7 @@ import { assertNever } from '#foundation';
 import type { ClockSkew } from '#ports';
 import type { ClockReading } from './clock-reading.ts';
 
-/** The state that readings of a node's clocks prove: the requested skew, correct clocks, or neither yet. */
+/** The clock state that a node's readings prove: the requested skew, correct clocks, or neither yet. */
 export type ClockState = 'skewed' | 'true' | 'undecided';
 
 /**
@@ -23,7 +23,7 @@ export function clockState(skew: ClockSkew, before: ClockReading, readings: read
   }
 }
 
-/** The rate of the monotonic clock that all readings allow, in seconds for each second; null: they prove none. */
+/** The rate of the monotonic clock that all readings allow, in seconds per second; null if they prove no rate. */
 export function measuredRate(before: ClockReading, readings: readonly ClockReading[]): number | null {
   const { from, to } = rateBetween(readings.map((reading) => movement(before, reading)));
   return Number.isFinite(from + to) && from <= to ? (from + to) / 2 : null;
@@ -34,9 +34,9 @@ type Range = Readonly<{ from: number; to: number }>;
 
 type Movement = Readonly<{ atMs: number; wall: Range; monotonic: Range }>;
 
-/** In a shorter time even a small error hides the rate. */
+/** Over a shorter time, even a small error hides the rate. */
 const rateTimeMinMs = 400;
-/** Number of changes that have to be missing before a strobe counts as ended. */
+/** The number of missed changes after which a strobe counts as ended. */
 const quietChanges = 3;
 
 function movement(before: ClockReading, reading: ClockReading): Movement {

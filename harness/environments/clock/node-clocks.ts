@@ -53,10 +53,10 @@ export class NodeClocks {
   }
 }
 
-/** A node with such clocks. `status` returns null without a response. */
+/** A node with changeable clocks. `status` returns null if the node does not respond. */
 export type StatedNode = Readonly<{ node: string; clocks: NodeClocks; status(): Promise<unknown> }>;
 
-/** Adapts a node to clock faults. `clock`: that of the controller. */
+/** Adapts a node to clock faults. `clock`: the controller's clock. */
 export function clockedNode(stated: StatedNode, clock: Clock): ClockedNode {
   return {
     node: stated.node,

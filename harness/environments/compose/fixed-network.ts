@@ -14,7 +14,7 @@ export type FixedNetworkRequest = Readonly<{
   path: string;
 }>;
 
-/** Creates a network with the subnet that a Compose file demands. @throws UsageError when another network has it */
+/** Creates a network with the subnet that a Compose file requires. @throws UsageError when another network has it */
 export async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<RunNetwork> {
   const { name, subnet, labels, isInternal, key, path } = request;
   try {

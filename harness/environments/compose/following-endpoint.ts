@@ -10,8 +10,8 @@ export type FollowingEndpointParts = Readonly<{
 }>;
 
 /**
- * A client that follows its node to another address. It sends nothing while the node has none: the address may belong to another container
- * by then.
+ * A client that follows its node to another address. It sends nothing while the node has no address, because the old one may belong to
+ * another container by then.
  */
 export class FollowingEndpoint implements Endpoint {
   readonly node: string;

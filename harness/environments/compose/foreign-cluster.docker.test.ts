@@ -74,7 +74,7 @@ describe.skipIf(isDockerAbsent)('containers that ran before', () => {
     const states = await Promise.all(nodes.map(async (node) => engine.docker.getContainer(node).inspect()));
     expect(states.map(({ Id }) => Id)).toEqual(ids);
     expect(states.map(({ State }) => [State.Running, State.Paused])).toEqual(nodes.map(() => [true, false]));
-    // It refuses containers that have rules in their packet filter.
+    // The cluster refuses containers that already have packet filter rules.
     await using again = await start();
     expect(again.nodes).toEqual(nodes);
   });

@@ -194,7 +194,7 @@ export class ForeignCluster implements Cluster {
     return labelsOf({ runId: place.runId, runDirectory: place.directory, cluster: name });
   }
 
-  /** Acts on all nodes, and fails only after all have ended, so that everything can be removed. */
+  /** Acts on all nodes. Fails only after all actions have ended, so that everything can be removed. */
   async #each(act: (node: ForeignNode) => Promise<void>): Promise<void> {
     const tasks = this.#members.map(act);
     await Promise.allSettled(tasks);

@@ -24,8 +24,9 @@ export async function containersLabelled(
 }
 
 /**
- * The ids of the containers that are the nodes, by name, in natural order. A node has the name of its service if no other container has it,
- * else that of its container. @throws UsageError when one is missing or does not run
+ * The ids of the containers that are the nodes, by name, in natural order. A node is named after its service, or after its container if the
+ * service has several.
+ * @throws UsageError when one is missing or does not run
  */
 export function chosenContainers(
   listed: readonly ListedContainer[],

@@ -20,7 +20,7 @@ export type ForeignNodeParts = Readonly<{
   runBeganAtSeconds: number;
   /** Reapplies the rules of all nodes, because this node's address may have changed. */
   renewRules(): Promise<void>;
-  /** Called when the node ends although the harness did not end it. */
+  /** Called when the node exits unexpectedly. */
   onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
 }>;
 
@@ -54,7 +54,10 @@ export class ForeignNode implements FaultyNode, StatedNode {
     this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
   }
 
-  /** Waits until the node serves clients for the first time. Until then it may end, if the engine starts it again. @throws UsageError */
+  /**
+   * Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it.
+   * @throws UsageError
+   */
   async settle(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const seen: { end: string | null; restarts: number } = { end: null, restarts: 0 };
     const isSettled = await waitUntil(
@@ -168,7 +171,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
     await writeFile(log, hiddenSecrets(printed, this.#secrets));
   }
 
-  /** Prevents further starts, and expects the end of the node. */
+  /** Prevents further starts, and marks the node's exit as expected. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#starting.catch(() => null);
@@ -176,14 +179,14 @@ export class ForeignNode implements FaultyNode, StatedNode {
 
   async #startUnlessRunning(): Promise<void> {
     if (this.#isClosed) {
-      throw new OperatingError('CLUSTER_CLOSED', `${this.node} is not started: its cluster is closed.`);
+      throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
     }
     if (this.#current?.status === null) return;
     await unlessRefused([304], () => this.network.container.start());
     await this.begin();
   }
 
-  /** Waits for the end of the node and reports an unexpected one. The engine may start the node again then. */
+  /** Waits for the node to exit, and reports an unexpected exit. The engine may then restart the node. */
   async #watch(current: Incarnation): Promise<void> {
     const { container } = this.network;
     const status = await container.wait().then(

@@ -26,7 +26,7 @@ export type PathKind = 'folder' | 'file' | 'missing' | 'other';
 
 /**
  * The folders of this machine that a container of `file` may write to.
- * @throws UsageError when a container could reach others through the socket of the engine
+ * @throws UsageError when a container could reach others through the engine's socket
  */
 export function writableFolders(
   file: ComposeFile,

@@ -63,7 +63,7 @@ export class NodeNetwork implements FilteredNetwork {
   }
 
   /**
-   * Reads the addresses of the container, and returns its state. Without a running process it has none.
+   * Reads the addresses of the container, and returns its state. A stopped container has no addresses.
    * @throws UsageError when it has no address, or one that partitions would not cut
    */
   async locate(): Promise<ContainerInspectInfo['State'] & Readonly<{ restartCount: number }>> {

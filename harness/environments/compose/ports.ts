@@ -3,12 +3,12 @@ import type { ComposeService, PublishedPort } from './compose-file.ts';
 /** The ports that a Compose file lists for a container, in its order, separated by commas. */
 export const portsLabel = 'ballotproof.ports';
 
-/** The TCP ports that a service publishes, then those that it exposes, as the container knows them. */
+/** The TCP ports that a service publishes, then those that it exposes, as ports inside the container. */
 export function listedPorts({ ports = [], expose = [] }: ComposeService): readonly number[] {
   return [...new Set([...ports, ...expose].map(portInside).filter((port) => port !== null))];
 }
 
-/** Null for protocols other than TCP. `published` may be `127.0.0.1:8001:8000`, or a range, of which the first port counts. */
+/** Null for protocols other than TCP. `published` may be `127.0.0.1:8001:8000`, or a range (its first port is used). */
 function portInside(published: PublishedPort): number | null {
   if (typeof published === 'object') return published['protocol'] === 'udp' ? null : published.target;
   const [, port, protocol = 'tcp'] = /(?:^|:)(\d+)(?:-\d+)?(?:\/(\w+))?$/.exec(String(published)) ?? [];

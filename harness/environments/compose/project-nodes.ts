@@ -3,7 +3,7 @@ import { type ComposeFile, type ComposeService, startedServices } from './compos
 
 /**
  * The services that are the nodes: those that `asked` names, else all that share an image or a Dockerfile. In natural order.
- * @throws UsageError when they cannot be told apart from the others, or cannot be nodes
+ * @throws UsageError when they cannot be distinguished from the other services, or cannot be nodes
  */
 export function projectNodes(file: ComposeFile, asked: readonly string[] | undefined, path: string): readonly string[] {
   const services = startedServices(file);

@@ -15,15 +15,15 @@ const ballastName = '.ballast';
 const writtenBytes = 16 * 2 ** 20;
 
 /**
- * Shuts the file system down (EXT4_IOC_SHUTDOWN): from then on every access fails. Flags: 1 writes its journal first, 2 does not, as a
+ * Shuts the file system down (EXT4_IOC_SHUTDOWN): from then on every access fails. Flags: 1 writes its journal first, 2 does not, like a
  * power failure. Perl is in every Debian and needs no headers.
  */
 const shutDown = `
 open(my $disk, "<", $ARGV[0]) or die $!; my $flags = pack("L", $ARGV[1]); ioctl($disk, 0x8004587D, $flags) or die $!;`;
 
 /**
- * Freezes the file system repeatedly (FIFREEZE, FITHAW), so that syncs have to wait. It ends, with the file system thawed,
- * when its standard input closes: also when the controller dies.
+ * Freezes the file system repeatedly (FIFREEZE, FITHAW), so that syncs have to wait. It thaws the file system and exits when its standard
+ * input closes, which includes the death of the controller.
  */
 const freezeAgain = `
 open(my $disk, "<", $ARGV[0]) or die $!; my $none = pack("L", 0); my $input = ""; vec($input, 0, 1) = 1; $| = 1;
@@ -104,9 +104,9 @@ export class OwnDisk {
     await rm(join(this.mountPoint, ballastName), { force: true });
   }
 
-  /** From now on syncs take some 150 ms longer, until `speedUp`. */
+  /** From now on syncs take about 150 ms longer, until `speedUp`. */
   async slowDown(): Promise<void> {
-    // high priority: while it waits for the processor, the disk stays fast
+    // high priority, because the disk stays fast while this process waits for the processor
     const freezer = spawn('nice', ['-n', '-20', 'perl', '-e', freezeAgain, this.mountPoint], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
@@ -149,8 +149,9 @@ export class OwnDisk {
   }
 
   /**
-   * Waits until the file system is gone. A container that starts at this moment, also of another program, copies all mounts and holds them
-   * for a while. A disk that is mounted again before that is still without power. @throws OperatingError DISK_IN_USE
+   * Waits until the file system is gone. Any container that starts at this moment, even an unrelated one, copies all mounts and holds them
+   * for a while. A disk that is mounted again before that is still without power.
+   * @throws OperatingError DISK_IN_USE
    */
   async #released(): Promise<void> {
     const isReleased = async (): Promise<boolean> => (await runProgram('losetup', '--associated', this.#file)) === '';
@@ -170,13 +171,10 @@ async function writeUntilFull(file: FileHandle, chunk: Buffer): Promise<void> {
   }
 }
 
-/** The name of a mount point whose files stay after the run. */
+/** The name of a mount point whose files are kept after the run. */
 const keptName = 'data';
 
-/**
- * Unmounts and removes all disks of a run, also those that a killed controller has left. The files of a disk mounted on
- * `data` are kept.
- */
+/** Unmounts and removes all disks of a run, including those left by a killed controller. The files of a disk mounted on `data` are kept. */
 export async function removeDisks(runDirectory: string): Promise<void> {
   for (const mountPoint of await mountPoints()) {
     if (!mountPoint.startsWith(`${join(runDirectory, 'nodes')}/`)) continue;
@@ -223,7 +221,7 @@ function fileOf(mountPoint: string): string {
   return join(dirname(mountPoint), 'disk.img');
 }
 
-/** The mount points of this machine. The kernel writes blanks and backslashes in octal. */
+/** The mount points of this machine. The kernel writes spaces and backslashes in octal. */
 async function mountPoints(): Promise<readonly string[]> {
   const lines = (await readFile('/proc/self/mounts', 'utf8').catch(() => '')).trim().split('\n');
   return lines.map((line) =>

@@ -3,8 +3,8 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { ContextFile } from './build-image.ts';
 
 /**
- * The files of a folder with a Dockerfile, without those that its `.dockerignore` names, without `.git`, and without the
- * contents of `leftOut`, because run files would change the image with each run.
+ * The files of a folder with a Dockerfile, except those in its `.dockerignore`, `.git`, and the contents of `leftOut`. Run files would
+ * change the image with each run.
  */
 export async function contextFolder(folder: string, leftOut: string): Promise<readonly ContextFile[]> {
   const isIgnored = ignoredBy(await readFile(join(folder, '.dockerignore'), 'utf8').catch(() => ''));

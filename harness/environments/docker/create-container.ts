@@ -17,9 +17,9 @@ export type ContainerParts = Readonly<{
   name: string;
   image: string;
   system: System;
-  /** The node's place in the cluster. */
+  /** The node's position in the cluster. */
   place: ClusterNode;
-  /** The address of each other node, as this node has to use it. */
+  /** The address at which this node reaches each other node. */
   peers: Readonly<Record<string, Address>>;
   labels: Readonly<Record<string, string>>;
 }>;
@@ -85,7 +85,7 @@ function containerOptions(
   });
   return {
     ...common,
-    // The node writes its log itself, so that it survives the controller and the engine.
+    // The node writes its log itself, so that the log survives a crash of the controller or the engine.
     Entrypoint: ['/bin/sh', '-c', `exec "$0" "$@" >>${filesInside.log} 2>&1`],
     Cmd: [file, ...args],
     Env: Object.entries({ ...env, ...clocks.variables }).map(([variable, value]) => `${variable}=${value}`),

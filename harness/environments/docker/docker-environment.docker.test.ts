@@ -64,7 +64,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
       );
       expect(new Set(addresses)).toEqual(new Set(name.endsWith('-holder') ? ['127.0.0.1'] : []));
       expect(HostConfig.CapDrop).toEqual(['ALL']);
-      // SELinux keeps containers from directories without the label that "z" sets.
+      // SELinux denies containers access to directories without the label that "z" sets.
       expect(HostConfig.Binds ?? []).toEqual(name.endsWith('-holder') ? [] : [expect.stringMatching(/:\/node:z$/)]);
       expect(HostConfig.CapAdd ?? []).toEqual(name.endsWith('-holder') ? ['NET_ADMIN'] : []);
     }
@@ -79,7 +79,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
   test('fails to start when a container may not write to its directory, and names the directory', async () => {
     const files = join(directory, 'nodes/n2');
     await mkdir(join(files, 'data'), { recursive: true });
-    await chmod(files, 0o555); // also for root, whose rights a container does not have
+    await chmod(files, 0o555); // also for root, because a container lacks root's privileges
     await expect(start()).rejects.toThrow(`It wrote no log, so its container may be unable to write to ${files}`);
     await chmod(files, 0o755);
   });

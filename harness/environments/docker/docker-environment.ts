@@ -66,7 +66,7 @@ export class DockerEnvironment implements Environment {
   async prepare(): Promise<Pick<DockerClusterParts, 'engine' | 'holderImage' | 'packetFilter'>> {
     const engine = await engineOrThrow();
     const holderImage = await ensureNodeImage(engine, () =>
-      this.#announce('building the node image, once for these sources ...'),
+      this.#announce('building the node image (needed once for these sources) ...'),
     );
     return { engine, holderImage, packetFilter: await workingPacketFilter(engine.docker, holderImage) };
   }

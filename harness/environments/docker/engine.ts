@@ -7,7 +7,7 @@ import { engineAddress, type NoEngine, setupRemedy } from './engine-address.ts';
 export type Engine = Readonly<{
   /** A client without time limits, for streams and for waiting. */
   docker: Docker;
-  /** A client whose requests fail when the engine is silent for this time. */
+  /** A client whose requests time out if the engine does not respond. */
   withTimeout(timeoutMs: number): Docker;
   version: string;
   /** The API version that requests name. */
@@ -26,7 +26,7 @@ const permissionRemedy = 'Run as root or as a member of the group "docker", or u
 export async function findEngine(): Promise<Engine | NoEngine> {
   const address = engineAddress();
   if (!('options' in address)) return address;
-  const { default: Client } = await import('dockerode'); // slow to load, and most commands need none
+  const { default: Client } = await import('dockerode'); // loaded lazily: it is slow to load, and most commands do not need it
   try {
     const offered = await new Client({ ...address.options, timeout: answerTimeoutMs }).version();
     const apiVersion = negotiatedVersion({

@@ -3,19 +3,19 @@ import { UsageError } from '#foundation';
 export type FailedStart = Readonly<{
   system: string;
   node: string;
-  /** How the node ended; null: it runs and is not ready. */
+  /** How the node ended; null if it is running but not ready. */
   exit: string | null;
   readyTimeoutMs: number;
   /** Why the node did not count as ready when it was last asked; null: unknown. */
   refusal: string | null;
-  /** The ports on which the node listens for others; null: unknown. */
+  /** The ports on which the node listens for other hosts; null: unknown. */
   ports: readonly number[] | null;
   log: Readonly<{ path: string; tail: string }>;
 }>;
 
 const tailLengthMax = 600;
 
-/** The error for a node that does not start as its definition says: what happened, what to do, and the end of its log. */
+/** The error for a node that does not start as its definition describes. It has the problem, the remedy and the end of the log. */
 export function failedStart({ system, node, exit, readyTimeoutMs, refusal, ports, log }: FailedStart): UsageError {
   const seconds = readyTimeoutMs / 1000;
   const what =

@@ -39,7 +39,7 @@ export class FilterAgent {
     for (const event of ['end', 'close', 'error']) stream.on(event, onEnd);
   }
 
-  /** Connects with the agent in `container`, which is started afterwards. `node`: whose network it filters. */
+  /** Attaches to the agent in `container`, before the container starts. `node`: the node whose network it filters. */
   static async attach(docker: Docker, container: Docker.Container, node: string): Promise<FilterAgent> {
     const stream = await container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
     return new FilterAgent(docker, node, stream);
@@ -60,7 +60,7 @@ export class FilterAgent {
     return this.#ask({ kind: 'counters' });
   }
 
-  /** The ports on which the node listens for others. @throws OperatingError HOLDER_FAILED */
+  /** The ports on which the node listens for other hosts. @throws OperatingError HOLDER_FAILED */
   async listeningPorts(): Promise<readonly number[]> {
     return JSON.parse(await this.#ask({ kind: 'ports' })) as readonly number[];
   }

@@ -9,7 +9,7 @@ import type { OwnDisk } from '../disk/index.ts';
 import { refusalStatus } from './engine.ts';
 import { removeContainer } from './remove-cluster.ts';
 
-/** The place on the disk of each data directory of a container, in Docker's notation: `folder:path`. */
+/** The bind mounts that put each data directory of a container on the disk, in Docker's notation: `folder:path`. */
 export function diskBinds({ mountPoint }: OwnDisk, data: readonly string[]): readonly string[] {
   return data.map((path, place) => `${folderOf(mountPoint, place)}:${path}`);
 }

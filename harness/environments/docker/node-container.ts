@@ -36,7 +36,7 @@ export type NodeContainerParts = ContainerParts &
     clockMode: ClockMode | null;
     /** Whether the node has a dedicated disk, which can lose power. */
     hasDisk: boolean;
-    /** Called when the node ends although the harness did not end it. */
+    /** Called when the node exits unexpectedly. */
     onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
     /** The reason for this start. Resolves when the node may start. */
     occasion(): Promise<StartOccasion>;
@@ -159,7 +159,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     });
   }
 
-  /** Whether the node runs, as far as this controller knows. */
+  /** Whether the node is running, according to this controller's last information. */
   get isRunning(): boolean {
     return this.#current !== null && this.#current.status === null;
   }
@@ -245,7 +245,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     await this.#saveOutput();
   }
 
-  /** Prevents further starts, and expects the end of the node. */
+  /** Prevents further starts, and marks the node's exit as expected. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#started();
@@ -263,7 +263,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
 
   async #startUnlessRunning(as: 'restart' | 'replacement'): Promise<void> {
     if (this.#isClosed)
-      throw new OperatingError('CLUSTER_CLOSED', `${this.node} is not started: its cluster is closed.`);
+      throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
     const isRunning = (await containerState(this.#container))?.Running === true;
     if (isRunning && this.#current?.status === null) return;
     // Otherwise it was started externally, and is watched from now on.
@@ -307,7 +307,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     });
   }
 
-  /** Waits for the end of the node and reports an unexpected one. */
+  /** Waits for the node to exit, and reports an unexpected exit. */
   async #watch(current: Incarnation): Promise<void> {
     current.status = await this.#container.wait().then(
       ({ StatusCode }: Readonly<{ StatusCode: number }>) => exitStatusText(StatusCode),

@@ -25,7 +25,7 @@ export async function nodeForImage(architecture: string): Promise<NodeBinary> {
   return { binary: join(dirname(manifest), 'bin/node'), version };
 }
 
-/** Whether this Node is one file that runs on Debian: made for Linux with glibc, and without a libnode beside it. */
+/** Whether this Node is one file that runs on Debian: built for Linux with glibc, and without a libnode beside it. */
 function isPortable(): boolean {
   Object.assign(process.report, { excludeNetwork: true }); // otherwise the report looks up the names of all peers
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };

@@ -10,7 +10,7 @@ import { type Engine, unlessRefused } from './engine.ts';
 import { nodeForImage } from './node-for-image.ts';
 import { type NodeUser, nodeUser } from './node-user.ts';
 
-/** Where the image has Node and the sources. */
+/** The paths of Node and the sources in the image. */
 export const installedInImage: Installation = { node: '/usr/local/bin/node', sources: '/opt/ballotproof' };
 
 /** The agent of a holder, in the image. */

@@ -19,8 +19,9 @@ exit 1`;
 const found = new Map<string, Promise<PacketFilter>>();
 
 /**
- * The variant of iptables that works in containers of `image`: a kernel may support only one. It takes a container to find
- * out, so the result is kept for this process. @throws OperatingError PACKET_FILTER_MISSING when neither works
+ * The variant of iptables that works in containers of `image`: a kernel may support only one. The check needs a container, so the result is
+ * cached for this process.
+ * @throws OperatingError PACKET_FILTER_MISSING when neither works
  */
 export function workingPacketFilter(docker: Docker, image: string): Promise<PacketFilter> {
   const known = found.get(image) ?? tryPacketFilters(docker, image);

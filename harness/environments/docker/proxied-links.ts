@@ -31,8 +31,8 @@ export async function openProxiedLinks(
 export async function reachProxiedLinks(holder: Holder, links: ProxyNetwork): Promise<void> {
   for (const [to, { host, port }] of Object.entries(links.peersOf(holder.node))) {
     await holder.dial(host, port, dialTimeoutMs);
-    // Only the link knows the result. No node listens yet, so the link may reset the connection before the container sees
-    // it as open. Also, this process may be busy and accept the connection later than the kernel.
+    // The result must be read from the link. No node listens yet, so the link may reset the connection before the container sees it as
+    // open. Also, this process may be busy and accept the connection later than the kernel.
     const proxy = links.proxy({ from: holder.node, to });
     if (await waitUntil(() => proxy.counters.admitted > 0, { timeoutMs: dialTimeoutMs })) continue;
     const what = `the container of ${holder.node} cannot reach ${host}:${port} on this machine`;

@@ -42,7 +42,7 @@ export async function removeDockerLeftOvers({
   };
 }
 
-/** The clusters that this host has in the engine, dead or alive; none when no engine answers. */
+/** The clusters that this host has in the engine, of live and dead runs; empty if no engine answers. */
 export async function clustersOfThisHost(): Promise<readonly (ClusterInEngine & Readonly<{ isDead: boolean }>)[]> {
   const found = hasProc() ? await findEngine() : null;
   return found === null || !isEngine(found) ? [] : clustersInEngine(found.docker);

@@ -19,7 +19,7 @@ beforeEach(async () => {
 
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
-/** Servers that write down why they start. The data of `n2` got furthest. */
+/** Servers that log the reason for each start. `n2` has the most recent data. */
 function writingServers(image: string): System {
   const server = "require('node:http').createServer((_, answer) => answer.end()).listen(8080)";
   const definition: SystemDefinition = {

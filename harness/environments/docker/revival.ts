@@ -27,7 +27,7 @@ export class Revival {
   }
 }
 
-/** The last number that a script printed; -1: none, so that the node goes last. */
+/** The last number that a script printed; -1 if there is none, so that the node starts last. */
 export function progressIn(printed: string): number {
   const last = printed.trim().split('\n').at(-1)?.trim() ?? '';
   return /^-?\d+$/.test(last) ? Number(last) : -1;

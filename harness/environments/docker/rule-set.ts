@@ -8,11 +8,11 @@ export type RuleSetRequest = Readonly<{
   cutSenders: readonly string[];
   /** The ports of the links; null: a link is everything that comes from its sender. */
   ports?: Readonly<{ peer: number; client: number }> | null;
-  /** The UDP port of a tunnel, whose packets come from the controller but are not those of clients. */
+  /** The UDP port of a tunnel, whose packets come from the controller but not from clients. */
   tunnelPort?: number | null;
 }>;
 
-/** Numbers of packets from one sender that a node received, and that were dropped. */
+/** The numbers of received and dropped packets from one sender. */
 export type LinkCounters = Readonly<{ passed: number; dropped: number }>;
 
 /**
@@ -28,8 +28,8 @@ export function ruleSet({ peers, cutSenders, ports = nodePorts, tunnelPort = nul
 }
 
 /**
- * For systems whose ports are not known. Any sender other than a peer or the node itself is a client. A cut drops what the
- * sender sends, also its responses on connections of the receiver.
+ * For systems whose ports are not known. Any sender other than a peer or the node itself is a client. A cut drops all packets from the
+ * sender, including its responses on connections that the receiver opened.
  */
 function rulesByAddress(peers: RuleSetRequest['peers'], cutSenders: readonly string[]): readonly string[] {
   const links = [

@@ -25,9 +25,9 @@ export async function createRunNetwork(
   }: Readonly<{
     name: string;
     labels: Readonly<Record<string, string>>;
-    /** Whether containers can connect to other machines. Their packets to those then have another source address. */
+    /** Whether containers can connect to other machines. The source address of such packets is translated. */
     reachesOutside?: boolean;
-    /** Whether the engine lets no packets pass between this network and others. */
+    /** Whether the engine blocks all packets between this network and others. */
     isInternal?: boolean;
   }>,
 ): Promise<RunNetwork> {
@@ -72,7 +72,7 @@ export function addressPoolError(): string | null {
   return `${poolVariable}: "${pool}" is not an IPv4 range from /8 to /24, for example 10.42.0.0/16.`;
 }
 
-/** The ranges of the engine's networks and of this machine's interfaces, among them bridges that a killed engine left. */
+/** The ranges of the engine's networks and of this machine's interfaces, including bridges that a killed engine left. */
 async function usedRanges(docker: Docker): Promise<readonly string[]> {
   const networks = await docker.listNetworks();
   return [

@@ -16,7 +16,7 @@ export type SystemImageRequest = Readonly<{
 
 /**
  * The image of a system, built or pulled unless the engine has it: the tag of a built image is a hash of all its inputs.
- * @throws UsageError when it cannot be had
+ * @throws UsageError when it cannot be built or pulled
  */
 export async function ensureSystemImage(
   { docker }: Engine,
@@ -29,7 +29,7 @@ export async function ensureSystemImage(
   for (const { name, content, mode = 0 } of files) hash.update(`${name} ${mode} ${content.length}\n`).update(content);
   const tag = `ballotproof-system:${hash.digest('hex').slice(0, 16)}`;
   if ((await imageId(docker, tag)) !== null) return tag;
-  announce(`building the image of ${system}, once ...`);
+  announce(`building the image of ${system} (first use only) ...`);
   const complaint = await buildImage(docker, files, {
     t: tag,
     buildargs: { BASE: await baseImage(docker) }, // for a Dockerfile that uses this argument
@@ -46,7 +46,7 @@ export async function pulledImage(
   announce?: (line: string) => void,
 ): Promise<string> {
   if ((await imageId(docker, name)) !== null) return name;
-  announce?.(`pulling the image ${name}, once ...`);
+  announce?.(`pulling the image ${name} (first use only) ...`);
   try {
     const progress = await docker.pull(name);
     await new Promise<void>((resolve, reject) => {

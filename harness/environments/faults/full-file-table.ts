@@ -56,7 +56,7 @@ export class FullFileTable implements PreparedFault {
     const { signal } = this.#healed;
     while (!signal.aborted) {
       await this.#refill();
-      await clock.sleep(refillEveryMs, signal).catch(() => undefined); // it was healed
+      await clock.sleep(refillEveryMs, signal).catch(() => undefined); // aborted by the heal
     }
   }
 

@@ -13,7 +13,7 @@ export type QuorumChangeFaultParts = Readonly<{
 
 /** Longer than most election timeouts. */
 const duringMs = 700;
-/** How long a window waits for a change. After that the change goes on in the background. */
+/** How long a window waits for a change. After that the change continues in the background. */
 const patienceMs = 5_000;
 const finalPatienceMs = 20_000;
 const lookAgainMs = 50;

@@ -1,10 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock, KnownQuorums, QuorumNode, QuorumSystem } from '#ports';
 
-/**
- * The quorums reported by the responding nodes. `latest`: the node that knows the latest quorums; `leader`: the one that
- * leads with them.
- */
+/** The quorums reported by the responding nodes. `latest`: the node with the latest quorums; `leader`: the one that leads with them. */
 export type SeenQuorums = Readonly<{
   nodes: readonly QuorumNode[];
   latest: KnownQuorums | null;
@@ -16,7 +13,7 @@ type Seen = Readonly<{ node: QuorumNode; known: KnownQuorums }>;
 const statusTimeoutMs = 500;
 const requestTimeoutMs = 2_000;
 const lookAgainMs = 50;
-/** How long the quorums are changed in the background after the last request. */
+/** How long the background change continues after the last request. */
 const patienceMs = 30_000;
 
 /**

@@ -5,7 +5,7 @@ import { RestartFault } from './restart-fault.ts';
 
 const { signal } = new AbortController();
 
-/** A node that is not ready before `isSlow` ends. */
+/** A node that is not ready while `isSlow` holds. */
 class TestNode implements FaultyNode {
   readonly node = 'n1';
   isSlow = true;

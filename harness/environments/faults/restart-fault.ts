@@ -95,7 +95,7 @@ export class RestartFault implements PreparedFault {
     const { clock, startTimeoutMs } = this.#parts;
     const { signal } = this.#healed;
     const rest = (pauseMs: number | undefined): Promise<void> =>
-      clock.sleep(pauseMs ?? 0, signal).catch(() => undefined); // it was healed
+      clock.sleep(pauseMs ?? 0, signal).catch(() => undefined); // aborted by the heal
     for (let turn = 0; !signal.aborted; turn += 1) {
       const node = this.#victims[turn % this.#victims.length];
       if (node === undefined) return;

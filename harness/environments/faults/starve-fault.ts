@@ -55,7 +55,7 @@ export class StarveFault implements PreparedFault {
   async #starve(node: FaultyNode): Promise<void> {
     const { clock } = this.#parts;
     const { signal } = this.#healed;
-    const wait = (delayMs: number): Promise<void> => clock.sleep(delayMs, signal).catch(() => undefined); // it was healed
+    const wait = (delayMs: number): Promise<void> => clock.sleep(delayMs, signal).catch(() => undefined); // aborted by the heal
     while (!signal.aborted) {
       await node.signal('SIGSTOP');
       await wait(standsMs);

@@ -1,12 +1,12 @@
 import { faultKinds } from '#nemesis';
 import type { Capabilities, Fault } from '#ports';
 
-/** True: it works; a sentence: why it does not, and what would help; an object: the variants that do not work, each with its sentence. */
+/** True: the fault is supported. A string: why it is not, and the remedy. An object: the unsupported variants, each with such a string. */
 type Support = true | string | Readonly<Record<string, string>>;
 
 /**
- * The faults that an environment can inject. `support` must have an entry for every kind, so the compiler reports each
- * environment that does not know a new kind. Quorum faults and overlaps consist of the other kinds and have no entry.
+ * The faults that an environment can inject. `support` must have an entry for every kind, so the compiler reports each environment that
+ * lacks a new kind. Quorum faults and overlaps consist of the other kinds and have no entry.
  */
 export function supportedFaults(
   support: Readonly<Record<Fault['kind'], Support>>,

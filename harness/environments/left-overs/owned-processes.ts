@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { invariant } from '#foundation';
 import { identifyProcess, type ProcessIdentity } from './process-identity.ts';
 
-/** Name of a file in a run's directory. It exists as long as the run may have living processes. */
+/** Name of a file in a run's directory. It exists as long as the run may have live processes. */
 export const ownedFileName = 'owned.jsonl';
 
 /** The environment variable that marks every process of a run. */

@@ -16,7 +16,7 @@ test('this process lives, and one with another start time, boot or container is 
 });
 
 test('a dead process that nobody has waited for does not live', async () => {
-  // The shell becomes a program that waits for no child, after it has started one.
+  // The shell starts a child, then execs a program that never reaps it.
   const parent = spawn('sh', ['-c', 'sleep 0.1 & echo $!; exec sleep 1000'], { stdio: ['ignore', 'pipe', 'ignore'] });
   for await (const line of createInterface({ input: parent.stdout })) {
     const pid = Number(line);

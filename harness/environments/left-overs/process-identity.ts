@@ -20,7 +20,7 @@ export function identifyProcess(pid: number): ProcessIdentity | null {
   return stat !== null && isLife(stat) ? { pid, startTicks: stat.startTicks, ...thisPlace() } : null;
 }
 
-/** Whether this process is known to be alive, running or stopped. A zombie is not, nor is a later process with its pid. */
+/** Whether this process is known to be alive, running or stopped. False for a zombie, and for a later process with the same pid. */
 export function isAlive(identity: ProcessIdentity): boolean {
   if (!isOfThisPlace(identity)) return false;
   const stat = readProcessStat(identity.pid);
@@ -34,8 +34,8 @@ export function isOfThisPlace(identity: ProcessIdentity): boolean {
 }
 
 /**
- * Whether that process has certainly ended. Every process of an earlier boot has. One in another container may be alive,
- * and so may one of another user that /proc hides (mount option `hidepid`). `readStat` reads /proc/PID/stat.
+ * Whether that process has certainly ended. True for every process of an earlier boot. A process may be alive if it is in another
+ * container, or if it belongs to another user and /proc hides it (mount option `hidepid`). `readStat` reads /proc/PID/stat.
  */
 export function hasSurelyEnded(
   identity: ProcessIdentity,
@@ -46,7 +46,7 @@ export function hasSurelyEnded(
   return stat === null ? !isPidInUse(identity.pid) : !isSameLife(identity, stat);
 }
 
-/** Whether any process has this pid, also one that /proc hides. */
+/** Whether any process has this pid, including one that /proc hides. */
 function isPidInUse(pid: number): boolean {
   try {
     process.kill(pid, 0);

@@ -143,7 +143,7 @@ function startBystander(user: Readonly<{ uid?: number }> = {}): ProcessIdentity 
   return identity;
 }
 
-/** This process, as if it had begun at another time. */
+/** This process with a different start time. */
 function deadController(): ProcessIdentity {
   const self = identifyProcess(process.pid);
   if (self === null) throw new Error('this process lives');
@@ -166,6 +166,6 @@ function killIfThere(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It is gone: that is what was wanted.
+    // The process has already ended.
   }
 }

@@ -13,7 +13,7 @@ import {
   readProcFile,
 } from './process-identity.ts';
 
-/** A process of a killed run that was ended. `name`: the node, or null when only the mark of the run identified it. */
+/** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
 export type LeftOver = Readonly<{ runDirectory: string; runId: string; name: string | null; pid: number }>;
 
 /** `notice`: why nothing can be done on this machine, else null. `failures`: one line for each run that is not cleaned up. */
@@ -86,11 +86,11 @@ async function removeOf(
   );
   return {
     killed: [...killed.values()],
-    failure: areGone ? await tidyUp(runDirectory, record) : 'a process does not end',
+    failure: areGone ? await tidyUp(runDirectory, record) : 'a process did not exit',
   };
 }
 
-/** Removes the disks of a run whose processes have all ended, and then its record. Returns the reason if something stays. */
+/** Removes the disks of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
 async function tidyUp(runDirectory: string, record: OwnedRecord): Promise<string | null> {
   try {
     await removeDisks(runDirectory);
@@ -100,7 +100,7 @@ async function tidyUp(runDirectory: string, record: OwnedRecord): Promise<string
   return closeRecord(runDirectory, record);
 }
 
-/** Removes the record of a run whose processes have all ended; else returns the reason why it stays. */
+/** Removes the record of a run whose processes have all ended. Otherwise returns the reason for keeping it. */
 function closeRecord(runDirectory: string, { processes }: OwnedRecord): string | null {
   if (!processes.every(({ process: identity }) => hasSurelyEnded(identity))) return 'a process belongs to another user';
   try {

@@ -5,7 +5,7 @@ import { installedHere } from '../installation.ts';
 /** `adminPort`: null: the node has none. */
 export type KnownPorts = Readonly<{ peerPort: number; clientPort: number; adminPort: number | null }>;
 
-/** A program for one start of a node. `ports`: those that it was told to use; null: it chooses its ports and prints them. */
+/** A program for one start of a node. `ports`: its assigned ports; null: it chooses its ports and prints them. */
 export type Launch = Readonly<{
   file: string;
   args: readonly string[];

@@ -28,7 +28,7 @@ export type NodeProcessParts = Readonly<{
   hasOwnDisk?: boolean;
   /** Records the administration port; absent if it is not needed. */
   adminPorts?: AdminPorts;
-  /** Called when the node ends although the harness did not end it. */
+  /** Called when the node exits unexpectedly. */
   onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
 }>;
 
@@ -114,7 +114,7 @@ export class NodeProcess implements FaultyNode {
     return { key: `${pid}/${startTicks}`, process: `pid ${pid}`, state: readProcessStat(pid)?.state ?? null };
   }
 
-  /** The end of the latest process, for example `exited with status 1`; null while it runs. */
+  /** How the latest process ended, for example `exited with status 1`; null while it runs. */
   get exitStatus(): string | null {
     return this.#current?.status ?? null;
   }
@@ -205,7 +205,7 @@ export class NodeProcess implements FaultyNode {
 
   async #runningOrSpawned(): Promise<Incarnation> {
     if (this.#isClosed)
-      throw new OperatingError('CLUSTER_CLOSED', `${this.node} is not started: its cluster is closed.`);
+      throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
     return this.#current !== null && this.isRunning ? this.#current : this.#spawn();
   }
 

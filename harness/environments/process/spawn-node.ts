@@ -10,7 +10,7 @@ export type SpawnRequest = Readonly<{
   env: Readonly<Record<string, string>>;
   /** The file to which stdout and stderr are appended. */
   logPath: string;
-  /** Whether signals also reach the processes that it starts, as those of a shell (default: false). */
+  /** Whether signals also reach the processes that it starts, such as a shell's children (default: false). */
   isGroup?: boolean;
 }>;
 

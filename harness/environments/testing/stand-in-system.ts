@@ -18,7 +18,7 @@ export function standInSystem(nodes: readonly string[], behaviours: Readonly<Rec
       file: installation.node,
       args: [
         '--input-type=module-typescript',
-        '--eval', // so that it needs no file, also in a container
+        '--eval', // needs no file, so it also works in a container
         source,
         '--',
         `--node=${node}`,

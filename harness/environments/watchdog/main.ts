@@ -1,7 +1,7 @@
 import { endDockerFaults } from '../docker/index.ts';
 import { resumeProcesses } from '../left-overs/index.ts';
 
-// Started by `startWatchdog` after the controller has died. Its output goes nowhere; `clean` reports what is left.
+// Started by `startWatchdog` after the controller has died. Its output is discarded; `clean` reports what is left.
 
 const timeLimitMs = 60_000;
 const [runDirectory = ''] = process.argv.slice(2);

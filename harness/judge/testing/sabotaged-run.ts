@@ -19,9 +19,9 @@ export type Sabotage = Readonly<{
   connect?: (connect: (node: string) => Endpoint, node: string) => Endpoint;
   /** Changes the leader status that the nemesis sees. */
   status?: (report: StatusReport) => StatusReport;
-  /** Replaces the fault that is injected; null: nothing is injected, although its probe claims so. */
+  /** Replaces the fault that is injected; null: nothing is injected, but the probe reports success. */
   fault?: (fault: Fault) => Fault | null;
-  /** Whether faults are healed between windows (default: true). In the end all are. */
+  /** Whether faults are healed between windows (default: true). All are healed at the end. */
   heals?: boolean;
   /** Changes the digest that a node reports. */
   digest?: (digest: string) => string;

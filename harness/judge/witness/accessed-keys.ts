@@ -3,7 +3,7 @@ import type { Op } from '#checker';
 /** A value that an operation writes. `key` is null if all clients write to the same object. */
 export type Written = Readonly<{ key: string | null; value: unknown }>;
 
-/** The values that an operation may leave behind. */
+/** The values that an operation may have written. */
 export function writtenBy({ f, key, value }: Pick<Op, 'f' | 'key' | 'value'>): readonly Written[] {
   if (f === 'write' || f === 'add' || f === 'enqueue') return [{ key: keyName(key), value }];
   if (f === 'cas' && Array.isArray(value)) return [{ key: keyName(key), value: value[1] }];

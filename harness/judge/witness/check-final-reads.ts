@@ -6,8 +6,8 @@ import { keysOf } from './accessed-keys.ts';
 type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'system' | 'concurrency'>;
 
 /**
- * Counts the final reads that a run needs from the keys in its history, and compares the count with that of the harness. They have to
- * begin after the last heal. Workloads of a definition choose their own final operations.
+ * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. They have to begin
+ * after the last heal. Workloads of a definition choose their own final operations.
  */
 export function checkFinalReads(
   ops: readonly Op[],

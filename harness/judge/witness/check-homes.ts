@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { keysOf } from './accessed-keys.ts';
 
-/** With fewer operations for each client or key, chance could explain that a node was not asked. */
+/** With fewer operations for each client or key, chance could explain an unused node. */
 const operationsMin = 20;
 
 /** In these workloads every client uses every key. */

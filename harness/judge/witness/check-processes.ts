@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
-/** With fewer operations, chance could explain that a client had nothing to do. */
+/** With fewer operations, chance could explain an idle client. */
 const operationsPerClient = 20;
 
 /**

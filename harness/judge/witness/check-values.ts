@@ -2,12 +2,12 @@ import type { Op } from '#checker';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { keysOf, writtenBy } from './accessed-keys.ts';
 
-/** With fewer operations, chance could explain that a key was not used. */
+/** With fewer operations, chance could explain an unused key. */
 const operationsPerKey = 20;
 
 type ValuePlan = Pick<RunPlan, 'workload' | 'register' | 'append'>;
 
-/** Whether clients used as many keys as planned, and wrote no value twice where each has to be unique. */
+/** Checks that clients used the planned number of keys, and did not repeat values that must be unique. */
 export function checkValues(ops: readonly Op[], plan: ValuePlan): readonly string[] {
   const invoked = ops.filter(
     ({ process, type, final }) => process !== 'nemesis' && type === 'invoke' && final !== true,

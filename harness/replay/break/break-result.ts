@@ -29,8 +29,7 @@ export function convictors({ findings, facts }: Judgement): readonly string[] {
 }
 
 /**
- * The quorums are shown to be unsafe if all expected checkers find the violation with the expected fingerprint, and the
- * control run is valid.
+ * The quorums are proved unsafe if all expected checkers find the violation with the expected fingerprint, and the control run is valid.
  */
 export function breakResult(schedule: BreakTarget, runs: readonly BreakRun[]): BreakResult {
   const isWhole = (['unsafe', 'control'] as const).every((role) => runs.some((run) => run.role === role));
@@ -44,15 +43,15 @@ export function breakResult(schedule: BreakTarget, runs: readonly BreakRun[]): B
   };
 }
 
-/** The reason why `run` does not prove its part; null: it does. */
+/** Why `run` does not give the expected result; null if it does. */
 function objection({ fingerprint }: BreakTarget, run: BreakRun): string | null {
   if (run.role === 'control') {
     return run.verdict === 'valid' ? null : `the control on safe quorums is ${run.verdict}`;
   }
-  if (run.verdict !== 'invalid') return `it did not happen: the run is ${run.verdict}`;
+  if (run.verdict !== 'invalid') return `the violation did not happen: the run is ${run.verdict}`;
   if (!run.fingerprint.matches) return 'a different violation occurred: the fingerprint does not match';
   const expected = fingerprint.alarm === null ? ['linearizability', 'agreement'] : ['alarm'];
   const missing = expected.filter((name) => !run.convictedBy.includes(name));
-  if (missing.length > 0) return `it happened, and ${missing.join(' and ')} did not detect it`;
+  if (missing.length > 0) return `the violation happened, but ${missing.join(' and ')} did not detect it`;
   return null;
 }

@@ -6,11 +6,11 @@ import type { ScheduleStep } from './schedule-version-1.ts';
 export type BreakTarget = Readonly<{
   scenario: SimScenario;
   fingerprint: Fingerprint;
-  /** The same as a schedule of messages; null for a scenario from a file. */
+  /** The scenario as a message schedule; null if it was read from a file. */
   steps: readonly ScheduleStep[] | null;
 }>;
 
-/** A target as `--json` prints it, with its scenario in the form of a file. */
+/** A target as `--json` prints it, with its scenario in the file format. */
 export type PrintedTarget = Readonly<{
   version: 1;
   system: QuorumSystem;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { JournalClaims } from '#checker';
 import type { Evidence } from '#simulator';
 
-/** The files that a run has left. `trace`: a path; null: there is none. */
+/** The files of a finished run. `trace`: the path of the trace; null if there is none. */
 export type RunRemains = Readonly<{
   journals: readonly JournalClaims[];
   traces: readonly Readonly<{ node: string; trace: string | null }>[];
@@ -28,7 +28,7 @@ function brokenPicksIn(node: string, path: string): Evidence['brokenPicks'] {
     .flatMap((line) => (line.includes('"broken"') ? brokenPick(node, line) : []));
 }
 
-/** Nodes write the lines; only the last one may be torn, and is then ignored. */
+/** The lines are trusted, because nodes wrote them. Only the last one may be torn, and is then ignored. */
 function brokenPick(node: string, line: string): Evidence['brokenPicks'] {
   try {
     const event: unknown = JSON.parse(line);

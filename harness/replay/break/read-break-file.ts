@@ -6,10 +6,9 @@ import type { BreakTarget } from './break-target.ts';
 import { parseSchedule, ScheduleError, scenarioOfSchedule } from './schedule-version-1.ts';
 
 /**
- * Reads a scenario file for `quorum break`, or a message schedule in the old format. A schedule contains its
- * fingerprint. For a scenario, the simulator determines it. `fingerprint`: null if the scenario does not break its
- * quorums.
- * @throws UsageError with the place of the error and what is expected there
+ * Reads a scenario file for `quorum break`, or a message schedule in the old format. A schedule contains its fingerprint. For a scenario,
+ * the simulator determines it. `fingerprint`: null if the scenario does not break its quorums.
+ * @throws UsageError with the location of the error and the expected value
  */
 export function readBreakFile(
   path: string,

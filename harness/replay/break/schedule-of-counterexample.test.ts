@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { counterexampleOf } from '#quorums';
 import { scheduleSteps } from './schedule-of-counterexample.ts';
 
-// What version 0.1.0 printed with --json. A delivery: message, round, value, senders > receivers.
+// The --json output of version 0.1.0. Each delivery has the form: message, round, value, senders > receivers.
 const printed = [
   {
     sizes: [4, 2, 2, 4],

@@ -3,7 +3,7 @@ import type { ScheduleStep } from './schedule-version-1.ts';
 
 type Round = Extract<CounterexampleStep, { kind: 'round' }>;
 
-/** The steps of a counterexample as a schedule of messages, version 1: scripts read them from `quorum break --json`. */
+/** Converts the steps of a counterexample to a version 1 message schedule. Scripts read it from `quorum break --json`. */
 export function scheduleSteps({ steps, nodes, alarm }: Counterexample): readonly ScheduleStep[] {
   const rounds = new Map(steps.flatMap((step) => (step.kind === 'round' ? [[step.round, step] as const] : [])));
   const written = steps.flatMap((step) => {
@@ -23,7 +23,7 @@ function roundSteps(step: Round, nodes: readonly string[]): readonly ScheduleSte
   ];
 }
 
-/** The coordinator of round 2 picks a contender for which there are votes in round 1. */
+/** The coordinator of round 2 picks a contender that got votes in round 1. */
 function pickSteps({ round, coordinator }: Round, steps: readonly CounterexampleStep[]): readonly ScheduleStep[] {
   const votedIn = (wanted: CounterexampleRound): readonly string[] =>
     steps.flatMap((step) => (step.kind === 'vote' && step.round === wanted ? [step.contender] : []));
@@ -51,7 +51,7 @@ function operationSteps(
   }
 }
 
-/** Between different nodes only. */
+/** Omits messages from a node to itself. */
 function deliver(message: Omit<Extract<ScheduleStep, { kind: 'deliver' }>, 'kind'>): readonly ScheduleStep[] {
   const from = message.from.filter((sender) => message.to.some((receiver) => receiver !== sender));
   const to = message.to.filter((receiver) => message.from.some((sender) => sender !== receiver));

@@ -1,7 +1,7 @@
 import { type Contender, nodeNames, parseQuorumSystem, type QuorumSystem } from '#quorums';
 import { type Fingerprint, ScenarioByMessages, type SimScenario } from '#simulator';
 
-// The format of counterexamples before scenarios could express them. Users still have such files, and old runs have it in
+// The old format of counterexamples, from before scenarios could express them. Users still have such files, and old runs store it in
 // plan.json.
 
 type Round = 1 | 2;
@@ -52,7 +52,7 @@ export function scenarioOfSchedule(schedule: ScheduleVersion1): SimScenario {
   return { ...scenario.build(schedule), version: 1 };
 }
 
-/** A schedule from a file. @throws ScheduleError or QuorumSettingError */
+/** Parses the schedule in a file. @throws ScheduleError or QuorumSettingError */
 export function parseSchedule(value: unknown): ScheduleVersion1 {
   const keys = ['version', 'system', 'nodes', 'onBrokenPick', 'because', 'steps', 'fingerprint'];
   const {
@@ -143,7 +143,7 @@ function parseAlarm(value: unknown, nodes: readonly string[]): NonNullable<Finge
   };
 }
 
-/** The keys of all kinds of step. */
+/** The allowed keys of each kind of step. */
 const stepKeys = ['kind', 'round', 'roundKind', 'coordinator', 'message', 'value', 'from', 'to', 'contender', 'node'];
 const roundKinds = ['classic', 'fast'] as const;
 const messages = ['phase1a', 'phase1b', 'any', 'propose', 'phase2a', 'phase2b'] as const;
@@ -184,7 +184,7 @@ function record(value: unknown, where: string, keys: readonly string[]): Readonl
   return value as Readonly<Record<string, unknown>>;
 }
 
-/** An error in a schedule, with its place. */
+/** An error in a schedule, with its location. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }

@@ -21,7 +21,7 @@ export type Sweep = Readonly<{
 
 /**
  * Runs the counterexample of every unsafe setting of at most `nodes` nodes in the simulator, and compares the votes on the disks with its
- * fingerprint. An abort ends it early. protocol.md 6.2
+ * fingerprint. Stops early on abort. protocol.md 6.2
  */
 export async function sweepUnsafeSettings({ nodes, onBrokenPick, clock, signal }: SweepOptions): Promise<Sweep> {
   const perNodes: SweepRow[] = [];
@@ -30,7 +30,7 @@ export async function sweepUnsafeSettings({ nodes, onBrokenPick, clock, signal }
     const settings = unsafeSettings(count);
     let [twoValues, alarms] = [0, 0];
     for (const setting of settings) {
-      await clock.sleep(0); // lets an interrupt through
+      await clock.sleep(0); // yields, so that an interrupt can be handled
       if (signal.aborted) break;
       const { isAlarm, failure } = breakSetting(setting, onBrokenPick);
       if (failure !== null) failures.push(`${settingText(setting)}, ${onBrokenPick}: ${failure}`);

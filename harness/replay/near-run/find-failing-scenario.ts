@@ -10,17 +10,17 @@ import {
 
 export type FindRequest = Readonly<{
   scenario: SimScenario;
-  /** The checker of client histories has to object too, as it did in the run. */
+  /** Whether the checker of client histories must also find a violation, as it did in the run. */
   seenByClients: boolean;
   clock: Clock;
-  /** The number of tries that were made before. */
+  /** The number of earlier tries. */
   after: number;
   timeLimitMs: number;
   stop: AbortSignal;
   observe(progress: Readonly<{ tries: number }>): void;
 }>;
 
-/** A convicted scenario that is close to the given one. */
+/** A failing scenario that is similar to the given one. */
 export type FailingScenario = Readonly<{ scenario: SimScenario; tries: number }>;
 
 /** Networks to try: loopback, a busy machine, and a network on which messages overtake each other. */
@@ -29,13 +29,13 @@ const networks: readonly SimNetworkSetting[] = [
   { delayMinMs: 0.2, delayMaxMs: 8, straggling: 0.1, lost: 0, duplicated: 0 },
   { delayMinMs: 1, delayMaxMs: 20, straggling: 0.1, lost: 0.02, duplicated: 0.02 },
 ];
-/** A fault may begin earlier or later than in the run by this time. */
+/** The maximum time by which a fault may begin earlier or later than in the run. */
 const shiftsMs: readonly number[] = [0, 2, 30, 300];
 const eventsMax = 2_000_000;
 
 /**
- * Simulates the scenario of a run with one seed after the other, and with its faults shifted a little, until a convicting judge objects. The
- * delays of messages in the run are not known, so that the first try seldom fails. Null: none failed in time.
+ * Simulates the scenario of a run with successive seeds and slightly shifted faults, until a judge finds a violation. The message delays of
+ * the run are unknown, so the first try seldom fails. Returns null if no try failed in time.
  */
 export async function findFailingScenario(request: FindRequest): Promise<FailingScenario | null> {
   const { scenario, seenByClients, clock, after, timeLimitMs, stop, observe } = request;
@@ -56,7 +56,7 @@ function isConvicted(scenario: SimScenario, oracles: 'on' | 'off', isStopped: ()
   return violation !== null && convictingJudges.has(violation.judge);
 }
 
-/** The first tries change nothing but the network. */
+/** The first tries change only the network. */
 function variant(scenario: SimScenario, number: number): SimScenario {
   const rng = seededRng(number).fork('near a run');
   const network = networks[number % networks.length] ?? scenario.network;

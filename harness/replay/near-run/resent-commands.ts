@@ -21,8 +21,8 @@ type Given = Readonly<{ node: string; wallMs: number }>;
 const leastMs = 1;
 
 /**
- * The commands that clients sent to two nodes, in the order of their first arrival. The history does not have them, but the recorded inputs
- * of the nodes do.
+ * The commands that clients sent to two nodes, in the order of their first arrival. They are read from the recorded inputs of the nodes,
+ * because the history does not show them.
  */
 export function resentCommands({ nodes }: RunFiles, plan: PaxosRunPlan): readonly ResentCommand[] {
   const arrivals = new Map<Value, Given[]>();

@@ -10,14 +10,14 @@ import type { PaxosRunPlan } from '../../built-in/paxos-run-plan.ts';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { ResentCommand } from './resent-commands.ts';
 
-/** By then the simulated cluster has a leader, as a real one has at the first operation. */
+/** The simulated cluster has a leader by this time, as a real cluster does at the first operation. */
 const firstOperationMs = 700;
 const settleMs = 60_000;
 const leastMs = 1;
 
 /**
- * A run as a scenario for the simulator, with the operations and the faults of its history and the commands that clients sent twice. The
- * delays of messages are not known, and are left to the seed.
+ * Converts a run to a simulator scenario, with the operations and faults of its history and the commands that clients sent twice. The
+ * message delays are unknown, so the seed chooses them.
  */
 export function scenarioOfRun(plan: PaxosRunPlan, ops: readonly Op[], resent: readonly ResentCommand[]): SimScenario {
   const invoked = ops.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
@@ -64,7 +64,7 @@ function operationOf({ f, key, value, process, node }: Op, atMs: number, plan: P
   return [{ atMs, client, node: home, f, key: f === 'txn' ? '' : String(key), value }];
 }
 
-/** A resent command belongs to the next equal operation of its client that has no retry yet. */
+/** Matches each resent command to the next equal operation of its client that has no retry yet. */
 function withRetries(operations: readonly SimOperation[], resent: readonly ResentCommand[]): readonly SimOperation[] {
   const wanted = Map.groupBy(resent, ({ client, operation }) => `${client} ${operation}`);
   return operations.map((operation) => {
@@ -99,7 +99,7 @@ function faultOf(fault: Fault, atMs: number, forMs: number): readonly SimFault[]
     case 'own':
       return [{ kind: 'crash', nodes: fault.nodes, atMs, forMs }];
     case 'restart': {
-      // one after the other: how often each was killed depends on the machine
+      // crashes each node once, in sequence, because the real number of kills depends on the machine
       const eachMs = forMs / fault.nodes.length;
       return fault.nodes.map((node, place) => ({
         kind: 'crash',
@@ -119,7 +119,7 @@ function faultOf(fault: Fault, atMs: number, forMs: number): readonly SimFault[]
     }
     case 'quorums': {
       const { from, to } = fault;
-      // the fault at the beginning is over when the change is proved, so it is left out
+      // the initial fault is omitted, because it has ended by the time the change is proved
       const [node = ''] = nodeNames(from);
       return [
         { kind: 'quorums', node, quorums: systemJson(to), atMs },
@@ -144,7 +144,7 @@ function faultOf(fault: Fault, atMs: number, forMs: number): readonly SimFault[]
   }
 }
 
-/** A message that is lost or overtaken is late at best. */
+/** Lost and reordered messages are simulated with this delay. */
 const lossDelayMs = 50;
 
 function diskFault(
@@ -156,7 +156,7 @@ function diskFault(
   return { kind: 'crash', nodes: [node], atMs, forMs };
 }
 
-/** Simulated wall clocks do not strobe: of two offsets the larger one is used. */
+/** Simulated wall clocks cannot strobe, so the larger of the two offsets is used. */
 function offsetOf(
   skew:
     | Readonly<{ kind: 'jump'; offsetMs: number }>

@@ -39,7 +39,7 @@ test('a run of a broken protocol is replayed with that, and its failure becomes 
   expect(shrunk.scenario.operations.length).toBeLessThanOrEqual(12);
   expect(shrunk.scenario.faults.length).toBeLessThanOrEqual(6);
 
-  // The first scenario found near the run may stay large after shrinking, and the next one may become small.
+  // The first scenario found near the run may stay large after shrinking, and the next one may shrink further.
   const seeds: number[] = [];
   const { signal: stop } = new AbortController();
   const request = { directory: files.directory, clock: new SystemClock(), timeLimitMs: 600_000, stop };
@@ -51,7 +51,7 @@ test('a run of a broken protocol is replayed with that, and its failure becomes 
   expect(seeds[1]).toBeGreaterThan(seeds[0] ?? 0);
   expect([seeds.length, found?.shrunk.scenario.operations.length]).toEqual([2, 12]);
 
-  // An alarm in a node is also a reason to shrink. A run without any violation is not.
+  // A run with a node alarm can be shrunk too. A run without any violation cannot.
   const shrinkWith = async (findings: readonly object[]): Promise<readonly [number | null, string]> => {
     writeFileSync(files.results, JSON.stringify({ findings }));
     const ended = await startBallotproof('shrink', files.directory, '--store', store).ended;

@@ -14,7 +14,7 @@ export type ComparedLife = Readonly<{
 
 /** The first difference between a replay and the recorded incarnation. */
 export type LifeDifference = Readonly<{
-  /** The step (a batch of events) in this incarnation, from 1; 0: its start. */
+  /** The number of the step (a batch of events) in this incarnation, from 1; 0 means startup. */
   step: number;
   what: 'effects' | 'journal' | 'trace' | 'failure';
   recorded: string;
@@ -26,18 +26,18 @@ export type LifeDifference = Readonly<{
 /** The result of replaying one incarnation. */
 export type LifeReplay = Readonly<{
   incarnation: number;
-  /** Batches of events. */
+  /** The number of event batches. */
   steps: number;
   events: number;
   effects: number;
-  /** The size of the journal that was compared. */
+  /** The number of journal bytes that were compared. */
   journalBytes: number;
   traceEvents: number;
   /** `whole`: the node ended normally. `cut`: it was killed, and its last inputs are lost. `full`: the record of inputs was full. */
   end: 'whole' | 'cut' | 'full';
-  /** From the first to the last step, by the clock of the node. */
+  /** The time from the first to the last step, on the node's clock. */
   lastedMs: number;
-  /** Output that cannot be compared, because its inputs were lost with the node. */
+  /** Output that cannot be compared, because its inputs were lost when the node died. */
   beyond: Readonly<{ journalBytes: number; traceEvents: number }>;
   difference: LifeDifference | null;
 }>;
@@ -104,7 +104,7 @@ class Comparison {
   }
 
   #lookAt(replayed: ReplayedBatch): Pick<LifeDifference, 'what' | 'recorded' | 'replayed'> | null {
-    // the checksum of effects comes last, because it cannot tell what differs
+    // the checksum of effects is compared last, because it does not show what differs
     return this.#lookAtJournal(replayed) ?? this.#lookAtTrace(replayed) ?? lookAtEffects(replayed);
   }
 
@@ -153,7 +153,7 @@ function lookAtEffects({
   };
 }
 
-/** The JSON in journal bytes, cut to a few records. */
+/** The JSON text in the journal bytes, truncated to a few records. */
 function shown(bytes: Buffer): string {
   const text = bytes.toString('latin1').replace(/[^ -~]+/g, '·');
   return text.length <= 400 ? text : `${text.slice(0, 400)}…`;

@@ -47,7 +47,7 @@ export function replayNode({ node, options, rules, dataDirectory, traceFile }: R
       const incarnation = place + 1;
       const inputs = inputsOf(directory, { node, incarnation });
       if (inputs === null) {
-        problems.push(`the inputs of its life ${incarnation} are missing`);
+        problems.push(`the inputs of life ${incarnation} are missing`);
         continue;
       }
       const { offset = 0 } = frames[start] ?? {};
@@ -78,7 +78,7 @@ function isStart({ records }: JournalFrame): boolean {
 }
 
 /**
- * Null: there is no such file. A file without a complete frame belongs to an incarnation that ended within milliseconds.
+ * Returns null if there is no such file. A file without a complete frame belongs to an incarnation that ended within milliseconds.
  * @throws InputsDamage
  */
 function inputsOf(directory: string, life: Readonly<{ node: string; incarnation: number }>): DecodedInputs | null {
@@ -88,5 +88,5 @@ function inputsOf(directory: string, life: Readonly<{ node: string; incarnation:
   const inputs = decodeInputs(bytes);
   if (inputs === null) return { ...life, batches: [], end: 'cut', tornBytes: bytes.length };
   if (inputs.node === life.node && inputs.incarnation === life.incarnation) return inputs;
-  throw new InputsDamage(`${file} is of life ${inputs.incarnation} of ${inputs.node}`);
+  throw new InputsDamage(`${file} belongs to life ${inputs.incarnation} of ${inputs.node}`);
 }

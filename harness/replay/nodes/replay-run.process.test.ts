@@ -22,7 +22,7 @@ afterAll(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-/** Writes the file once more, in one sound frame, with `change` made to its text. */
+/** Rewrites the file as one valid frame, with `change` applied to its text. */
 function rewrite(file: string, change: (text: string) => string): void {
   const lines: string[] = [];
   const bytes = readFileSync(file);
@@ -46,7 +46,7 @@ describe('a run with kills and pauses on processes', () => {
     const lives = replay.nodes.flatMap((node) => node.lives);
     expect(lives.length).toBeGreaterThan(3);
     for (const { lives: ofNode } of replay.nodes) expect(ofNode.at(-1)).toMatchObject({ end: 'whole' });
-    // the inputs of a life's last 50 ms are lost with it: on a busy machine a life may be no longer than that
+    // a kill loses the inputs of the last 50 ms, and on a busy machine an incarnation may not last longer than that
     for (const { lives: ofNode } of replay.nodes) expect(ofNode.some(({ steps }) => steps > 0)).toBe(true);
     const compared = lives.reduce((sum, { traceEvents }) => sum + traceEvents, 0);
     expect(compared).toBeGreaterThan(500);
@@ -110,6 +110,6 @@ describe('a run with kills and pauses on processes', () => {
     rmSync(join(directory, '1'));
     const replay = replayRun(files, readPaxosPlan(files));
     expect(replay.isSame).toBe(false);
-    expect(replayText(replay)).toContain('n2: the inputs of its life 1 are missing');
+    expect(replayText(replay)).toContain('n2: the inputs of life 1 are missing');
   });
 });

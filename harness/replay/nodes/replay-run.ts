@@ -17,9 +17,9 @@ export type RunReplay = Readonly<{
 }>;
 
 /**
- * Replays the nodes of a run on processes or containers from their recorded inputs: the same `Replica`, each incarnation
- * from the journal as it was when it started, compared step by step. `rules` replaces those of the run, to test that a
- * difference is noticed.
+ * Replays the nodes of a run on processes or containers from their recorded inputs, and compares them step by step. Each incarnation runs
+ * the same `Replica`, from the journal as it was at its start. `rules` overrides the rules of the run, to test that a difference is
+ * detected.
  * @throws UsageError for a long run
  */
 export function replayRun({ directory, nodes }: RunFiles, plan: PaxosRunPlan, rules?: Rules): RunReplay {

@@ -2,7 +2,6 @@ import type { LifeReplay } from './compare-life.ts';
 import type { NodeReplay } from './replay-node.ts';
 import type { RunReplay } from './replay-run.ts';
 
-/** Formats the result of a replay. */
 export function replayText({ nodes, isSame }: RunReplay): string {
   const lines = nodes.flatMap(nodeLines);
   const sentence = isSame

@@ -5,24 +5,24 @@ import type { PlayScript, PlayStep } from './play-script.ts';
 import { SilenceWindow } from './silence-window.ts';
 import { stepWords } from './step-words.ts';
 
-/** The steered cluster, and where operations and faults are recorded. */
+/** The steered cluster, and the recorder for operations and faults. */
 export type PlayStage = Readonly<{ cluster: Cluster; recorder: Recorder; opTimeoutMs: number; signal: AbortSignal }>;
 
 /** The result of one step. `missing`: the parts of it that did not happen. */
 export type StepOutcome = Readonly<{ step: string; missing: readonly string[] }>;
 
-/** The time limit of a step while all steps before it have happened. */
+/** The time limit of a step, as long as no earlier step is missing. */
 const patienceMs = 5_000;
-/** The time limit after that: what depends on a missing step will not happen either. */
+/** The time limit after a missing step. It is short, because the steps that depend on it will not happen either. */
 const impatienceMs = 300;
 const lookEveryMs = 5;
-/** Where a node does not count its messages, what is sent to it has arrived after this time. */
+/** The assumed delivery time for a node that does not count its messages. */
 const onTheWayMs = 30;
 const statusTimeoutMs = 1_000;
 
 /**
- * Performs the steps of a script on a steered cluster, in their order, and lets the cluster go. A step that does not happen is reported and
- * is no error: safe quorums do not let every step happen.
+ * Performs the steps of a script in order on a steered cluster, then ends the steering. A step that does not happen is reported but is not
+ * an error, because safe quorums prevent some steps.
  * @throws InvariantViolation when the cluster is not steered
  */
 export async function performScript(script: PlayScript, stage: PlayStage): Promise<readonly StepOutcome[]> {
@@ -36,12 +36,12 @@ class ScriptPerformer {
   readonly #clients: PlayClients;
   readonly #killed = new Map<string, ActiveFault>();
   readonly #turned = new Map<string, ActiveFault>();
-  /** The number of messages that each node has to have received since it was started. */
+  /** The expected number of received messages for each node, since its last start. */
   readonly #due = new Map<string, number>();
   #patienceMs = patienceMs;
-  /** Nodes that are being started, all at the same time. */
+  /** The node starts in progress. They run concurrently. */
   #starting: Promise<void>[] = [];
-  /** The previous step of a paced script: its time in the simulation, and when it was done here. */
+  /** The previous step of a paced script: its time in the simulation, and the time at which it was performed. */
   #before: Readonly<{ atMs: number; doneNs: number }> | null = null;
 
   constructor(script: PlayScript, stage: PlayStage) {
@@ -81,14 +81,14 @@ class ScriptPerformer {
     return outcomes;
   }
 
-  /** The parts of the step that did not happen. */
+  /** Performs the step, and returns the parts that did not happen. */
   async #perform(step: PlayStep): Promise<readonly string[]> {
     const { signal, cluster } = this.#stage;
     switch (step.kind) {
       case 'deliver':
         return this.#deliver(step);
       case 'withhold':
-        return this.#unless(() => this.#find(step) !== undefined, 'nothing like it was sent');
+        return this.#unless(() => this.#find(step) !== undefined, 'no matching message was sent');
       case 'ask':
         this.#clients.ask(step.node, step.value);
         await cluster.clock.sleep(onTheWayMs, signal);
@@ -96,7 +96,7 @@ class ScriptPerformer {
       case 'answered':
         return this.#unless(() => !this.#clients.isWaiting(step.node, step.value), 'no answer came');
       case 'begin-round':
-        return this.#unless(() => this.#begins(step), 'it does not run');
+        return this.#unless(() => this.#begins(step), 'the node is not running');
       case 'recover':
         await this.#steering.recover(step.node, step.instance);
         return [];
@@ -119,7 +119,7 @@ class ScriptPerformer {
         const { node, skew } = step;
         const turned = await this.#inject({ kind: 'clock', variant: skew.kind, skews: { [node]: skew } });
         this.#turned.set(node, turned);
-        return skew.kind === 'jump' && !(await turned.probe(signal)).effective ? ['its clock did not follow'] : [];
+        return skew.kind === 'jump' && !(await turned.probe(signal)).effective ? ['the clock did not change'] : [];
       }
       case 'right-clock':
         await this.#turned.get(step.node)?.heal(signal);
@@ -130,7 +130,10 @@ class ScriptPerformer {
     }
   }
 
-  /** Waits until started nodes are connected, since earlier messages would be lost. While a node is down, the others cannot be. */
+  /**
+   * Waits until started nodes are connected, since earlier messages would be lost. Does not wait while a node is down, because the others
+   * cannot connect to it.
+   */
   async #started(): Promise<void> {
     if (this.#starting.length === 0) return;
     await Promise.all(this.#starting.splice(0));
@@ -138,7 +141,7 @@ class ScriptPerformer {
     try {
       await this.#stage.cluster.ready(patienceMs, this.#stage.signal);
     } catch (error) {
-      if (!(error instanceof OperatingError)) throw error; // a node that stopped again shows in later steps
+      if (!(error instanceof OperatingError)) throw error; // later steps reveal a node that has stopped again
     }
   }
 
@@ -158,9 +161,9 @@ class ScriptPerformer {
     return cluster.faults.inject(fault, signal);
   }
 
-  /** Releases one message with that content on that link. */
+  /** Releases one held message that matches the link and the content of the step. */
   async #deliver(step: Deliver): Promise<readonly string[]> {
-    const missing = await this.#unless(() => this.#find(step) !== undefined, 'nothing like it was sent');
+    const missing = await this.#unless(() => this.#find(step) !== undefined, 'no matching message was sent');
     const found = this.#find(step);
     if (found === undefined) return missing;
     const isFound = firstOnly(found);
@@ -181,7 +184,7 @@ class ScriptPerformer {
     return [];
   }
 
-  /** Messages with a clock reading differ in nothing else, and the newest one is the most useful. */
+  /** Messages with a clock reading are otherwise identical, so the newest one is chosen. */
   #find({ from, to, message }: Extract<PlayStep, { kind: 'deliver' | 'withhold' }>): HeldMessage | undefined {
     const content = canonical(message);
     const isMeant = (held: HeldMessage): boolean =>
@@ -189,12 +192,12 @@ class ScriptPerformer {
     return 'sentAtMs' in message ? this.#steering.held.findLast(isMeant) : this.#steering.held.find(isMeant);
   }
 
-  /** The number of messages that the node has received; null where nodes do not report it. */
+  /** The number of messages that the node has received; null if the node does not report it. */
   async #receivedBy(node: string): Promise<number | null> {
     return (await this.#stage.cluster.status(node, statusTimeoutMs))?.receivedMessages ?? null;
   }
 
-  /** Lets at least as much time pass between two steps as in the simulation, so that leases end as they did there. */
+  /** Waits at least as long between two steps as the simulation did, so that leases expire at the same steps. */
   async #pace(atMs: number): Promise<void> {
     const { cluster, signal } = this.#stage;
     if (!this.#script.isPaced) return;
@@ -218,12 +221,12 @@ class ScriptPerformer {
 
 type Deliver = Extract<PlayStep, { kind: 'deliver' }>;
 
-/** Whether both messages reach one node at one moment: it may take them in together, while it writes. */
+/** Whether both messages reach the same node at the same time. The node may then handle them in one batch, during a write. */
 function isWith({ to, atMs }: Deliver, next: PlayStep | undefined): boolean {
   return next?.kind === 'deliver' && next.to === to && next.atMs === atMs;
 }
 
-/** Matches the first place at which the very same message is held. */
+/** Matches only the first held occurrence of this message object. */
 function firstOnly(meant: HeldMessage): (held: HeldMessage) => boolean {
   let isFirst = true;
   return (held) => {
@@ -233,10 +236,10 @@ function firstOnly(meant: HeldMessage): (held: HeldMessage) => boolean {
   };
 }
 
-/** Each change of the quorums has an identifier of its own, in the text of its command. */
+/** Matches the unique id of a quorum change in the text of its command. */
 const changeId = /(?<=\\"change\\":\\")[^\\]*/g;
 
-/** Equal for messages with equal fields, in any order and sent at any time. */
+/** A text that is equal for messages with equal fields, regardless of field order and send time. */
 function canonical(message: Readonly<Record<string, unknown>>): string {
   const { sentAtMs: _, ...said } = message;
   const text = JSON.stringify(Object.entries(said).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -7,19 +7,19 @@ import type { PlayStage } from './perform-script.ts';
 /** One command: its process number in the history, and the nodes at which clients wait for its answer. */
 type Call = { readonly process: number; readonly waitingAt: Set<string>; isEnded: boolean; isSent: boolean };
 
-/** The clients of a script. Each command is one operation of a process of its own, even if it is sent several times. */
+/** The clients of a script. Each command is one operation with its own process, even if it is sent several times. */
 export class PlayClients {
   readonly #stage: PlayStage;
   readonly #calls = new Map<string, Call>();
   readonly #attempts: Promise<void>[] = [];
-  /** The nodes that have not answered a request for other quorums. */
+  /** The nodes that have not answered a quorum change request yet. */
   readonly #changing = new Set<string>();
 
   constructor(stage: PlayStage) {
     this.#stage = stage;
   }
 
-  /** Asks `node` for a command, and waits for nothing. */
+  /** Sends a command to `node` without waiting for the answer. */
   ask(node: string, value: Value): void {
     const command = decodeCommand(value);
     invariant(command !== null, 'clients ask for commands', { value });
@@ -39,13 +39,13 @@ export class PlayClients {
     );
   }
 
-  /** `node` was asked for other quorums. `answer` comes when the log has decided. */
+  /** Tracks a quorum change request to `node`. `answer` resolves when the change is decided in the log. */
   waitFor(node: string, answer: Promise<void>): void {
     this.#changing.add(node);
     this.#attempts.push(answer.finally(() => this.#changing.delete(node)));
   }
 
-  /** Whether somebody waits at `node` for the answer to a command. */
+  /** Whether a client is waiting for `node` to answer a command. */
   isWaiting(node: string, value: Value): boolean {
     const call = this.#calls.get(idOf(value));
     return call === undefined ? this.#changing.has(node) : call.waitingAt.has(node);
@@ -63,7 +63,7 @@ export class PlayClients {
     return call;
   }
 
-  /** The first definite answer counts. Without one, the outcome is decided when no attempt is waiting any more. */
+  /** The first definite answer counts. Without one, the outcome is recorded when the last attempt has ended. */
   #take(call: Call, completion: Completion, node: string, operation: Asked): void {
     if (completion.kind !== 'indefinite' || completion.sent) call.isSent = true;
     const isOpen = completion.kind === 'indefinite' && call.waitingAt.size > 0;
@@ -103,7 +103,7 @@ function ending(
   }
 }
 
-/** Attempts of one command may differ in what they acknowledge. */
+/** Attempts of the same command may carry different acknowledgements. */
 function idOf(value: Value): string {
   const command = decodeCommand(value);
   return command === null ? value : JSON.stringify([command.client, command.sequence]);

@@ -7,7 +7,7 @@ import { clockModeOf } from './play-script.ts';
 /** Long enough for a read and a write through every node, so that clients see the consequences. */
 const afterwards = { rate: '100', timeLimit: '4', opTimeout: '3', concurrency: '2n', nemesis: 'none' } as const;
 
-/** How the nodes differ from those of the scenario, for a control; absent: they do not. */
+/** For a control run: the node settings that differ from the scenario; absent if none do. */
 export type PlayRequest = Readonly<{
   /** The name of the plan: the purpose of the run. */
   name: 'counterexample' | 'played';
@@ -17,7 +17,7 @@ export type PlayRequest = Readonly<{
   mutant?: string | null;
 }>;
 
-/** The plan of a run in which `scenario` is played to nodes before clients go on for a while. */
+/** The plan of a run that plays `scenario` on the nodes, and then runs clients for a short time. */
 export function playPlan(scenario: SimScenario, request: PlayRequest): PaxosRunPlan {
   const { system, onBrokenPick, reads, operations } = scenario;
   const { environment, seed = String(scenario.seed), quorums = system, mutant = scenario.mutant } = request;

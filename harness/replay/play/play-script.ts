@@ -15,38 +15,38 @@ import {
 
 /** One step on a real cluster. Nodes are names; `atMs` is the time of the step in the simulation. */
 export type PlayStep = Readonly<{ atMs: number }> &
-  /** `isLast`: no copy of the message arrives later. */
+  /** `isLast`: this is the last delivery of the message. */
   (
     | Readonly<{ kind: 'deliver'; from: string; to: string; message: Message; isLast: boolean }>
-    /** A message was sent, and does not arrive. */
+    /** A message that is sent but never delivered. */
     | Readonly<{ kind: 'withhold'; from: string; to: string; message: Message }>
     | Readonly<{ kind: 'ask'; node: string; value: Value }>
-    /** A client has its answer. */
+    /** A client receives its answer. */
     | Readonly<{ kind: 'answered'; node: string; value: Value }>
     | Readonly<{ kind: 'begin-round'; node: string; roundKind: 'classic' | 'fast' }>
     | Readonly<{ kind: 'recover'; node: string; instance: number }>
     | Readonly<{ kind: 'change-quorums'; node: string; quorums: QuorumSystem }>
-    /** The node leaves its rounds to timeouts from now on. */
+    /** From now on, timeouts start the rounds of this node. */
     | Readonly<{ kind: 'let-go'; node: string }>
     | Readonly<{ kind: 'kill' | 'restart'; node: string }>
     | Readonly<{ kind: 'turn-clock'; node: string; skew: ClockSkew }>
     | Readonly<{ kind: 'right-clock'; node: string }>
   );
 
-/** The steps of a scenario until it is healed. */
+/** The steps of a scenario up to its heal. */
 export type PlayScript = Readonly<{
   steps: readonly PlayStep[];
-  /** The mode in which the clocks of nodes are wrong; null: they are right. */
+  /** The clock mode that the clock faults need; null if there are none. */
   clock: ClockMode | null;
-  /** No step follows another sooner than in the simulation, because leases end by time and not by messages. */
+  /** Whether steps keep at least their simulated intervals. Leases need this, because they expire by time and not by messages. */
   isPaced: boolean;
-  /** Why a real cluster cannot be made to do it, in one line; null: it can. */
+  /** Why the script cannot be played on a real cluster, in one line; null if it can. */
   objection: string | null;
 }>;
 
 /**
- * The steps of a simulated run of `scenario`, for a cluster on which every message waits to be released. A lost message is never released.
- * Of the times only the order matters.
+ * Simulates `scenario` and returns its steps, for a cluster that holds every message until it is released. A lost message is never
+ * released. Only the order of the times matters.
  */
 export function playScript(given: SimScenario): PlayScript {
   const scenario = withAftermath(given);
@@ -64,7 +64,7 @@ export function playScript(given: SimScenario): PlayScript {
   return { steps, clock: clockModeOf(scenario), isPaced: scenario.reads === 'lease', objection };
 }
 
-/** In this time the consequences of a violation reach other nodes. */
+/** The time that the effects of a violation need to reach other nodes. */
 const aftermathMs = 300;
 
 /** An oracle reports a violation when a wrong message is sent. Real checkers see only its effects after arrival. */
@@ -75,7 +75,7 @@ function withAftermath(scenario: SimScenario): SimScenario {
   return { ...scenario, healAtMs: Math.max(healAtMs, violation.atMs + aftermathMs) };
 }
 
-/** Whether nothing that leads to the violation is left to timeouts. Shrinking for real nodes has to keep this. */
+/** Whether all steps up to the violation are independent of timeouts. Shrinking for real nodes must preserve this. */
 export function isPlayable({ roundsBy, healAtMs }: SimScenario, { atMs }: Pick<SimViolation, 'atMs'>): boolean {
   return roundsBy === 'request' && atMs < healAtMs;
 }
@@ -106,7 +106,7 @@ function objectionTo(scenario: SimScenario, events: readonly RecordedEvent[]): s
     : null;
 }
 
-/** The mode in which the clocks of a scenario are wrong; null: they are right. */
+/** The clock mode that the clock faults of a scenario need; null if there are none. */
 export function clockModeOf(scenario: SimScenario): ClockMode | null {
   if (ratesIn(scenario)) return 'rate';
   return jumpsIn(scenario) ? 'wall' : null;
@@ -122,7 +122,7 @@ function jumpsIn({ faults }: SimScenario): boolean {
   return faults.some((fault) => fault.kind === 'clock' && fault.wallOffsetMs !== undefined);
 }
 
-/** Rounds, recoveries, changed quorums and clock faults, in their order. */
+/** The steps for rounds, recoveries, quorum changes and clock faults, in time order. */
 function stepsOfFaults({ clockRates, healAtMs }: SimScenario, faults: readonly SimFault[]): readonly PlayStep[] {
   const begun = Object.entries(clockRates).map(
     ([node, rate]): PlayStep => ({ atMs: 0, kind: 'turn-clock', node, skew: { kind: 'rate', rate } }),
@@ -149,7 +149,7 @@ function stepsOfFaults({ clockRates, healAtMs }: SimScenario, faults: readonly S
       case 'slow-disk':
       case 'failed-sync':
       case 'corrupt':
-        return []; // the steps of the nodes have what they cause, or the scenario is refused
+        return []; // either the steps of the nodes include their effects, or the scenario is refused
       default:
         return assertNever(fault);
     }
@@ -161,7 +161,7 @@ function skewOf({ rate, wallOffsetMs = 0 }: Extract<SimFault, { kind: 'clock' }>
   return rate === undefined ? { kind: 'jump', offsetMs: wallOffsetMs } : { kind: 'rate', rate };
 }
 
-/** Faults come before the events of the same moment. */
+/** Faults come before events with the same time. */
 function inOrder(faults: readonly PlayStep[], events: readonly PlayStep[]): readonly PlayStep[] {
   return [...faults, ...events].sort((one, other) => one.atMs - other.atMs);
 }
@@ -204,7 +204,7 @@ function stepsOf(
   }
 }
 
-/** The time at which a node sends a message by its own clock is unpredictable. */
+/** Whether the node sends messages on its own timeouts. The time of such a message is unpredictable. */
 function isOwnInitiative(node: string, atMs: number, faults: readonly SimFault[]): boolean {
   return faults.some((fault) => fault.kind === 'let-go' && fault.node === node && fault.atMs <= atMs);
 }

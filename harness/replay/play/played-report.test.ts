@@ -53,7 +53,7 @@ test('the correct node that is convicted under a schedule is accused', () => {
 test('a control of which nothing can be said is no conviction, and does not count as valid', () => {
   const report = playedReport([played('amnesia', [convicted], { ...innocent, verdict: 'unknown' })], run);
   expect(report.verdict).toBe('valid');
-  expect(playedText(report)).toContain('in none of 1 runs under the same schedules, and found valid in 0.');
+  expect(playedText(report)).toContain('no invalid runs under the same schedules: 0 of 1 runs were valid.');
 });
 
 test('a schedule that cannot be played is told with the reason, and proves nothing', () => {

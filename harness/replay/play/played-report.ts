@@ -2,7 +2,7 @@ import type { Mutant } from '#cluster-node';
 import { textTable } from '#foundation';
 import { systemText } from '#quorums';
 
-/** One run of real nodes in which a directed schedule was to happen; `happened` of `of` steps did. */
+/** One run of a directed schedule on real nodes. `happened` of its `of` steps took place. */
 export type PlayedRun = Readonly<{
   verdict: string;
   convictedBy: readonly string[];
@@ -14,11 +14,11 @@ export type PlayedRun = Readonly<{
 /** The results of one mutant on real nodes. */
 export type PlayedMutant = Readonly<{
   mutant: Mutant;
-  /** Why its schedule cannot be played to real nodes; null: it can. */
+  /** Why its schedule cannot be played on real nodes; null if it can. */
   objection: string | null;
-  /** The tries until one caught the mutant, or the maximum number. */
+  /** All tries, up to the first that caught the mutant or up to the limit. */
   tries: readonly PlayedRun[];
-  /** The correct node under the schedule of the mutant; null: it was not played. */
+  /** The run of the correct node with the mutant's schedule; null if it was not played. */
   control: PlayedRun | null;
 }>;
 
@@ -26,7 +26,7 @@ export type PlayedMutant = Readonly<{
 export type PlayedReport = Readonly<{
   version: 1;
   environment: string;
-  /** Invalid: a mutant survived whose schedule can be played, or the correct node was convicted. Unknown: nothing was played. */
+  /** Invalid: a mutant with a playable schedule survived, or the correct node was found invalid. Unknown: nothing was played. */
   verdict: 'valid' | 'invalid' | 'unknown';
   mutants: readonly PlayedLine[];
   survived: readonly string[];
@@ -34,7 +34,7 @@ export type PlayedReport = Readonly<{
   durationMs: number;
 }>;
 
-/** One mutant, in plain data. */
+/** The results of one mutant as plain data. */
 export type PlayedLine = Readonly<{
   number: number;
   name: string;
@@ -44,7 +44,7 @@ export type PlayedLine = Readonly<{
 }> &
   Omit<PlayedMutant, 'mutant'>;
 
-/** Every mutant whose schedule can be played has to be convicted, and the correct node by none of these schedules. */
+/** Every mutant with a playable schedule must be caught, and the correct node must not fail any of these schedules. */
 export function playedReport(
   played: readonly PlayedMutant[],
   { environment, durationMs }: Pick<PlayedReport, 'environment' | 'durationMs'>,
@@ -58,7 +58,7 @@ export function playedReport(
   return { version: 1, environment, verdict, mutants, survived, accused, durationMs };
 }
 
-/** The report for people. */
+/** Formats the report as text. */
 export function playedText({ environment, mutants, survived, accused, durationMs }: PlayedReport): string {
   const tried = mutants.filter(({ objection }) => objection === null);
   const convicted = tried.filter(({ isConvicted }) => isConvicted);
@@ -71,7 +71,7 @@ export function playedText({ environment, mutants, survived, accused, durationMs
     `On ${environment} ${convicted.length} of ${tried.length} mutants were caught, ${atOnce} of them on the first try` +
       `${survived.length === 0 ? '' : `; survived: ${survived.join(', ')}`}.`,
     accused.length === 0
-      ? `The correct node was found invalid in none of ${controls.length} runs under the same schedules, and found valid in ${valid}.`
+      ? `The correct node had no invalid runs under the same schedules: ${valid} of ${controls.length} runs were valid.`
       : `The correct node was found invalid under the schedules of ${accused.join(', ')}.`,
     ...mutants.flatMap(({ number, name, objection }) =>
       objection === null ? [] : [`Not expressible: bug ${number}, ${name}: ${objection}.`],

@@ -31,7 +31,7 @@ function shrunk(scenario: SimScenario): Promise<Shrunk | null> {
   const stop = new AbortController().signal;
   return shrinkForNodes({ scenario, clock, timeLimitMs: 600_000, runsMax: 2_000, stop, observe: () => undefined });
 }
-/** The first drawn scenario to which the picking oracle objects, and of which somebody on real nodes would see something, or would not. */
+/** The first drawn scenario that fails the picking oracle. `isSeen`: whether the violation must be visible on real nodes, or invisible. */
 function firstDrawn(name: string, isSeen: boolean): SimScenario {
   for (let seed = 1; seed <= 100; seed += 1) {
     const scenario = drawn(name, seed);
@@ -79,7 +79,7 @@ function shrinkPlain(scenario: SimScenario, options: Pick<ShrinkRequest, 'keeps'
   });
 }
 
-/** The first drawn scenario without crashes that convicts a mutant: real nodes cannot lose what they were writing. */
+/** The first drawn scenario that catches a mutant without crashes, because real nodes cannot lose a write in progress. */
 function convicting(name: string): SimScenario {
   for (let seed = 1; seed <= 2_000; seed += 1) {
     const scenario = drawn(name, seed);
@@ -98,5 +98,5 @@ test('shrinking that keeps a scenario playable keeps all that leads to the viola
   expect(playScript(playable.scenario).objection).toBeNull();
   expect(playable.scenario.faults.length).toBeLessThanOrEqual(6);
   const smallest = await shrinkPlain(scenario);
-  expect(smallest?.scenario.healAtMs).toBeLessThan(smallest?.outcome.violation?.atMs ?? 0); // and so it could not be played
+  expect(smallest?.scenario.healAtMs).toBeLessThan(smallest?.outcome.violation?.atMs ?? 0); // so it is not playable
 });

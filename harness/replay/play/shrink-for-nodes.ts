@@ -3,8 +3,9 @@ import { isPlayable } from './play-script.ts';
 import { simulateAsOnNodes } from './simulate-as-on-nodes.ts';
 
 /**
- * Shrinks a scenario to one that can be played to real nodes and convicts them, even if an oracle of the simulator objects earlier. Where only
- * such an oracle objects, or the scenario cannot be played, the violation in the simulator is shrunk instead. Null: the scenario does not fail.
+ * Shrinks a scenario to one that is playable and fails on real nodes, even if a simulator oracle finds an earlier violation. If only such
+ * an oracle finds one, or the scenario is not playable, shrinks the simulator's violation instead. Returns null if the scenario does not
+ * fail.
  */
 export async function shrinkForNodes(request: Omit<ShrinkRequest, 'keeps' | 'simulate'>): Promise<Shrunk | null> {
   const { clock, timeLimitMs } = request;

@@ -2,8 +2,8 @@ import type { NemesisEvent } from '#nemesis';
 import type { Cluster, Fault, Recorder, Steering } from '#ports';
 
 /**
- * The time in which messages between nodes wait to be released. It is recorded as a partition of all nodes from each other, and the
- * messages that are held are its proof.
+ * The period in which messages between nodes are held until they are released. It is recorded as a partition that isolates every node, with
+ * the held messages as proof.
  */
 export class SilenceWindow {
   readonly #steering: Steering;
@@ -27,7 +27,7 @@ export class SilenceWindow {
     this.#record({ phase: 'probe', when, ...this.#window, effective: length > 0, evidence });
   }
 
-  /** Lets the cluster go. */
+  /** Ends the steering, and records that as the heal. */
   async ends(): Promise<void> {
     this.#record({ phase: 'healing', ...this.#window });
     await this.#steering.letGo();

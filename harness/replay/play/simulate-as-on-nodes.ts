@@ -1,6 +1,6 @@
 import { type RunOptions, type SimJudge, type SimOutcome, type SimScenario, simulate } from '#simulator';
 
-/** The judges of the simulator that a run of real nodes lacks, each with the reason in a sentence. */
+/** The simulator's judges that have no equivalent on real nodes, each with an explanation. */
 export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([
   [
     'picking',
@@ -24,7 +24,7 @@ export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([
   ],
 ]);
 
-/** `simulate`, but a violation that real nodes would not show does not end the run; its consequences may. */
+/** Like `simulate`, but continues after a violation that real nodes would not show. Its consequences may still end the run. */
 export function simulateAsOnNodes(scenario: SimScenario, options: RunOptions = {}): SimOutcome {
   return simulate(scenario, {
     ...options,

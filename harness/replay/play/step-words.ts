@@ -2,7 +2,7 @@ import { assertNever } from '#foundation';
 import { systemText } from '#quorums';
 import type { PlayStep } from './play-script.ts';
 
-/** A step in words, as `observations.json` keeps it. */
+/** Describes a step for `observations.json`. */
 export function stepWords(step: PlayStep): string {
   switch (step.kind) {
     case 'deliver':

@@ -1,8 +1,8 @@
 /// <reference lib="dom" />
 import type { PageData } from './page-data.ts';
 
-// The script of the page of a run. It draws the operations, and lets people zoom, filter and look at single ones. It imports nothing,
-// because the page is one file.
+// The script of a run's page. It draws the operations, and lets users zoom, filter and inspect them. It imports nothing, because the page
+// is one file.
 
 const data = JSON.parse(element('data').textContent ?? '{}') as PageData;
 const { operations, functions, keys, nodes, windows, lanes, laneNames } = data;
@@ -73,7 +73,7 @@ element('static').classList.add('paper-only');
 choose();
 if (operations.isBlamed.includes(1)) showBlamed();
 
-/** Keeps the operations that fit all choices. */
+/** Keeps the operations that match all filters. */
 function choose(): void {
   const chosen = (id: string): number => Number((element(id) as HTMLSelectElement).value);
   const [f, node, outcome] = [chosen('f'), chosen('node'), chosen('outcome')];
@@ -114,7 +114,7 @@ function move(share: number): void {
   show(fromMs + byMs, toMs + byMs);
 }
 
-/** Zooms to the operations behind the verdict, with some context. */
+/** Zooms to the operations that caused the verdict, with some context. */
 function showBlamed(): void {
   let first = Number.POSITIVE_INFINITY;
   let last = 0;
@@ -354,7 +354,7 @@ function listRows(): void {
   element('count').textContent = `${inView.length} of ${operations.startMs.length} operations in view${more}`;
 }
 
-/** All operations on which the verdict rests, and the first of the others. */
+/** All operations that the verdict is based on, and the first of the others. */
 function listed(inView: readonly number[]): readonly number[] {
   let left = rowsMax - inView.filter((at) => operations.isBlamed[at] === 1).length;
   return inView.filter((at) => {
@@ -372,7 +372,7 @@ function timeAt(px: number): number {
   return fromMs + ((px - leftPx) / (canvas.clientWidth - leftPx - 4)) * (toMs - fromMs);
 }
 
-/** An operation that never returned is above all others. */
+/** An operation that never returned is drawn above all others. */
 function yOf(at: number): number {
   const took = operations.tookMs[at] ?? -1;
   return took < 0 ? topPx + 4 : yOfMs(took);

@@ -1,7 +1,7 @@
 import { escapedXml } from '#foundation';
 import { pageStyle } from './page-style.ts';
 
-/** A whole page, in one file, in the style of all reports. `title` is text, and `body` HTML in parts. */
+/** A complete page in one file, in the common report style. `title` is plain text, and `body` is a list of HTML parts. */
 export function htmlPage(title: string, body: readonly string[]): string {
   return `<!doctype html>
 <html lang="en">

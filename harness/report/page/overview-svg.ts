@@ -11,7 +11,7 @@ const gapPx = 26;
 const lanePx = 16;
 const topPx = 24;
 
-/** Colours for light and dark, and for paper. */
+/** Colours that work on light and dark backgrounds, and in print. */
 const style = `
 .overview{font:12px system-ui,sans-serif;--ink:#1b1f24;--faint:#6b7683;--line:#d4d9df;--ok:#2f6fb3;--slow:#9bbbe0;--fail:#8a929c;--info:#c77700;--fault:#b3261e;--paper:#fff}
 @media (prefers-color-scheme:dark){.overview{--ink:#e6e9ed;--faint:#8f99a5;--line:#3a424c;--ok:#7fb4f0;--slow:#3f6a9c;--fail:#8f99a5;--info:#f0a840;--fault:#ff8a80;--paper:#14181d}}

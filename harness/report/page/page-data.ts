@@ -26,13 +26,13 @@ export type PageData = Readonly<{
     process: readonly number[];
     /** The request and the response. */
     text: readonly string[];
-    /** Whether the verdict rests on it. */
+    /** Whether the verdict is based on it. */
     isBlamed: readonly (0 | 1)[];
   }>;
   functions: readonly string[];
   keys: readonly string[];
   windows: readonly PageWindow[];
-  /** The nodes, and after them `leader` if any was seen. */
+  /** The nodes, followed by `leader` if a leader was seen. */
   laneNames: readonly string[];
   /** The faults on each node, and the leaders. */
   lanes: readonly Lane[];
@@ -46,7 +46,7 @@ export type Lane = Readonly<{ node: number; startMs: number; endMs: number; text
 const textMax = 120;
 const outcomes = ['ok', 'fail', 'info'] as const;
 
-/** `blamed`: positions in the history of the invocations that the verdict rests on. */
+/** `blamed`: positions in the history of the invocations that the verdict is based on. */
 export function pageData(
   ops: readonly Op[],
   {

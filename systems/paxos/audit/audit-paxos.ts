@@ -89,7 +89,7 @@ export function paxosTitle({
   return `${protocol}, ${systemText(quorums)}${broken}`;
 }
 
-/** Whether acceptors share a round depends on the variant of the protocol, which a mutant may bring with it. */
+/** Whether acceptors share a round depends on the variant of the protocol, which a mutant may set. */
 export function kindOfRound({
   variants = defaultProtocolOptions,
   mutant,

@@ -9,6 +9,6 @@ export type PaxosFacts = Readonly<{
   journalProblems: readonly Readonly<{ node: string; problem: string }>[];
   protocol: ProtocolCounts;
   tight: TightFacts;
-  /** How often the quorums were changed, and the number of instances that were decided with other quorums than `setting`. */
+  /** How often the quorums were changed, and the number of instances that were decided with quorums other than `setting`. */
   quorumChanges: Readonly<{ count: number; decided: number }>;
 }>;

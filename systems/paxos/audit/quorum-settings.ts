@@ -6,8 +6,8 @@ import { type QuorumFamily, type QuorumSystem, quorumFamily, systemJson, systemT
 import type { PaxosFiles, QuorumsClaim } from '../paxos-files.ts';
 
 /**
- * The quorums that a cluster had, by their number: those of the plan, and then each that the nodes changed them to. All nodes have to
- * agree on them, because they take the changes from the log.
+ * The quorums of a cluster, by number: first those of the plan, then those of each change. All nodes must agree on them, because they read
+ * the changes from the log.
  */
 export class QuorumSettings {
   readonly #systems: readonly QuorumSystem[];
@@ -38,14 +38,14 @@ export class QuorumSettings {
     return this.#systems.length - 1;
   }
 
-  /** The quorums of a round. @throws InvariantViolation unless the round is one of those for which `verdict` found them */
+  /** The quorums of a round. @throws InvariantViolation unless `verdict` found the quorums of that round */
   readonly familyOf = (round: number): QuorumFamily => {
     const family = this.#families[numberOf(round)];
     invariant(family !== undefined, 'the quorums of a round are known', { round });
     return family;
   };
 
-  /** The number of instances that were decided with other quorums than the planned ones. */
+  /** The number of instances that were decided with quorums other than the planned ones. */
   decidedWithOthers(traces: readonly TraceClaims[]): number {
     if (this.changes === 0) return 0;
     const [planned] = this.#systems;

@@ -7,7 +7,7 @@ import type { RecordedEvent } from '#simulator';
 /** The name of the file, beside the directories of the nodes. */
 export const eventsFile = 'events.jsonl.gz';
 
-/** The events that a simulated cluster recorded before a violation. `isWhole`: from the beginning of the run. */
+/** The events that a simulated cluster recorded before a violation. `isWhole`: they start at the beginning of the run. */
 export type RecordedEvents = Readonly<{ events: readonly RecordedEvent[]; isWhole: boolean }>;
 
 /** The content of the file, compressed because it is long: a line with the version, then one event per line. */

@@ -19,8 +19,8 @@ export type RecordedLife = Readonly<{ node: number; fromMs: number; toMs: number
 export type SentMessage = Extract<RecordedEvent, { kind: 'missed' }>;
 
 /**
- * The inputs and actions of a real node. Times are milliseconds of the host's clock, which all nodes share. `gaps`: what
- * the record lacks, in sentences.
+ * The inputs and actions of a real node. Times are milliseconds of the host's clock, which all nodes share. `gaps`: descriptions of the
+ * missing parts of the record.
  */
 export type NodeEvents = Readonly<{
   events: readonly RecordedEvent[];

@@ -5,7 +5,7 @@ import { type Call, callsByName, seenCommand } from '../audit/witness/calls.ts';
 import type { PaxosSettings } from '../paxos-system.ts';
 import { nodeEvents, type RecordedLife, type SentMessage } from './node-events.ts';
 
-/** The events of a run, and what its record lacks, in sentences. */
+/** The events of a run, and descriptions of the missing parts of its record. */
 export type RunEvents = Readonly<{ events: readonly RecordedEvent[]; gaps: readonly string[] }>;
 
 /** A node may delay writing its inputs by this long, and loses the unwritten ones when it is killed. */

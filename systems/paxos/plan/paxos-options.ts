@@ -36,7 +36,7 @@ export function variantOptions({ votes, recovery, firstLeader }: ProtocolOptions
   ];
 }
 
-/** The file may change, so that the option contains its content. */
+/** The option contains the file's content, because the file may change. */
 export function quorumOptions(quorums: QuorumSystem): readonly GivenOption[] {
   return quorums.kind === 'cardinality' ? sizeOptions(quorums) : [['quorums', JSON.stringify(systemJson(quorums))]];
 }

@@ -16,10 +16,10 @@ export type PaxosPlan = Readonly<{
   variants: ProtocolOptions;
   /** The deliberately broken protocol that every node runs, for a negative control; null: the correct protocol. */
   mutant: string | null;
-  /** The version of the nodes' rules; a stored run is replayed by the rules that its nodes had. */
+  /** The version of the nodes' rules; a stored run is replayed with its original rules. */
   rulesVersion: RulesVersion;
   /** Whether real nodes take snapshots instead of recording their inputs; absent: they do not. */
   takesSnapshots?: boolean;
-  /** A scenario to play to the nodes, message by message, before the workload; null: none. */
+  /** A scenario to play on the nodes, message by message, before the workload; null: none. */
   messages: SimScenario | null;
 }>;

@@ -12,7 +12,7 @@ export type NodeSteeringParts = Readonly<{
 
 const answerTimeoutMs = 5_000;
 
-/** Steers real processes: messages through the gate of their links, rounds through their administration ports. */
+/** Steers real processes. The gate of their links controls their messages, and their administration ports control their rounds. */
 export class NodeSteering implements Steering {
   readonly #parts: NodeSteeringParts;
 

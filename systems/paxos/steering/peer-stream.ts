@@ -5,7 +5,7 @@ import type { HeldMessage, PeerPart } from '#ports';
 export class PeerStream {
   readonly #reader = new FrameReader(peerFrameBytesMax);
 
-  /** The parts that `chunk` completes, in order; null when no node would send this. */
+  /** The parts that `chunk` completes, in order; null if the data is not valid peer traffic. */
   push(chunk: Buffer): readonly PeerPart[] | null {
     try {
       return this.#reader.push(chunk).flatMap(partsOf);

@@ -54,7 +54,7 @@ test.each([
     expect.stringMatching(/^This machine was busy: 4\.0 runnable tasks/),
   ],
   ['nothing is known', {}, expect.stringContaining('there was no time')],
-  ['the answers were too fast', { mediansMs: [40], tasksPerProcessor: 4 }, expect.stringContaining('sooner than')],
+  ['the answers were too fast', { mediansMs: [40], tasksPerProcessor: 4 }, expect.stringContaining('faster than')],
 ] as const)('the reason for a difference: %s', (_, changes, reason) => {
   expect(answerTime({ ...facts, mediansMs: [110], ...changes }).reason).toEqual(reason);
 });

@@ -13,7 +13,7 @@ export type AnswerTime = Readonly<{
   writesPerSecond: Readonly<{ median: number; least: number; most: number }>;
   /** Predicted from the delays between nodes only; null if the delays are unknown. */
   predictedMs: number | null;
-  /** Whether measurement and prediction differ by at most a fifth; null: there is no prediction. */
+  /** Whether measurement and prediction differ by at most a fifth; null if there is no prediction. */
   agrees: boolean | null;
   /** Why they do not agree; null: they do, or there is no prediction. */
   reason: string | null;
@@ -27,7 +27,7 @@ export type AnswerTimeFacts = Readonly<{
   /** The writes per second of each run. */
   rates: readonly number[];
   predictedMs: number | null;
-  /** The same without delays between the nodes; null: it was not measured. */
+  /** The answer time without delays between the nodes; null: it was not measured. */
   withoutDelaysMs: number | null;
   /** The load average per processor of this machine. */
   tasksPerProcessor: number;
@@ -73,7 +73,7 @@ function reasonFor(
     tasksPerProcessor > busyTasksPerProcessor
       ? `This machine was busy: ${tasksPerProcessor.toFixed(1)} runnable tasks per CPU.`
       : null;
-  if (medianMs < predictedMs) return 'The answers came sooner than the delays allow: the cause is unknown.';
+  if (medianMs < predictedMs) return 'The answers came faster than the delays allow: the cause is unknown.';
   if (withoutDelaysMs === null) return busy ?? 'The cause is unknown: there was no time to measure without delays.';
   const expectedMs = predictedMs + withoutDelaysMs;
   const sum = `Without delays, an answer took ${ms(withoutDelaysMs)} here. With the delays, that makes ${ms(expectedMs)}`;

@@ -129,7 +129,7 @@ function tightEvents({ trials }: Certificate): string {
   const counts = trials.flatMap(({ tight }) => tight ?? []);
   if (counts.length === 0) return '';
   const total = (kind: 'classic' | 'fast'): number => counts.reduce((sum, count) => sum + count[kind], 0);
-  return `<p>Tight events: ${total('classic')} on the classic path, ${total('fast')} on the fast path. In each, a smallest quorum decided, and a new leader had to find that decision with a smallest quorum. Wrong quorums lose writes there.</p>`;
+  return `<p>Tight events: ${total('classic')} on the classic path, ${total('fast')} on the fast path. In each, a minimal quorum decided, and a new leader had to recover that decision from a minimal quorum. Wrong quorums lose writes there.</p>`;
 }
 
 function preformatted(lines: readonly string[]): string {

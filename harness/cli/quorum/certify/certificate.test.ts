@@ -38,7 +38,7 @@ test.each([
   ],
   [
     { controls: [control, { ...control, what: 'no-k2a', convicted: 0 }] },
-    'the tests did not notice no-k2a in 100 random clusters; a longer --time-limit tries more',
+    'the tests did not detect no-k2a in 100 random clusters; a longer --time-limit tries more',
   ],
   [
     { trials: [trial, { ...trial, what: 'containers', verdict: 'unknown', sentence: 'there was no time for it' }] },

@@ -9,7 +9,7 @@ export type Trial = Readonly<{
   command: string;
   verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
   sentence: string;
-  /** The number of decisions by a minimal quorum that the next leader had to find with a minimal quorum. Absent: not counted. */
+  /** The number of decisions that a minimal quorum made and the next leader had to recover from a minimal quorum. Absent: not counted. */
   tight?: Readonly<{ classic: number; fast: number }>;
 }>;
 
@@ -25,7 +25,7 @@ export type Certificate = Readonly<{
   candidate: string;
   today: string;
   safety: QuorumExamination['safety'];
-  /** Why the candidate is unsafe or undecided; null: it is safe. */
+  /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;
   /** The conditions for safety with their margins, as lines. */
   proof: Readonly<Record<'today' | 'candidate', readonly string[]>>;
@@ -41,7 +41,7 @@ export type Certificate = Readonly<{
   /** Where the nodes ran: `sim`, `process` or `docker`. */
   environment: string;
   isInterrupted: boolean;
-  /** Whether the built-in node was tested: only it can be broken on purpose. */
+  /** Whether the built-in node was tested. Other systems cannot be broken on purpose. */
   isBuiltIn: boolean;
   /** The system whose nodes were tested. */
   nodes: string;
@@ -59,7 +59,7 @@ export type Answer = Readonly<{
 
 type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'controls' | 'isInterrupted' | 'isBuiltIn'>;
 
-/** The answer to the change request, with the strongest reason. Pure. `lostText`: what the loss of a zone stops. */
+/** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, controls, isInterrupted, isBuiltIn } = certificate;
   const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
@@ -76,7 +76,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const missed = controls.find((control) => control.convicted === 0);
   if (missed !== undefined)
     return notEnough(
-      `the tests did not notice ${missed.what} in ${missed.seeds} random clusters; a longer --time-limit tries more`,
+      `the tests did not detect ${missed.what} in ${missed.seeds} random clusters; a longer --time-limit tries more`,
     );
   if (trials.length === 0 || (isBuiltIn && controls.length === 0))
     return notEnough('there was not enough time for all tests; give a longer --time-limit');

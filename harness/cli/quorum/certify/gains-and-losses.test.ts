@@ -5,7 +5,7 @@ import { gainsAndLosses } from './gains-and-losses.ts';
 
 const today: QuorumSystem = { kind: 'cardinality', nodes: 7, phase1: 4, classic: 4, fast: null };
 
-/** Nodes that are `ms` from each other. */
+/** Nodes with a delay of `ms` between any two. */
 function sentences(candidate: QuorumSystem, ms: number | null = null): readonly string[] {
   const names = Array.from({ length: 7 }, (_, index) => `n${index + 1}`);
   const delays = {

@@ -45,7 +45,7 @@ function speedSentence(old: PathPrice, next: PathPrice, names: Names): string {
   return `${word}: a write waits for ${after} messages in a row on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
 }
 
-/** Nothing if the paths are equally robust. */
+/** Empty if the paths are equally robust. */
 function crashSentence(old: PathPrice, next: PathPrice, names: Names): readonly string[] {
   const [was, will] = [old.crashesSurvived, next.crashesSurvived];
   const losesZone = old.survivesAnyZone === true && next.survivesAnyZone === false;

@@ -14,7 +14,10 @@ afterAll(() => rmSync(store, { recursive: true, force: true }));
 const classic: CardinalitySystem = { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null };
 const nodes = ['n1', 'n2', 'n3'];
 
-/** The answer times with the same delay between any two nodes, and what is said meanwhile. `clusters`: there is time for so many. */
+/**
+ * Measures with the same delay between any two nodes. Returns the answer times and the progress lines. `clusters`: the number of clusters
+ * that fit in the time limit.
+ */
 async function measured(delayMs: number, clusters = 100): Promise<readonly [readonly AnswerTime[], readonly string[]]> {
   const said: string[] = [];
   let left = clusters;

@@ -66,7 +66,7 @@ async function compared(request: AnswerTimesRequest, measured: Measured): Promis
   return answerTime({ ...facts, withoutDelaysMs: run?.medianMs ?? null });
 }
 
-/** As `quorum check --latency` shows it. */
+/** The prediction that `quorum check --latency` shows. */
 function predictedMs({ setting, path }: Measured, delays: DelayTable | null): number | null {
   return priceOf(setting, { ...usualCircumstances, delays }).paths[path]?.latency?.medianMs ?? null;
 }

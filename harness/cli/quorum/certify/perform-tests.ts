@@ -40,9 +40,9 @@ type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
 const controlSeeds = 100;
 /** Broken protocols that are hunted with the quorums of the candidate. */
 const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
-/** The share of the time for real nodes, which need a minimum, and the share of the remainder for the negative controls. */
+/** The share of the time for real nodes (they also have a minimum time), and the share of the remainder for the negative controls. */
 const shares = { realNodes: 0.4, controls: 0.4 } as const;
-/** A hunt needs a moment to start and to end. */
+/** The time that a hunt needs to start and to end. */
 const aroundHuntMs = 25_000;
 /** The overhead of a run beyond its workload, on a busy machine. */
 const aroundRunMs = { simulated: 10_000, processes: 25_000, containers: 45_000 } as const;
@@ -81,7 +81,7 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
     say('nodes with faults along the quorums');
     return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare);
   };
-  // An answer needs the verdict of a run, so the first run and its retry come before the answer times.
+  // The certificate needs the verdict of a run, so the first run and its retry come before the answer times.
   const first = await runsWithin({ leftMs, aroundMs, runsMax: 1, run });
   const again = first[0]?.verdict === 'unknown' ? await runsWithin({ leftMs, aroundMs, runsMax: 1, run }) : [];
   const measured = system === null ? await answerTimes(request, leftMs) : [];

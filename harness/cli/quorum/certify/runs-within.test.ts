@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { runsWithin } from './runs-within.ts';
 
-/** The workloads of the runs in `leftMs`, if each run takes `besideMs` in addition to its workload, and the time that is left then. */
+/**
+ * The workload durations of the runs that fit in `leftMs`, and the remaining time. Each run takes `besideMs` in addition to its workload.
+ */
 async function workloads(leftMs: number, besideMs: number): Promise<readonly [readonly number[], number]> {
   let left = leftMs;
   const run = async (forSeconds: number): Promise<number> => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareWithPrediction, comparisonTable } from './compare-with-prediction.ts';
 import type { MeasuredPath } from './measure-availability.ts';
 
-/** A path with the prediction to survive one kill, and its measured progress after one and after two kills. */
+/** A path that is predicted to survive one kill, with its measured progress after one and after two kills. */
 function measured(survived: boolean, beyond: boolean): MeasuredPath {
   const sighting = (killed: readonly string[], progresses: boolean) => ({
     killed,

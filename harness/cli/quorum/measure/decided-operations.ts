@@ -27,7 +27,7 @@ export function clientsDecided(
 }
 
 /**
- * Number of operations of `window` that were decided by recovery and executed. An operation behind an open collision may be
+ * Number of operations of `window` that were decided by recovery and executed. An operation that follows an unresolved collision may be
  * decided, but is not executed.
  */
 export function recoveredOperations(traces: readonly TraceClaims[], window: string): number {

@@ -5,7 +5,7 @@ import { dividedVotes } from './divided-votes.ts';
 const ten: QuorumSystem = { kind: 'cardinality', nodes: 10, phase1: 10, classic: 1, fast: 6 };
 
 test('each half of the live nodes hears one home, and no home leads', () => {
-  // Two of ten are down; with their votes, four live nodes are a fast quorum.
+  // Two of ten nodes are down. Four live nodes and these two form a fast quorum.
   expect(dividedVotes(ten, 0b11_1111_1100, 'n3')).toEqual({
     homes: ['n4', 'n7'],
     partition: {

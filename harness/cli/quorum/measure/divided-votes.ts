@@ -5,9 +5,9 @@ import { closestQuorums, fullNodeSet, membersOf, type NodeSet, nodeNames, pathTe
 export type DividedVotes = Readonly<{ homes: readonly [string, string]; partition: Fault }>;
 
 /**
- * A collision that cannot be recovered while only the nodes of `alive` are up, because the votes of the others may have
- * chosen either value. Each half of the live nodes receives messages from only one of two home nodes, which are not the
- * leader if possible. Null unless the common members of the two fast quorums that share the fewest nodes are dead.
+ * Plans a collision that the nodes in `alive` cannot recover, because the votes of the dead nodes may have chosen either value. Each half
+ * of the live nodes receives messages from only one of two home nodes, which are not the leader if possible. Returns null unless the
+ * smallest intersection of two fast quorums contains only dead nodes.
  */
 export function dividedVotes(system: QuorumSystem, alive: NodeSet, leader: string): DividedVotes | null {
   const half = halfOf(system, alive);
@@ -23,7 +23,7 @@ export function dividedVotes(system: QuorumSystem, alive: NodeSet, leader: strin
   return { homes: [home, otherHome], partition: { kind: 'partition', variant: 'divided-votes', grudge } };
 }
 
-/** Live nodes that form a fast quorum together with the dead ones, as do the other live nodes. */
+/** Splits the live nodes into two halves that each form a fast quorum with the dead nodes. Returns one half. */
 function halfOf(system: QuorumSystem, alive: NodeSet): NodeSet | null {
   const isFast = pathTest(system, 'fast');
   const dead = fullNodeSet(nodeNames(system).length) & ~alive;

@@ -16,7 +16,7 @@ export type Invocations = Readonly<{
 }>;
 
 const pauseMs = 20;
-/** A client does not wait longer for its response, because only the decision of an operation matters. */
+/** The time that a client waits for its response. It is short, because only the decision of an operation matters. */
 const opTimeoutMs = 250;
 
 /** Writes through `homes` in bursts for `forMs`. Returns the number of invoked operations. */

@@ -8,7 +8,7 @@ const statusTimeoutMs = 1_000;
 export type RoundKind = 'classic' | 'fast';
 
 /**
- * Makes `leader` lead an open round of this kind, and then ends the steering. The cluster has to be steered.
+ * Makes `leader` the leader of an open round of this kind, and then ends the steering. The cluster has to be steered.
  * @throws OperatingError LEADER_NOT_IN_PLACE
  */
 export async function putLeaderInPlace(
@@ -42,7 +42,7 @@ function notInPlace(leader: string, kind: RoundKind): OperatingError {
 }
 
 /**
- * Makes `leader` lead an open round of this kind, until the next request: no timeout ends it. The cluster has to be
+ * Makes `leader` the leader of an open round of this kind. Only the next request ends the round, not a timeout. The cluster has to be
  * steered.
  * @throws OperatingError LEADER_NOT_IN_PLACE
  */

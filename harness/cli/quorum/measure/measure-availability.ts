@@ -19,7 +19,7 @@ export type AvailabilityRequest = Readonly<{
   /** The predictions to compare with (default: computed from the quorums). */
   predictions?: Predictions;
   signal: AbortSignal;
-  /** Receives lines about the progress. */
+  /** Receives progress lines. */
   say: (line: string) => void;
 }>;
 

@@ -38,13 +38,13 @@ export type MeasuredLatency = Readonly<{
 
 const operationsPerHome = 5;
 const opTimeoutMs = 5_000;
-/** Time until every node knows the last decision, beyond the longest delay between two nodes. */
+/** Time until every node has learned the last decision, beyond the longest delay between two nodes. */
 const settleMs = 50;
 const window = 'latency';
 
 /**
  * Measures the answer times on one path with all nodes up. No timeout changes the round, so that every operation can take the path.
- * @throws OperatingError when the cluster does not start, or the leader does not get into place
+ * @throws OperatingError when the cluster does not start, or the chosen node does not become leader
  */
 export async function measureLatency(request: LatencyRequest): Promise<MeasuredLatency> {
   const { system, path, environment, delays, seed, storeDirectory, startedAt, signal } = request;

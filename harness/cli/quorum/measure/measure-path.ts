@@ -19,7 +19,7 @@ export type PathSighting = Readonly<{
   sentence: string;
 }>;
 
-/** With as many killed nodes as the path survives, and with one more. */
+/** The progress after the number of kills that the path survives, and after one more. */
 export type PathSightings = Readonly<{ survived: PathSighting; beyond: PathSighting }>;
 
 export type PathMeasurement = Readonly<{
@@ -111,15 +111,15 @@ async function divideVotes(
   await fault.heal(signal);
 }
 
-/** Whether a fast quorum is alive. Then only collisions lead to recoveries. */
+/** Whether a fast quorum is alive. If so, only collisions lead to recoveries. */
 function livesFastQuorum({ system, plan, cluster }: PathMeasurement): boolean {
   const alive = cluster.nodes.filter((node) => !plan.killed.includes(node));
   return pathTest(system, 'fast')(nodeSetOf(alive, cluster.nodes));
 }
 
 /**
- * Collisions happen only in fast rounds. A leader leaves its fast round when too few nodes respond or too many operations collide.
- * It is then asked to open another one, if enough nodes are alive. Without a living fast quorum, every instance is recovered.
+ * Collisions happen only in fast rounds. A leader leaves its fast round when too few nodes respond or too many operations collide. It is
+ * then asked to open another one, if enough nodes are alive. Without a live fast quorum, every instance is recovered.
  */
 async function openFastRound(
   { system, plan, cluster, signal }: PathMeasurement,

@@ -4,7 +4,7 @@ import type { Cluster } from '#ports';
 export const throughputClients = 32;
 
 const loadMs = 2_000;
-/** Ends the load early. Without delays, simulated nodes answer enough writes in virtual time to take minutes of real time. */
+/** Ends the load early. Without delays, simulated nodes answer so many writes that the simulation would take minutes. */
 const writesMax = 1_000;
 const opTimeoutMs = 2_000;
 

@@ -7,8 +7,8 @@ import type { DialOutcome, HolderAnswer, HolderRequest } from './protocol.ts';
 const [packetFilter = 'nft'] = process.argv.slice(2);
 
 /**
- * Runs in a holder container, which owns the network of one node. It replaces the rules of the packet filter, reads their counters,
- * and opens connections like the node. It reads requests of the controller and answers each once.
+ * Runs in a holder container, which owns the network of one node. It replaces the rules of the packet filter, reads their counters, and
+ * opens connections like the node. It answers each request from the controller once.
  */
 async function answer(request: HolderRequest): Promise<HolderAnswer> {
   try {
@@ -57,7 +57,7 @@ function run(file: string, args: readonly string[], input: string): Promise<stri
   });
 }
 
-/** The TCP ports on which the node listens for others, from the tables of the kernel. */
+/** The TCP ports on which the node listens for other hosts, from the kernel's tables. */
 async function listeningPorts(): Promise<string> {
   const tables = await Promise.all(
     ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => '')),

@@ -1,7 +1,7 @@
 /** A variant of iptables. A holder gets it as its argument. */
 export type PacketFilter = 'nft' | 'legacy';
 
-/** A request of the controller: a JSON line on the standard input of a holder. */
+/** A request from the controller: a JSON line on the standard input of a holder. */
 export type HolderRequest =
   | Readonly<{ id: number; kind: 'rules'; ruleSet: string }>
   | Readonly<{ id: number; kind: 'counters' }>

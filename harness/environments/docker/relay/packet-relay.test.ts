@@ -28,7 +28,7 @@ async function tunnelOf(node: number): Promise<Socket> {
   return socket;
 }
 
-/** The ports of the first `count` packets that reach node 2, while the link from node 1 has this trouble. Node 4 is a stranger. */
+/** The ports of the first `count` packets that reach node 2, while the link from node 1 has this fault. Node 4 is not in the cluster. */
 async function arrivals(
   trouble: LinkTrouble,
   sent: readonly (readonly [from: number, packet: Buffer])[],

@@ -7,7 +7,7 @@ import type { LinkDelays } from '../../links/link-delays.ts';
 import { nodePorts } from '../node-ports.ts';
 import { destinationOf, opensConnectionTo } from './ip-packet.ts';
 
-/** The UDP port of each node's tunnel, above the ports that Linux hands out to programs. */
+/** The UDP port of each node's tunnel, above Linux's ephemeral port range. */
 export const tunnelPort = 61_987;
 
 export type PacketRelayParts = Readonly<{
@@ -18,8 +18,8 @@ export type PacketRelayParts = Readonly<{
 }>;
 
 /**
- * Passes IP packets from the tunnel of one node to that of another, late, twice or never if their link is bad. It knows no protocol of the
- * nodes, and needs no `sch_netem` in the kernel.
+ * Forwards IP packets between the tunnels of nodes. On a bad link it delays, duplicates or drops them. It is independent of the nodes'
+ * protocol, and needs no `sch_netem` in the kernel.
  */
 export class PacketRelay implements Disposable {
   readonly #badLinks: BadLinks;
@@ -36,7 +36,7 @@ export class PacketRelay implements Disposable {
     this.#socket.on('message', (packet, sender) => this.#pass(packet, sender));
   }
 
-  /** Listens on a free port of `host`, and returns where tunnels have to send their packets. */
+  /** Listens on a free port of `host`, and returns the address to which tunnels must send their packets. */
   async listen(host: string): Promise<Address> {
     await once(this.#socket.bind(0, host), 'listening');
     return { host, port: this.#socket.address().port };

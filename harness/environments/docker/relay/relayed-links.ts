@@ -43,7 +43,7 @@ export function missingTunnels(): string | null {
     : `link faults and --link-delay with --system need ${tunDevice}; on Linux, run "sudo modprobe tun"`;
 }
 
-/** The built-in node uses proxies instead, which understand its messages. */
+/** The built-in node uses proxies instead, which parse its messages. */
 export function needsRelay({ container, nodes }: System, place: RunPlace): boolean {
   const isSlowOrBad = place.hasBadLinks === true || linkDelays(nodes, place) !== noDelays;
   return container !== undefined && nodes.length > 1 && isSlowOrBad;

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { OwnedProcesses } from '../owned-processes.ts';
 
 /**
- * Claims the run directory that it is given, starts three processes (one recorded, one recorded and then stopped, one never
- * recorded), prints their pids as JSON and waits to be killed.
+ * Claims the run directory in its argument, starts three processes (one recorded, one recorded and then stopped, one never recorded),
+ * prints their pids as JSON and waits to be killed.
  */
 const [runDirectory = '.'] = process.argv.slice(2);
 const owned = new OwnedProcesses(runDirectory, 'run-1');

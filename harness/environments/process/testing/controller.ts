@@ -1,7 +1,7 @@
 import { standInSystem } from '../../testing/stand-in-system.ts';
 import { ProcessEnvironment } from '../process-environment.ts';
 
-/** Starts a cluster in the directory that it is given and then ends without closing it: by `exit`, by `throw`, or never. */
+/** Starts a cluster in the given directory and then ends without closing it: by `exit`, by `throw`, or never. */
 const [directory = '.', how = 'wait'] = process.argv.slice(2);
 const place = { runId: 'run-1', directory, seed: 1 };
 await new ProcessEnvironment().start(standInSystem(['n1', 'n2', 'n3']), place, new AbortController().signal);

@@ -3,8 +3,8 @@ import { numberOfPadded } from '#foundation';
 import { type ClientNumbers, clientOfProcess } from '../../client-of-process.ts';
 
 /**
- * An operation of the history with its expected sequence number. `name` identifies it: the client, and how many operations
- * it had begun.
+ * An operation of the history with its expected sequence number. `name` identifies it: the client, and the number of operations that it had
+ * begun.
  */
 export type Call = Readonly<{ name: string; invoke: Op; end: Op | null }>;
 

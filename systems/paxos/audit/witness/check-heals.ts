@@ -2,7 +2,9 @@ import type { WindowFault } from '#ports';
 import type { InjectedFault } from './injected-faults.ts';
 import { slotsBetween, type TimedLife } from './run-times.ts';
 
-/** A fault counts as healed when nodes answer again. In this time leaders send many heartbeats, even if one has to be elected first. */
+/**
+ * A fault counts as healed when nodes answer again. Within this time a leader sends many heartbeats, even if one has to be elected first.
+ */
 const observedMsMin = 2000;
 /** These partitions cut the leader off from some node, so the leader uses the links again after the heal. */
 const aroundLeader: readonly string[] = ['isolate', 'halves', 'random-halves', 'deaf', 'mute'];
@@ -36,7 +38,7 @@ function stoppedNodes(fault: WindowFault): readonly string[] {
   return fault.kind === 'kill' || fault.kind === 'pause' ? fault.nodes : [];
 }
 
-/** Whether nodes on both ends of a link still worked. Those that a violation has stopped send nothing. */
+/** Whether the nodes on both ends of a link were still working. A node that stopped after a violation sends nothing. */
 function isInUse(
   grudge: Readonly<Record<string, readonly string[]>>,
   lives: readonly TimedLife[],

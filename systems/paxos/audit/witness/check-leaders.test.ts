@@ -10,7 +10,7 @@ const fault = { kind: 'kill', nodes: ['n1'] } as const;
 const times = { injectedMs: 1000, fromMs: 1000, toMs: 2000, healedMs: 3000 };
 const killed = { window: 1, fault, leader: 'n1', isHealed: true, ...times };
 
-/** The objections to a kill of n1 as the leader, if its trace has these steps of a round before the kill. */
+/** The contradictions found for a kill of the leader n1, if its trace has these round steps before the kill. */
 function objections(...steps: readonly string[]): Promise<readonly string[]> {
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-leaders-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -3,7 +3,7 @@ import type { InjectedFault } from './injected-faults.ts';
 import type { TimedLife } from './run-times.ts';
 import { slotMs } from './sightings.ts';
 
-/** With fewer messages, chance could explain that none or many of them were affected. */
+/** With fewer messages, chance could explain why none or many of them were affected. */
 const messagesMin = 300;
 /** Bad links affect at least one message in twenty; good simulated links affect one in two hundred. */
 const sufferingMin = 0.01;

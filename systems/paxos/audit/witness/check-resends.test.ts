@@ -15,7 +15,7 @@ const calls = callsByName(
   }).flat(),
 );
 
-/** What a node tells that got the first `asked` operations, and the first `twice` of them a second time. */
+/** The sightings of a node that received the first `asked` operations, and the first `twice` of them a second time. */
 function complaints(asked: number, twice: number): readonly string[] {
   const seen = new SightingCollector();
   for (const [total, atMs] of [[asked, 1] as const, [twice, 2] as const]) {

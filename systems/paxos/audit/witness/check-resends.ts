@@ -1,15 +1,15 @@
 import { type Call, seenCommand } from './calls.ts';
 import type { NodeSightings } from './sightings.ts';
 
-/** With fewer expected repetitions, chance could explain that there are none. */
+/** With fewer expected repetitions, chance could explain their absence. */
 const expectedMin = 20;
 /** Half of the resends follow immediately. The other half is sent only if there is no response. */
 const atOnceFraction = 0.5;
 const seenFractionMin = 0.25;
 
 /**
- * Whether the nodes got as many operations more than once as the plan says. Operations that no node recorded do not count: a node may have
- * lost what it recorded.
+ * Whether the nodes got as many operations more than once as planned. Operations that no node recorded do not count: a node may have lost
+ * what it recorded.
  */
 export function checkResends(
   calls: ReadonlyMap<string, Call>,

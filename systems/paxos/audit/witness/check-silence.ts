@@ -6,8 +6,8 @@ import { slotsBetween, type TimedLife } from './run-times.ts';
 const waitingMs = 400;
 
 /**
- * Compares the faults that the harness says were in force with what the nodes saw meanwhile: over a cut link nothing arrives, and a
- * dead or paused node does nothing. `underWayMs`: how long a message takes from node to node.
+ * Compares the recorded faults with the nodes' observations: nothing arrives over a cut link, and a dead or paused node does nothing.
+ * `underWayMs`: how long a message takes from node to node.
  */
 export function checkSilence(
   faults: readonly InjectedFault[],

@@ -23,7 +23,7 @@ function isResult(told: unknown, { f }: Op, results: readonly unknown[]): boolea
     const isEmpty = last === null && (told === 0 || (Array.isArray(told) && told.length === 0));
     return isEmpty || isSame(told, last);
   }
-  // The node stores how far each account is from its opening balance, which is the same for all.
+  // The node stores each account's difference from the opening balance, which is the same for all accounts.
   const openings = Object.values(told).map((balance, place) => Number(balance) - Number(results[place] ?? 0));
   return openings.length === results.length && new Set(openings).size <= 1;
 }

@@ -4,7 +4,7 @@ import { callsByName } from './calls.ts';
 import { compareRequests } from './compare-requests.ts';
 import type { NodeSightings } from './sightings.ts';
 
-/** One client writes 40 values, one after the other; the node answers each after a millisecond. */
+/** One client writes 40 values in sequence. The node answers each after a millisecond. */
 function compared(recordedAfterMs: number): readonly string[] {
   const places = Array.from({ length: 40 }, (_, place) => place);
   const ops = places.flatMap((place): readonly Op[] => {

@@ -15,7 +15,7 @@ const ofConnection = /timeout|connection|client-closed|interrupted/;
  */
 const elsewhereUsual = { most: 20, fraction: 0.2 };
 
-/** Everything that nodes saw of one command. */
+/** All node observations of one command. */
 type Seen = { request: string; firstMs: number; readonly at: Set<string>; readonly answers: Answered[] };
 
 /**
@@ -84,7 +84,7 @@ function compareArrivals(calls: readonly Call[], seen: ReadonlyMap<string, Seen>
   );
 }
 
-/** How many operations may have reached a node without a record of it. A power failure takes away all records of a process. */
+/** How many operations may have reached a node without a record of it. A power failure loses all records of a process. */
 function lostOperationsMax(operations: number, nodes: readonly NodeSightings[]): number {
   if (!nodes.every((node) => node.hasAllLives)) return Number.POSITIVE_INFINITY;
   return nodes.every((node) => node.isWhole) ? 0 : operations * lostFractionMax;
@@ -137,7 +137,7 @@ function compareAnswers(
   ];
 }
 
-/** Without answers, only the error tells a rejection from a lost request. */
+/** Without answers, only the error distinguishes a rejection from a lost request. */
 function isWrongFailure(
   { end }: Call,
   seen: Seen | undefined,

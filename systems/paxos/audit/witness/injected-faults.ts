@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import type { NemesisEvent } from '#nemesis';
 import type { WindowFault } from '#ports';
 
-/** A fault that the harness says was in force, and when. Times are milliseconds of the run. */
+/** A fault and its time span, as recorded by the harness. Times are milliseconds since the run began. */
 export type InjectedFault = Readonly<{
   /** Counted from 1, as in the summary. */
   window: number;
@@ -13,7 +13,7 @@ export type InjectedFault = Readonly<{
   /** Between these times every probe saw the fault. */
   fromMs: number;
   toMs: number;
-  /** When the harness had healed it. */
+  /** The time at which the heal was complete. */
   healedMs: number;
   /** Whether the harness found it healed at the end. */
   isHealed: boolean;

@@ -9,12 +9,12 @@ import { compareRequests } from './compare-requests.ts';
 import { readSightings } from './recorded-sightings.ts';
 import type { NodeSightings } from './sightings.ts';
 
-/** The record of a process that stopped in an orderly way (`end`), or that was killed. */
+/** The record of a process that shut down cleanly (`end`), or that was killed. */
 function record(incarnation: number, end: readonly string[] = [endLine]): Buffer {
   return encodeInputFrame([headLine({ node: 'n1', incarnation }), '[1,2,3,[]]', ...end]);
 }
 
-/** What the witness takes from a node with these records, by the number of the process. */
+/** The sightings that the witness reads from a node with these records, by process number. */
 function sightingsOf(records: Readonly<Record<string, Buffer>>, disksLose = false): readonly NodeSightings[] {
   const data = mkdtempSync(join(tmpdir(), 'recorded-sightings-'));
   onTestFinished(() => rmSync(data, { recursive: true }));

@@ -6,9 +6,8 @@ import { type NodeSightings, SightingCollector, type Sightings } from './sightin
 import { readSightingsFile, sightingsFile } from './sightings-file.ts';
 
 /**
- * Reads each node's observations: from the file of a simulated node, or from the recorded inputs of a real one. Nodes
- * without either are left out; their run was stored by an older version. `disksLose`: faults took away data that real nodes
- * had recorded.
+ * Reads each node's observations: from the file of a simulated node, or from the recorded inputs of a real one. Nodes without either are
+ * left out; their run was stored by an older version. `disksLose`: faults destroyed data that real nodes had recorded.
  */
 export function readSightings(
   files: readonly CollectedNode[],

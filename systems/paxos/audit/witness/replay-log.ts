@@ -4,10 +4,10 @@ import { type Call, seenCommand } from './calls.ts';
 import { isAnswerOf } from './compare-answer.ts';
 import { KeyVersions } from './key-versions.ts';
 
-/** A command of a client with its place in the log and the result of executing it there. */
+/** A client command with its position in the log and the result of executing it there. */
 export type LoggedCommand = Readonly<{ instance: number; outcome: CommandOutcome }>;
 
-/** The log of the nodes, executed again. */
+/** The result of replaying the nodes' log. */
 export type ReplayedLog = Readonly<{
   /** The first execution of each command, by the name of its operation. */
   commands: ReadonlyMap<string, LoggedCommand>;
@@ -57,9 +57,9 @@ function agreedLog(traces: readonly TraceClaims[]): readonly string[] | null {
 }
 
 /**
- * Whether the order of the log explains the history: each operation got the answer of its place in the log, and that order fits the
- * times of the history. Reads that are not in the log get the earliest place that fits. If so, the history is linearizable, whatever a
- * checker says.
+ * Whether the order of the log explains the history: each operation got the answer for its position in the log, and that order fits the
+ * times of the history. Reads that are not in the log get the earliest position that fits. If so, the history is linearizable, regardless
+ * of any checker's verdict.
  */
 export function explainsHistory(
   { commands, versions }: Pick<ReplayedLog, 'commands' | 'versions'>,
@@ -70,7 +70,7 @@ export function explainsHistory(
     ...(call.end === null ? [] : [{ call, index: call.end.index, isEnd: true }]),
   ]);
   const floors = new Map<string, number>();
-  /** The latest place of an operation that has ended. */
+  /** The highest log position of any operation that has ended. */
   let floor = 0;
   for (const { call, isEnd } of events.toSorted((one, other) => one.index - other.index)) {
     const logged = commands.get(call.name);
@@ -86,7 +86,10 @@ export function explainsHistory(
   return true;
 }
 
-/** Whether `explainsHistory` finds the place of each read outside of the log: the log has to give the values of registers and lists. */
+/**
+ * Whether `explainsHistory` can position every read that is not in the log. For that, the log must determine the values of registers and
+ * lists.
+ */
 export function placesAllReads(
   { commands, versions }: Pick<ReplayedLog, 'commands' | 'versions'>,
   calls: ReadonlyMap<string, Call>,
@@ -96,7 +99,7 @@ export function placesAllReads(
   return versions.areKnown && ![...calls.values()].some(isOther);
 }
 
-/** Null: no place in the log gives this answer. */
+/** Null if no position in the log gives this answer. */
 function placeOf(call: Call, logged: LoggedCommand | undefined, versions: KeyVersions, from: number): number | null {
   const { invoke, end } = call;
   if (logged === undefined) {

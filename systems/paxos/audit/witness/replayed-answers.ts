@@ -5,8 +5,8 @@ import { RecordedNode } from '../../recorded-node.ts';
 import type { NodeSightings, Sightings } from './sightings.ts';
 
 /**
- * Adds the answers of real nodes, which they do not record: each incarnation is replayed from its recorded inputs, by the
- * rules that the node had, broken or not. Null: the files of a node do not allow it.
+ * Adds the answers of real nodes, which they do not record: each incarnation is replayed from its recorded inputs, with the node's original
+ * rules, even if they were broken. Returns null if a node's files cannot be replayed.
  */
 export function withAnswers(
   nodes: readonly NodeSightings[],

@@ -19,14 +19,14 @@ export type Sightings = Readonly<{
   incarnation?: number;
   /** The quorums that the node was started with; absent: they are in its log. */
   quorums?: QuorumSystem;
-  /** The other options that decide how it behaves; absent: they are in its log. */
+  /** The other options that affect its behaviour; absent: they are in its log. */
   settings?: NodeSettings;
   asked: readonly Asked[];
   /** Null: its answers were not recorded. */
   answered: readonly Answered[] | null;
   /** The time slots in which messages of each other node arrived, from 0, ascending. */
   heard: ReadonlyMap<string, readonly number[]>;
-  /** By sender, ascending; absent: only the simulator knows it. */
+  /** By sender, ascending; absent: the run was not simulated. */
   links?: ReadonlyMap<string, readonly SlotOfLink[]>;
   /** The time slots in which the node handled an event. */
   active: readonly number[];

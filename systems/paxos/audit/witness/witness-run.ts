@@ -19,7 +19,7 @@ import { withAnswers } from './replayed-answers.ts';
 import { inRunTime, timedLives } from './run-times.ts';
 import type { NodeSightings } from './sightings.ts';
 
-/** The part of a run's plan that is compared with what the nodes saw. */
+/** The part of a run's plan that is compared with the nodes' observations. */
 export type WitnessedPlan = PaxosSettings &
   Partial<Pick<PaxosPlan, 'messages'>> &
   Readonly<{
@@ -32,7 +32,7 @@ export type WitnessedPlan = PaxosSettings &
     linkDelaysMs?: readonly (readonly number[])[];
   }>;
 
-/** The files of the nodes, as they are and decoded. */
+/** The files of the nodes, raw and decoded. */
 export type WitnessedFiles = Readonly<{
   files: readonly CollectedNode[];
   paxos: Pick<PaxosFiles, 'traces' | 'journals'>;
