@@ -18,7 +18,7 @@ test('a list of events is checked in the order of the list', () => {
   expect(checkHistory([...write(0, 1), ...read(1, 2), ...write(0, 2)]).kind).toBe('invalid');
 });
 
-/** A counter of which the name is one of the built-in models, which must not replace it. */
+/** A custom counter with the same name as a built-in model. The built-in model must not replace it. */
 const presses = defineModel<{ count: number }, string, unknown>({
   name: 'bank',
   initial: { count: 0 },

@@ -142,7 +142,7 @@ type Check = Readonly<{
   explain: boolean;
   limits: CheckOptions;
   startMs: number;
-  /** False if the caller did not say what a null read means, so it is only assumed to mean an empty object. */
+  /** False if the caller did not specify the meaning of a null read. It is then assumed to mean an empty object. */
   isNilKnown: boolean;
 }>;
 

@@ -7,7 +7,7 @@ import { objectShapes } from './testing/object-shapes.ts';
 import { randomNumbers } from './testing/random-numbers.ts';
 import { randomObjectHistory } from './testing/random-object-history.ts';
 
-/** A queue with few values, many clients and crashes: minutes would not do. */
+/** A queue history with few values, many clients and crashes. Checking it would take more than minutes. */
 const extent = { clients: 20, operations: 2000, crashPercent: 5, wrongPercent: 1, swapPercent: 0 };
 const hardShape = objectShapes['fifo-queue, repeated'];
 const hardHistory = hardShape ? randomObjectHistory(hardShape, extent, randomNumbers(5)) : [];

@@ -48,7 +48,7 @@ export async function checkInThread(
   return { verdict: { kind: 'unknown', reasons, model: stopped.subject ?? question.model ?? 'auto' }, file: null };
 }
 
-/** The heap and the typed arrays each get half of the limit, so the larger one of them counts. */
+/** The heap and the typed arrays each get half of the limit, so the larger of the two determines the limit needed. */
 async function leastHalf(path: string): Promise<number> {
   const least = await leastMemory(path);
   return least === null ? 0 : Math.max(least.columnBytes, least.heapBytes);

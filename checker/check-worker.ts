@@ -68,6 +68,6 @@ function tell(message: WorkerMessage<CheckAnswer, Progress>): void {
   parentPort?.postMessage(message);
 }
 
-/** The thread behind `checkFile` and `checkInWorker`: checks one history and answers. */
+/** The worker thread of `checkFile` and `checkInWorker`. It checks one history and posts the result. */
 tell({ kind: 'loaded' });
 tell({ kind: 'answer', answer: await answerTo(workerData) });

@@ -7,18 +7,18 @@ import { readTable } from './history/read-table.ts';
 import type { VerdictKind } from './verdict.ts';
 
 /*
- * Histories that other projects recorded, with the verdicts that these expect. They lie where BALLOTPROOF_CORPORA says, a
- * folder whose INDEX.tsv names file, model and verdict of each; without it these tests are skipped.
+ * Histories recorded by other projects, with their expected verdicts. BALLOTPROOF_CORPORA names a folder whose INDEX.tsv
+ * lists the file, model and verdict of each. These tests are skipped if the variable is not set.
  */
 const folder = process.env['BALLOTPROOF_CORPORA'] ?? '';
 const index = join(folder, 'INDEX.tsv');
 const isThere = folder !== '' && existsSync(index);
 
-/** What one file is checked for. `anything`: the collection does not know, but a verdict must be reached. */
+/** The expected result for one file. `anything`: the corpus gives no verdict, but the check must reach one. */
 type Case = Readonly<{ file: string; options: Asked; expected: VerdictKind | 'anything' }>;
 type Asked = Pick<HistoryCheckOptions, 'model' | 'consistency' | 'initial'>;
 
-/** Histories in which no operation succeeded. Knossos calls them valid; here they show nothing. */
+/** Histories in which no operation succeeded. Knossos reports them as valid; here they prove nothing. */
 const withoutSuccess: ReadonlySet<string> = new Set(
   ['', '10', '11'].map((number) => `knossos/cas-register/good/mongodb-v0-ack-rollback-${number}.edn`),
 );
@@ -40,7 +40,7 @@ describe.skipIf(!isThere)('recorded histories', () => {
   }
 });
 
-/** Lines of the index whose files are histories; lists of calls to a checker are tested where that checker is. */
+/** The index lines that refer to histories. Lists of checker calls are covered by the tests of that checker. */
 function casesOf(text: string): readonly Case[] {
   return text
     .trimEnd()
@@ -77,7 +77,7 @@ function levelsIn(text: string): readonly Readonly<{ consistency: string; expect
   return text.split('; ').flatMap((clause) => {
     const [, verb, levels = ''] = /^(satisfies|violates) ([^(]*)/.exec(clause) ?? [];
     const names = levels.trim() === 'transactional causal consistency' ? ['causal'] : levels.trim().split(', ');
-    // The name means different models of the lattice; in these collections that of transactions.
+    // This name can mean several models of the lattice. In these corpora it means the transactional one.
     const models = names.map((name) => (name === 'causal' ? 'causal-cerone' : name));
     return models.map(
       (consistency) => ({ consistency, expected: verb === 'satisfies' ? 'valid' : 'invalid' }) as const,

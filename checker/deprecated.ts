@@ -1,4 +1,4 @@
-// Names of version 0.1.0 that programs may still import. Each one says what replaces it.
+// Deprecated names from version 0.1.0. The comment on each names its replacement.
 export type {
   /** @deprecated Use `HistoryCheckOptions`. */
   HistoryQuestion,
@@ -118,7 +118,7 @@ export {
   violationPage,
 } from './explain/violation-page.ts';
 export {
-  /** @deprecated `readTable` detects the format of a file; `Format` names them all. */
+  /** @deprecated `readTable` detects the format of a file; `Format` lists all formats. */
   formats,
 } from './history/formats/detect-format.ts';
 export type {
@@ -368,7 +368,7 @@ export {
   type TransactionsResult,
 } from './transactions/check-transactions.ts';
 export {
-  /** @deprecated Use `consistencyModels`; `checkHistory` knows the other names too. */
+  /** @deprecated Use `consistencyModels`; `checkHistory` also accepts the aliases. */
   consistencyModel,
   /** @deprecated Catch `ModelError`. */
   UnknownModelError,

@@ -10,7 +10,7 @@ const columnBytesPerOperation = 76;
 const arrayBytes = 48;
 const elementBytes = 8;
 const stringBytes = 16;
-/** Part of the estimated heap that counts: later values may repeat earlier ones, which are stored once. */
+/** The share of the estimated heap that is counted. Later values may repeat earlier ones, which are stored only once. */
 const distinctShare = 0.75;
 
 /**
@@ -43,7 +43,7 @@ async function sampleAt(handle: FileHandle, position: number): Promise<string> {
   return buffer.toString('latin1', 0, bytesRead);
 }
 
-/** The heap for the distinct transactions `[[…] …]` in a text. Other values are numbers and short strings, and count as nothing. */
+/** Heap bytes for the distinct transactions `[[…] …]` in a text. Other values are numbers and short strings, and are ignored. */
 function transactionBytes(text: string): number {
   let bytes = 0;
   for (const transaction of new Set(text.match(/\[\[[^\n{}]*\]\]/g))) {

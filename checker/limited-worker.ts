@@ -22,7 +22,7 @@ export type WorkerOutcome<Answer, Progress> =
   | Readonly<{ kind: 'answer'; answer: Answer }>
   | Readonly<{ kind: 'stopped'; by: 'time' | 'memory' | 'signal'; progress: Progress | null; subject: string | null }>;
 
-/** A worker observes its time limit itself. If it does not, it is stopped this much later. */
+/** A worker enforces its own time limit. If it fails to, it is terminated this much later. */
 const graceMs = 2_000;
 
 /**

@@ -18,8 +18,8 @@ export function mixedTypeHint({ size, type, input, output, values }: OperationTa
       const other = otherType(value);
       if (other === null || asked.has(value) || !asked.has(other)) continue;
       const [text, number] = typeof value === 'string' ? [value, other] : [other, value];
-      const [written, read] = typeof value === 'string' ? ['number', 'text'] : ['text', 'number'];
-      return `A text is not a number: ${String(number)} was written as a ${written} and read as a ${read} (the text is ${JSON.stringify(text)}). If the client converts values, record them in one type.`;
+      const [written, read] = typeof value === 'string' ? ['number', 'string'] : ['string', 'number'];
+      return `Strings and numbers are different values: ${String(number)} was written as a ${written} and read as a ${read} (the string is ${JSON.stringify(text)}). If the client converts values, record them in one type.`;
     }
   }
   return null;

@@ -8,7 +8,7 @@ test('an acceptor that goes upwards keeps to the rules, and may repeat itself', 
     .record('n1', { kind: 'promise', round: 10 })
     .vote('n1 n1', { instance: 1, round: 10 })
     .record('n1', { kind: 'promise-instance', instance: 1, round: 20 })
-    .vote('n1', { instance: 2, round: 10 }) // the promise of instance 1 does not close the round for others
+    .vote('n1', { instance: 2, round: 10 }) // the promise in instance 1 does not close the round for other instances
     .vote('n1', { instance: 1, round: 20, value: 'b' })
     .vote('n1', { instance: 3, round: 30 }) // a vote without a promise raises its own instance only
     .record('n1', { kind: 'promise', round: 11 })

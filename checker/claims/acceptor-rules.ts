@@ -145,7 +145,7 @@ function raise(instance: number, round: number, { raised }: Memory): void {
   raised.set(instance, Math.max(raised.get(instance) ?? 0, round));
 }
 
-/** The highest round that the acceptor takes part in, in this instance. */
+/** The highest round that the acceptor has joined in this instance. */
 function roundTaken(instance: number, { promised, raised }: Memory): number {
   return Math.max(promised, raised.get(instance) ?? 0);
 }

@@ -6,7 +6,7 @@ import type { JournalClaim, JournalClaims, RoundKind, TraceClaim, TraceClaims } 
 
 /** The claims of the nodes of any Paxos implementation, read from an event file. */
 export type ReadClaims = Readonly<{
-  /** The nodes that the file names. */
+  /** The nodes named in the file. */
   nodes: readonly string[];
   journals: readonly JournalClaims[];
   traces: readonly TraceClaims[];
@@ -17,9 +17,9 @@ type NodeClaims = Readonly<{ records: JournalClaim[]; events: TraceClaim[] }>;
 const roundKinds: readonly RoundKind[] = ['classic', 'fast'];
 
 /**
- * Reads a file with one event per line, as described in docs/claims.md: promises, votes and choices, in the order of each
- * node.
- * @throws HistoryError with the line that is no event
+ * Reads a file with one event per line, as described in docs/claims.md: promises, votes and choices. The events of each
+ * node are in order.
+ * @throws HistoryError with the line number, if a line is not an event
  */
 export async function readClaims(path: string): Promise<ReadClaims> {
   const byNode = new Map<string, NodeClaims>();

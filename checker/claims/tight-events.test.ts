@@ -3,7 +3,7 @@ import { cardinalityFamily, quorumFamily } from '#quorums';
 import { RunStory } from './testing/run-story.ts';
 import { countTightEvents, type TightRun, type TimedClaim } from './tight-events.ts';
 
-/** N=5 with L=3, R=3, F=4: the tightest meetings are of one node (classic) and of two (fast). */
+/** N=5 with L=3, R=3, F=4: the smallest quorum intersections have one node (classic) and two nodes (fast). */
 const family = cardinalityFamily({ nodes: 5, phase1: 3, classic: 3, fast: 4 });
 const classic = { decided: 10, voters: 'n1 n2 n3', reporters: 'n3 n4 n5' };
 const fast = { decided: 11, voters: 'n1 n2 n3 n4', reporters: 'n3 n4 n5' };

@@ -15,9 +15,9 @@ export type TightRun = Omit<ClaimedRun, 'family' | 'familyOf'> &
 type Family = Omit<QuorumFamily, 'nodes'>;
 
 /**
- * Counts the decisions that a later coordinator only just found. Such a decision was made by a minimal phase-2 quorum, a
+ * Counts the decisions that a later coordinator barely found. Such a decision was made by a minimal phase-2 quorum, a
  * coordinator in a higher round picked from the reports of a minimal phase-1 quorum, and no phase-1 quorum meets those
- * voters in fewer of the shared members. A pick counts once for each kind of round in which its instance was decided this
+ * voters in a smaller subset of the shared members. A pick counts once for each kind of round in which its instance was decided this
  * way. A decision does not count if one of its votes is missing from the journals. It also does not count if the quorums
  * changed between the two rounds, because the next leader then needs reports for both the old and the new quorums.
  *

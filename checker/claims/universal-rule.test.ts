@@ -22,7 +22,7 @@ describe('the universal picking rule', () => {
   });
 
   test('keeps a value of an older round although the newest round cannot have chosen it', () => {
-    // N=2, L=R=2: x chosen in 1 by both, voted again in 2 by one of them alone
+    // N=2, L=R=2: both acceptors choose x in round 1, and only one votes for it again in round 2
     const below = [1, 2].map((round) => ({ round, quorums: anyOf(2, 2) }));
     expect(possiblyChosen(below, reports({ round: 1, value: 'x' }, { round: 2, value: 'x' }))).toEqual(new Set(['x']));
   });
@@ -61,7 +61,7 @@ describe('the universal picking rule', () => {
   });
 });
 
-/** Every set of `size` of the acceptors 0 to `nodes` - 1. */
+/** All subsets of size `size` of the acceptors 0 to `nodes` - 1. */
 function anyOf(nodes: number, size: number): readonly (readonly number[])[] {
   const sets = Array.from({ length: 2 ** nodes }, (_, set) =>
     Array.from({ length: nodes }, (_, node) => node).filter((node) => (set & (1 << node)) !== 0),

@@ -19,8 +19,8 @@ export type PossiblyChosen = 'anything' | ReadonlySet<string>;
  * const reports = new Map([[0, { round: 1, value: 'a' }], [1, null]]);
  * console.log(possiblyChosen([roundBelow], reports)); // → Set(1) { 'a' }
  * ```
- * @param roundsBelow with every quorum that holds no smaller one; others may be among them, and change nothing
- * @param reports per acceptor index what it reported; silent acceptors are left out
+ * @param roundsBelow must list every minimal quorum; additional quorums do not affect the result
+ * @param reports the report of each acceptor, by index; acceptors that did not report are omitted
  */
 export function possiblyChosen(
   roundsBelow: readonly RoundBelow[],

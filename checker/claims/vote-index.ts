@@ -77,7 +77,7 @@ export class VoteIndex {
     return roundKind === 'fast' ? family.isFast(voters) : family.isClassic(voters);
   }
 
-  /** `no`: no round can have chosen `value`; `unread`: one has, if the journals that are not known hold the votes. */
+  /** `no`: no round can have chosen `value`; `unread`: a round chose it if the unread journals hold the missing votes. */
   isChosen(instance: number, value: string): 'yes' | 'no' | 'unread' {
     const ballots = this.ballots(instance).filter((ballot) => ballot.value === value);
     if (ballots.some((ballot) => this.isQuorum(ballot, ballot.voters))) return 'yes';

@@ -17,7 +17,7 @@ function anomaliesIn(details: unknown): readonly ToldAnomaly[] {
   );
 }
 
-/** The rows of all transactions that are shown somewhere in `value`, each once. */
+/** The distinct rows of the transactions that appear anywhere in `value`. */
 export function rowsIn(value: unknown): readonly number[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap(rowsIn))];
   if (!isObject(value)) return [];

@@ -29,10 +29,10 @@ export function anomalyPage(explanation: TransactionsExplanation): string {
   const { anomaly, model, transactions, transactionCount, sentences, cycle } = explanation;
   const lead =
     cycle.length > 0
-      ? 'Each transaction has to come before the next, and the last one before the first: no order is left.'
-      : 'These transactions show it alone.';
+      ? 'Each transaction has to come before the next, and the last one before the first, so no order is possible.'
+      : 'These transactions alone show the anomaly.';
   const rows = transactions.map((transaction) => {
-    const why = transaction.role === 'blamed' ? 'cannot be left out' : 'wrote what another one saw';
+    const why = transaction.role === 'blamed' ? 'cannot be left out' : 'wrote a value that another one read';
     const cells = [header(transaction), contents(transaction), why];
     return `<tr>${cells.map((cell) => `<td>${escapedXml(cell)}</td>`).join('')}</tr>`;
   });
@@ -46,7 +46,7 @@ export function anomalyPage(explanation: TransactionsExplanation): string {
       `<div class="scroll">${cycleSvg(explanation)}</div>`,
       `<ol>${sentences.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('\n')}</ol>`,
       `<p>${transactions.length} of ${transactionCount} transactions.</p>`,
-      `<table><caption>Transactions</caption><thead><tr><th>Transaction</th><th>What it did</th><th>Why it is here</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>`,
+      `<table><caption>Transactions</caption><thead><tr><th>Transaction</th><th>Micro-operations</th><th>Role</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>`,
     ].join('\n'),
   );
 }

@@ -91,7 +91,7 @@ export function header({ name, process, node, invokeIndex, completeIndex, type }
 /** The transaction's micro-operations in words: `append 1 to "x", read "y" = [2]`. */
 export function contents({ input, output, type }: ExplainedTransaction): string {
   const value = type === 'ok' && output !== undefined ? output : input;
-  if (!Array.isArray(value)) return 'nothing is known of it';
+  if (!Array.isArray(value)) return 'micro-operations unknown';
   return value
     .map((access: unknown) => {
       const [f, key, held]: unknown[] = Array.isArray(access) ? access : [];

@@ -11,7 +11,7 @@ import { type MinimalPart, minimalPart } from './minimal-part.ts';
 import { type PartialOrder, partialOrders } from './partial-orders.ts';
 import { valuesOfRow } from './values-seen.ts';
 
-/** More orders of the same operations tell a reader nothing new. */
+/** The maximum number of orders shown. More would add no information. */
 const ordersMax = 10;
 
 /** An operation in an explanation, with the model's label for it, such as `read 3`. */
@@ -110,7 +110,7 @@ export function explainLinearizability(
 }
 
 /**
- * How likely an engineer is to blame this operation out of a conflicting set. A write only does what it is asked. Among
+ * How likely an engineer is to blame this operation out of a conflicting set. A write observes nothing. Among
  * operations that read something, the last to return is the one that saw a stale state.
  */
 function suspicion(table: OperationTable, row: number | undefined, model: AnyModel): number {

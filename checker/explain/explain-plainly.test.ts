@@ -9,7 +9,7 @@ import { explanationForms } from './explanation.ts';
 
 type Done = readonly [f: string, input: unknown, output?: unknown];
 
-/** One operation after the other, of two processes in turns, or of two keys as well. */
+/** Sequential operations, alternating between two processes, on one or two keys. */
 function historyOf(operations: readonly Done[], keys: 1 | 2 = 1): OperationTable {
   const builder = new TableBuilder();
   for (const [place, [f, value, output = value]] of operations.entries()) {
@@ -78,7 +78,7 @@ describe('a violation that a plain checker finds', () => {
   });
 });
 
-/** What clients may do, small enough that much goes wrong. */
+/** Draws a client operation. The value range is small, so that violations are frequent. */
 type Vocabulary = (random: (limit: number) => number) => Done;
 const some = (random: (limit: number) => number): readonly number[] => numbers(4).filter(() => random(2) === 0);
 const ofSet: Vocabulary = (random) => (random(2) === 0 ? ['add', random(4)] : ['read', null, some(random)]);

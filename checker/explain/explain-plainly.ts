@@ -19,7 +19,7 @@ export type PlainExplanation = Readonly<{
   operations: readonly Operation[];
   /** True if there was time to try removing each operation. */
   isMinimal: boolean;
-  /** What is wrong with them, in sentences. */
+  /** The violation, in sentences. */
   sentences: readonly string[];
 }>;
 
@@ -70,5 +70,5 @@ export function explainPlainly(
 function withCaution(sentences: readonly string[]): readonly string[] {
   const has = (name: string): boolean => sentences.some((sentence) => sentence.includes(`${name}: [`));
   if (!has('lost') || !has('unexpected')) return sentences;
-  return [...sentences, 'What is unexpected may be so only here, because what made it is left out.'];
+  return [...sentences, 'Elements may appear unexpected only because their writes are omitted here.'];
 }

@@ -11,7 +11,7 @@ import { minimalHistory } from './minimal-history.ts';
 
 const shape = { transactions: 300, processes: 5, operationsMax: 4, liveKeys: 3, writesPerKey: 20, crashPercent: 2 };
 
-/** Planted in registers, these can be found only under assumptions that nobody made here. */
+/** In register histories, these anomalies can be found only under assumptions that this test does not make. */
 const needsAssumptions = ['G0', 'cyclic-versions'];
 
 function readBack(lines: readonly string[]): OperationTable {
@@ -35,7 +35,7 @@ describe.each(['list-append', 'rw-register'] as const)('%s', (workload) => {
     (anomaly) => {
       const table = randomTransactions({ ...shape, seed: 11, workload, plant: [anomaly] });
       const verdict = judgeTransactions(table, question);
-      // Some can be found only under assumptions that nobody made here.
+      // Some can be found only under assumptions that this test does not make.
       if (workload === 'rw-register' && needsAssumptions.includes(anomaly)) return;
       expect(verdict.kind).toBe('invalid');
       const explanation = explainTransactions(table, verdict, question, { now: () => 0 });

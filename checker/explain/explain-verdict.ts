@@ -16,7 +16,7 @@ const explainedMax = 3;
 const limitMaxMs = 5_000;
 const limitMinMs = 500;
 
-/** The time for explanations of a check that began at `startMs` on the clock `now` and may take `timeLimitMs`. */
+/** The time budget for explanations, given a check that began at `startMs` on the clock `now` with the limit `timeLimitMs`. */
 export function explanationLimits(
   { now = monotonicMs, timeLimitMs = Infinity }: ExplainOptions,
   startMs: number,

@@ -53,21 +53,21 @@ function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: Line
     case 'core': {
       const origins = operations.length - blamed;
       const others =
-        origins === 0 ? '' : ` (${blamed} that contradict each other, ${origins} that made the values seen)`;
-      const least = isMinimal ? ', and no contradicting one can be left out' : '; there was no time to find fewer';
-      const open = isClosed ? '' : ' Where some of the values come from is left out for brevity.';
-      return `${these}${others}; whatever the other operations did does not excuse ${operations.length === 1 ? 'it' : 'them'}${least}.${open}`;
+        origins === 0 ? '' : ` (${blamed} that contradict each other, ${origins} that wrote the values read)`;
+      const least = isMinimal ? ', and each conflicting operation is needed' : '; there was no time to find fewer';
+      const open = isClosed ? '' : ' The writers of some values are omitted for brevity.';
+      return `${these}${others}; no other operation can explain ${operations.length === 1 ? 'it' : 'them'}${least}.${open}`;
     }
     case 'values':
-      return `${these}: everything about a value was left out together, which leaves a legal history legal.`;
+      return `${these}: all operations on a value were omitted together, which cannot make a legal history illegal.`;
     case 'observers':
-      return `${these}. Only what merely looked was left out.`;
+      return `${these}. Only read-only operations were omitted.`;
   }
 }
 
 function described(operation: ExplainedOperation): string {
   const text = operationText(operation.label, operation);
-  return operation.role === 'origin' ? `${text}, which made a value that is seen` : text;
+  return operation.role === 'origin' ? `${text}, which wrote a value that was read` : text;
 }
 
 function count(operations: number): string {

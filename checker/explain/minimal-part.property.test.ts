@@ -13,7 +13,7 @@ import { minimalHistory } from './minimal-history.ts';
 
 const unhurried = { now: () => 0 };
 
-/** The table that `check` reads from the lines. */
+/** The table that `check` would parse from these lines. */
 function readBack(lines: readonly string[]): OperationTable {
   const builder = new TableBuilder();
   for (const [number, line] of lines.entries()) {

@@ -9,7 +9,7 @@ import { withOrigins } from './with-origins.ts';
 
 /**
  * A few operations of one part that have no legal order by themselves. `proof` is one of:
- * - `core`: the operations in `core` conflict whatever the others did. All of them are needed, and no omitted operation
+ * - `core`: the operations in `core` conflict regardless of the others. All of them are needed, and no omitted operation
  *   could make them legal (`refutingCore`). The other rows show where the values come from; `isClosed` is true if they
  *   cover every value.
  * - `values`: all operations on a value were removed together, which keeps a legal history legal (`fewestValues`).
@@ -69,7 +69,7 @@ class CoreInPart {
 
   /**
    * Looks for a better core. The producer of a value may conflict with the others just as its reader does: a completed
-   * write says as much as a read of its value, so the read is not needed. Returns null if every core operation is
+   * write proves as much as a read of its value, so the read is not needed. Returns null if every core operation is
    * needed.
    */
   #better(part: MinimalPart): MinimalPart | null {

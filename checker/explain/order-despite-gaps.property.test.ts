@@ -12,7 +12,7 @@ import { orderDespiteGaps } from './order-despite-gaps.ts';
 
 const limits = { stepsMax: 200_000, opensMax: 1_000_000, isOver: () => false };
 
-/** Tries every order of the calls in `rows` in which those in `required` are, and any others may be. */
+/** Tries every order of the calls in `rows` that includes all `required` calls and any subset of the others. */
 function hasOrderByTrial(
   table: OperationTable,
   rows: readonly number[],
@@ -54,7 +54,7 @@ test.each(Object.entries(objectShapes))('%s: an order is found exactly where try
     );
     const exact = orderDespiteGaps(object, required, false, limits).kind;
     expect(exact, `seed ${seed}`).toBe(expected ? 'order' : 'none');
-    // Who may repeat finds at least as much.
+    // Letting helpers repeat must not lose any order.
     if (expected && object.hasFewStates) expect(orderDespiteGaps(object, required, true, limits).kind).toBe('order');
     if (!expected) none++;
   }

@@ -15,7 +15,7 @@ export type PartAtFault = Readonly<{
 /** The clock, and the deadline at which the best result so far is used. */
 export type ExplainLimits = Readonly<{ now: () => number; deadlineMs: number }>;
 
-/** Whether these operations alone have no legal order, as far as can be found out in time. */
+/** Whether these operations alone have no legal order, as far as the time limit allows checking. */
 export function isIllegal(
   rows: readonly number[],
   { table, model }: Pick<PartAtFault, 'table' | 'model'>,

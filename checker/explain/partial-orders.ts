@@ -116,7 +116,7 @@ class OrderSearch {
   }
 }
 
-/** The state that the first operation needs, if the model can tell. */
+/** The state that the first operation needs, if the model provides it. */
 function stateBefore(acts: readonly Act[], model: AnyModel): object {
   const [first] = acts;
   return (first && model.outline?.(first.input, first.output).needs) ?? model.initial;

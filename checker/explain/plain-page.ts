@@ -14,8 +14,8 @@ export function plainPage({ model, operationCount, operations, sentences }: Plai
     `a violation of ${model}`,
     '',
     [
-      `<h1>${escapedXml(`Not as a ${model} has to be`)}</h1>`,
-      `<p class="lead">${operations.length} of ${operationCount} operations show it alone.</p>`,
+      `<h1>${escapedXml(`Violation of the ${model} model`)}</h1>`,
+      `<p class="lead">${operations.length} of ${operationCount} operations are enough to show the violation.</p>`,
       `<ul>${sentences.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('\n')}</ul>`,
       `<table><caption>Operations, in the order of their invocations</caption><thead><tr>${heads.map((head) => `<th>${head}</th>`).join('')}</tr></thead><tbody>${rows.join('\n')}</tbody></table>`,
       `<details><summary>As a history</summary><pre>${escapedXml(minimalHistory(operations).join(''))}</pre></details>`,

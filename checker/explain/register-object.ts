@@ -140,7 +140,7 @@ class Makers {
   }
 }
 
-/** How many of `sorted` are invoked before `position`. */
+/** The number of calls in `sorted` that are invoked before `position`. */
 function firstFrom(sorted: Int32Array, call: Int32Array, position: number): number {
   let low = 0;
   let high = sorted.length;

@@ -202,7 +202,7 @@ export function hoverText(operation: ExplainedOperation): string {
       ? 'never returned: its outcome is unknown'
       : `returned ${type} at position ${completeIndex}${hasTimes && completeNs !== null ? ` (${completeNs} ns)` : ''}`,
     ...(error === null ? [] : [`error: ${error}`]),
-    role === 'origin' ? 'shown because it made a value that another operation saw' : 'cannot be left out',
+    role === 'origin' ? 'shown because it wrote a value that another operation read' : 'cannot be left out',
   ].join('\n');
 }
 

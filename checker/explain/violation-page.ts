@@ -62,7 +62,7 @@ function section(explanation: LinearizabilityExplanation, id: string): string {
 const legend =
   '<p class="legend">Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
   'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, and is legal at no ' +
-  'place of that order. A box that stays open never returned. A dotted box is shown for the value that it made.</p>';
+  'place of that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.</p>';
 
 function orderName(
   { steps, misfit }: PartialOrder,
@@ -104,18 +104,10 @@ function operationsTable({ operations }: LinearizabilityExplanation): string {
       time(completeIndex, invokeNs === invokeIndex ? null : completeNs),
       type,
       error ?? '',
-      role === 'blamed' ? 'cannot be left out' : 'made a value that is seen',
+      role === 'blamed' ? 'cannot be left out' : 'wrote a value that was read',
     ];
     return `<tr>${cells.map((cell) => `<td>${escapedXml(cell)}</td>`).join('')}</tr>`;
   });
-  const heads = [
-    'Operation',
-    'Process',
-    'Invoked at position',
-    'Returned at position',
-    'Ended',
-    'Error',
-    'Why it is here',
-  ];
+  const heads = ['Operation', 'Process', 'Invoked at position', 'Returned at position', 'Ended', 'Error', 'Role'];
   return `<table><caption>Operations</caption><thead><tr>${heads.map((head) => `<th>${head}</th>`).join('')}</tr></thead><tbody>${rows.join('\n')}</tbody></table>`;
 }

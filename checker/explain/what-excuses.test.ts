@@ -53,6 +53,6 @@ test('what saw several values stays only where all of them do', () => {
   const part = Int32Array.of(0, 1, 2, 3);
   const limitsOfTime = { now: () => 0, deadlineMs: 1000 };
   const kept = fewestValues({ table, part, model: setModel, conflict: [] }, limitsOfTime);
-  // The read alone would be illegal, but only because nobody would have added what it saw.
+  // The read alone would be illegal, but only because the add of its element would be missing.
   expect([...(kept ?? [])]).toEqual([2, 3]);
 });

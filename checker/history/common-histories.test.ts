@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from '../check-history.ts';
 import { readTable } from './read-table.ts';
 
-/* Histories as people have them, from other tools and recorders of their own, with the verdict that is right. */
+/* Typical histories from other tools and custom recorders, each with its correct verdict. */
 
 let directory = '';
 beforeEach(async () => {
@@ -227,7 +227,9 @@ describe('fields that no checker reads do not matter', () => {
     const event = (type: string): string =>
       `{"process":0,"type":"${type}","f":"write","value":"NaN","load":[NaN,-Infinity]}\n`;
     expect(await kindOf(event('invoke') + event('ok'))).toBe('valid');
-    await expect(check(event('invoke').replace('"NaN"', 'NaN'))).rejects.toThrow('a number that is exact, found NaN');
+    await expect(check(event('invoke').replace('"NaN"', 'NaN'))).rejects.toThrow(
+      'an exactly representable number, found NaN',
+    );
   });
 });
 
@@ -269,7 +271,7 @@ describe('values', () => {
     const { verdict } = await check(written('8', '9', '"9"'));
     expect(verdict).toMatchObject({
       kind: 'invalid',
-      evidence: expect.arrayContaining([expect.stringContaining('9 was written as a number and read as a text')]),
+      evidence: expect.arrayContaining([expect.stringContaining('9 was written as a number and read as a string')]),
     });
   });
 

@@ -15,12 +15,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true }));
 
-/** Jepsen prints a value in EDN; those of registers look like JSON without commas. */
+/** Formats a value as Jepsen does, in EDN. Register values look like JSON without commas. */
 const edn = (value: unknown): string => JSON.stringify(value).replaceAll('null', 'nil').replaceAll(',', ' ');
 const printedOp = ({ process, type, f, value, error }: Op): string =>
   `${process}\t:${type}\t:${f}\t${edn(value)}${error === undefined ? '' : `\t:${error}`}`;
 
-/** One record for each operation, in the order in which they ended, as recorders write them. */
+/** One record per operation, in completion order, as recorders write them. */
 function intervalLines(ops: readonly Op[]): string {
   const begun = new Map<Op['process'], Op>();
   const lines: string[] = [];
@@ -53,7 +53,7 @@ function withoutKey({ index, process, type, f, value, timeNs, error }: Op): Op {
   return { index, process, type, f, value, timeNs, ...(error === undefined ? {} : { error }) };
 }
 
-/** What editors and shells make of a file. */
+/** Changes that editors and shells make to a file. */
 const changes: readonly (readonly [string, (text: string) => string | Uint8Array])[] = [
   ['nothing', (text) => text],
   ['a byte order mark', (text) => `\uFEFF${text}`],

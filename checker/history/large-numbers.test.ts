@@ -16,7 +16,7 @@ async function fileOf(content: string): Promise<string> {
   return file;
 }
 
-/** The least whole number that a double rounds, to a neighbour that ends in 2. */
+/** The smallest integer that a double cannot hold. It is rounded to a neighbour that ends in 2. */
 const large = '9007199254740993';
 const operation = (fields: string): string => `{"process":0,"type":"invoke","f":"write",${fields}}\n`;
 const form = (fields: string): string => `{:process 0 :type :invoke :f :write ${fields}}\n`;
@@ -62,7 +62,7 @@ test.each(['-1', large, '"2024-01-31T10:00:00.5Z"', 'null', '{}'])('any time is 
 test('a number and the text of its digits are not one value', async () => {
   const both = operation(`"value":${large}`) + operation(`"value":"${large}"`).replace('0', '1');
   await expect(readTable(await fileOf(both))).rejects.toThrow(
-    `:2:1: expected one type for each value, found ${large} as a number and as a text`,
+    `:2:1: expected one type for each value, found ${large} as a number and as a string`,
   );
 });
 
@@ -85,10 +85,14 @@ test.each([
     `[${operation(`"value":${number}`)}]`,
     form(`:value ${number}`),
   ])
-    await expect(readTable(await fileOf(content))).rejects.toThrow(`expected a number that is exact, found ${number}`);
+    await expect(readTable(await fileOf(content))).rejects.toThrow(
+      `expected an exactly representable number, found ${number}`,
+    );
 });
 
 test('EDN knows no octal numbers, so that 017 is neither 15 nor 17', async () => {
-  await expect(readTable(await fileOf(form(':value 017')))).rejects.toThrow('a number that is exact, found 017');
+  await expect(readTable(await fileOf(form(':value 017')))).rejects.toThrow(
+    'an exactly representable number, found 017',
+  );
   expect((await readTable(await fileOf(form(':value [0 -0 10 0.5]')))).table.values).toEqual([[0, -0, 10, 0.5]]);
 });

@@ -4,7 +4,7 @@
  * it certainly had no effect, `info` it may take effect now, later or never. A process is one logical client, with one
  * op outstanding; after `info` its number is never reused.
  *
- * Workload `register`: `f` is `read` (value: null at invoke, the value read or null at `ok`), `write` (value: what is
+ * Workload `register`: `f` is `read` (value: null at invoke, the value read or null at `ok`), `write` (value: the value
  * written) or `cas` (value: `[from, to]`). `key` is the register.
  * Workload `append`: `f` is `txn`, without `key`; the value is a list of micro-operations, `["append", key, element]` and
  * `["r", key, null]`, which at `ok` holds the lists that were read (null: nothing was ever appended).

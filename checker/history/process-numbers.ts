@@ -1,7 +1,7 @@
 /** How a source names a process: `0`, `"client-a"`, or a whole number of any size. */
 export type ProcessName = number | string | bigint;
 
-/** Numbers from here on are given to processes that have other names, or are used a second time. */
+/** The first number assigned to processes that have non-numeric or large names, or are reused. */
 const plainMax = 2 ** 30;
 const namesShown = 4;
 

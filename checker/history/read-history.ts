@@ -6,7 +6,7 @@ import type { HistoryError } from './history-error.ts';
 import { InexactNumber } from './inexact-number.ts';
 import type { Op, OpType } from './op.ts';
 
-/** The ops of a history file. `tornTail`: its last line was cut by a crash, and was left out. */
+/** The ops of a history file. `tornTail`: a crash truncated its last line, which was dropped. */
 export type History = Readonly<{ ops: readonly Op[]; tornTail: boolean }>;
 
 /**
@@ -19,7 +19,7 @@ export type History = Readonly<{ ops: readonly Op[]; tornTail: boolean }>;
  * const { ops, tornTail } = await readHistory('history.jsonl');
  * console.log(pairOps(ops).length, tornTail); // → 2 false
  * ```
- * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with the line and what was expected there
+ * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with the line number and the expected content
  */
 export async function readHistory(file: string): Promise<History> {
   const ops: Op[] = [];
@@ -72,7 +72,7 @@ function parsedExactly(text: string, expected: (what: string) => HistoryError): 
     const lost = lostNumber(parsed);
     if (lost === null) return parsed;
     if (typeof lost === 'bigint') throw expected('whole numbers between -(2^53 - 1) and 2^53 - 1, which are exact');
-    throw expected('a number that is exact');
+    throw expected('an exactly representable number');
   } catch (error) {
     if (error instanceof SyntaxError) throw expected('one JSON object');
     if (error instanceof MalformedForm) throw expected(error.expected);

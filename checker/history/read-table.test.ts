@@ -24,7 +24,7 @@ async function read(content: string | Uint8Array, options?: ReadOptions): Promis
   return readTable(path, options);
 }
 
-/** What happened, one word an event: `1:write(3)`, `1=3`. */
+/** The events in short form, one word each: `1:write(3)`, `1=3`. */
 function told({ table }: HistoryFile): string {
   return [...opsOfTable(table)]
     .map(({ process, type, f, key, value }) => {
@@ -194,7 +194,7 @@ describe('a history longer than many pieces of the file', () => {
     expect(withoutCrashTimes(read)).toEqual(renumbered);
   });
 
-  /** EDN has the times at which operations crashed, and \`opsOfTable\` does not. */
+  /** EDN records the times at which operations crashed; `opsOfTable` does not. */
   function withoutCrashTimes(read: OperationTable): OperationTable {
     const { times, ret } = read;
     if (times === null) return read;
@@ -300,16 +300,11 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'a completion without an invocation',
     '\n{"process":0,"type":"ok","f":"read"}',
-    '2:1: expected invocations and completions in turns, found that process 0 completes an operation and has not begun any',
+    '2:1: expected alternating invocations and completions, found that process 0 completes an operation and has not begun any',
     'auto',
   ],
   ['a list in JSON without a comma', `[${invocation}\n${invocation}]`, '2:1: expected "," or "]", found {', 'auto'],
-  [
-    'a list in JSON that ends with a comma',
-    `[${invocation},]`,
-    '1:43: expected an object that is an event, found ]',
-    'auto',
-  ],
+  ['a list in JSON that ends with a comma', `[${invocation},]`, '1:43: expected an event object, found ]', 'auto'],
   ['one bracket too many in JSON', `[${invocation}]]`, '1:43: expected the end of the file, found ]', 'auto'],
   ['an event after the list in JSON', `[${invocation}]\n${invocation}`, '2:1: expected the end of the file', 'auto'],
   [
@@ -329,7 +324,7 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'a fraction in EDN',
     '{:process 0 :type :invoke :f :w\n:value 1/3}',
-    '1:1: expected a number that is exact, found 1/3',
+    '1:1: expected an exactly representable number, found 1/3',
     'auto',
   ],
   [
@@ -349,10 +344,10 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'another value than the call names',
     '[1] call pop(a)\n[1] return b',
-    '2:1: expected a, which the call names, to be returned',
+    '2:1: expected a as the return value, to match the call',
     'auto',
   ],
-  ['a return without a call', '[1] return', '1:1: expected invocations and completions in turns', 'call-log'],
+  ['a return without a call', '[1] return', '1:1: expected alternating invocations and completions', 'call-log'],
   ['a line that is no call', '[1] call pop\n[1] retur', '2:1: expected a line such as "[1] call push(7)"', 'auto'],
   [
     'a line that is none of a session',
@@ -369,13 +364,13 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'bytes that are no UTF-8',
     Buffer.from(`${invocation}\n{"f":"\xe9"}\n`, 'latin1'),
-    '2:7: expected text in UTF-8, found bytes that are none',
+    '2:7: expected text in UTF-8, found invalid bytes',
     'auto',
   ],
   [
     'a character that is cut',
     Buffer.from(`[1] call push(a)\n[1] return é`).subarray(0, -1),
-    '2:12: expected text in UTF-8, found bytes that are none',
+    '2:12: expected text in UTF-8, found invalid bytes',
     'auto',
   ],
 ])('%s is refused with file, line, column and what was expected', async (_what, content, message, format) => {
@@ -390,7 +385,7 @@ test('a file that is not there, or is no file, or is badly packed, is unreadable
   execFileSync('mkfifo', [join(directory, 'pipe')]);
   for (const unending of [directory, '/dev/zero', join(directory, 'pipe')]) {
     await expect(readTable(unending)).rejects.toMatchObject({ code: 'HISTORY_UNREADABLE' });
-    await expect(readTable(unending)).rejects.toThrow('is no file with a history');
+    await expect(readTable(unending)).rejects.toThrow('is not a regular file');
   }
   await expect(read(gzipSync('[0] call push(1)\n').subarray(0, -10))).rejects.toMatchObject({
     code: 'HISTORY_UNREADABLE',

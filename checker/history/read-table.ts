@@ -108,5 +108,5 @@ async function formatOf(path: string, asked: Format | 'auto'): Promise<Found> {
 function layoutNotes({ titleLines, isFenced }: TextLayout): readonly string[] {
   if (isFenced) return ['Only the code block in the file was read.'];
   if (titleLines === 0) return [];
-  return [`The text above line ${titleLines + 1} is no part of the history and is ignored.`];
+  return [`The text above line ${titleLines + 1} is not part of the history and is ignored.`];
 }

@@ -120,7 +120,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
   expect(() => go(builder)).toThrow(
     expect.objectContaining({
       code: 'HISTORY_UNPAIRED',
-      message: `expected invocations and completions in turns, found that ${fact}`,
+      message: `expected alternating invocations and completions, found that ${fact}`,
     }),
   );
 });
@@ -163,7 +163,7 @@ test('columns that would take more memory than they may are not made', () => {
     return builder.build().size;
   };
   expect(fill(2 ** 20)).toBe(2000);
-  // Room for 2048 rows of 48 bytes is made while that for 1024 is still held; a copy of 2000 comes last.
+  // The arrays for 2048 rows of 48 bytes are allocated while those for 1024 are still held. A copy of 2000 rows comes last.
   expect(() => fill(100_000)).toThrow('expected a history that fits into 0 MB, found a longer one');
   expect(() => fill(150_000)).toThrow(expect.objectContaining({ code: 'HISTORY_TOO_LARGE' }));
 });

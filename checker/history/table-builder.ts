@@ -369,5 +369,5 @@ function placeIn<Word>(places: Map<Word, number>, word: Word): number {
 }
 
 function unpaired(fact: string): HistoryError {
-  return new HistoryError('HISTORY_UNPAIRED', `expected invocations and completions in turns, found that ${fact}`);
+  return new HistoryError('HISTORY_UNPAIRED', `expected alternating invocations and completions, found that ${fact}`);
 }

@@ -27,7 +27,7 @@ export function tableOfOps(ops: readonly HistoryEvent[]): OperationTable {
   return builder.build();
 }
 
-/** The operations of `history`, which is a table already or a list of events. @throws HistoryError HISTORY_UNPAIRED */
+/** Converts `history`, a table or a list of events, to a table. @throws HistoryError HISTORY_UNPAIRED */
 export function asTable(history: OperationTable | readonly HistoryEvent[]): OperationTable {
   return 'size' in history ? history : tableOfOps(history);
 }

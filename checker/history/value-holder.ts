@@ -2,7 +2,7 @@ import { HistoryError } from './history-error.ts';
 import { InexactNumber } from './inexact-number.ts';
 import { depthMax } from './value-interner.ts';
 
-/** Digits that may be those of a whole number beyond 2^53 - 1. */
+/** Matches digits that may be an integer beyond 2^53 - 1. */
 const longInteger = /^-?\d{16,}$/;
 
 /**
@@ -13,9 +13,9 @@ export class ValueHolder {
   readonly #integers = new Set<string>();
   readonly #texts = new Set<string>();
 
-  /** One sentence if there were such numbers. */
+  /** A note about such numbers; empty if there were none. */
   get notes(): readonly string[] {
-    return this.#integers.size === 0 ? [] : ['Whole numbers beyond 2^53 - 1 are shown as texts.'];
+    return this.#integers.size === 0 ? [] : ['Whole numbers beyond 2^53 - 1 are shown as strings.'];
   }
 
   /** @throws HistoryError HISTORY_MALFORMED for an inexact number, or for digits that occur as both number and string */
@@ -24,7 +24,7 @@ export class ValueHolder {
     if (typeof value === 'bigint') return this.#integer(String(value));
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof InexactNumber) {
-      throw new HistoryError('HISTORY_MALFORMED', `expected a number that is exact, found ${value.text}`);
+      throw new HistoryError('HISTORY_MALFORMED', `expected an exactly representable number, found ${value.text}`);
     }
     if (depth > depthMax) return value; // the table rejects it later
     return Array.isArray(value) ? this.#list(value, depth + 1) : this.#map(value, depth + 1);
@@ -65,6 +65,6 @@ export class ValueHolder {
 function ambiguous(digits: string): HistoryError {
   return new HistoryError(
     'HISTORY_MALFORMED',
-    `expected one type for each value, found ${digits} as a number and as a text; record it as a text everywhere`,
+    `expected one type for each value, found ${digits} as a number and as a string; record it as a string everywhere`,
   );
 }

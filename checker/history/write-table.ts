@@ -26,7 +26,7 @@ export function* jsonLines(table: OperationTable): Generator<string> {
 }
 
 /**
- * The events of a table as Jepsen writes them, one map a line, each with its newline. An operation's key and value
+ * The events of a table as Jepsen writes them, one map per line, each with its newline. An operation's key and value
  * become a pair `[key value]`, as in `jepsen.independent`. Crashed operations are completed with `info` at the end, because
  * Elle fails on a read whose writer has no completion.
  *

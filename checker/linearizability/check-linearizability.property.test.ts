@@ -10,7 +10,7 @@ import { checkLinearizability } from './check-linearizability.ts';
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 const historyCount = 20_000;
 
-/** The same register by its steps alone: only the general search judges it, and every order counts. */
+/** The register model without its specialized deciders: only the general search checks it, and no order is pruned. */
 const plain: Model<RegisterState, RegisterInput, RegisterValue> = defineModel<
   RegisterState,
   RegisterInput,

@@ -90,7 +90,7 @@ test('a model of one’s own is searched, and divides its operations as it says'
   });
 });
 
-/** Repeated values, many clients and crashes: more configurations than anybody wants to visit. */
+/** Repeated values, many clients and crashes: too many configurations to visit. */
 const hardShape = objectShapes['fifo-queue, repeated'];
 const hard = tableOfOps(
   hardShape
@@ -136,7 +136,7 @@ test('past the time limit the verdict is unknown; who waits is told how far it i
   expect(told.at(-1)).toMatchObject({ total: 2000 });
 });
 
-/** 300 operations one after the other, and 300 that look, all at once; on an object whose step takes 20 ms. */
+/** 300 sequential operations, or 300 concurrent reads, on a model whose step takes 20 ms. */
 test.each(['write', 'look'])('a slow model does not outlast the time limit: %s', (f) => {
   let nowMs = 0;
   const told: Progress[] = [];
@@ -243,7 +243,7 @@ test.each([
   [
     'just-in-time',
     1,
-    'in every order another value was there than the one it found',
+    'in every order the register held a value other than the one it found',
     ['At the same time: write 3 by process 4 on n4 (position 6 to 9, 0.006 to 0.009 s).'],
   ],
 ])(
@@ -279,7 +279,7 @@ test('every key with a violation is named', () => {
   const violation = (key: string): string => `1 invoke ${key}:read\n1 ok ${key}:read 1\n`;
   const result = judge('register', ['a', 'b', 'c', 'd', 'e'].map(violation).join(''));
   expect(result.violations.map(({ key }) => key)).toEqual(['a', 'b', 'c', 'd', 'e']);
-  expect(result.kind === 'invalid' && result.evidence.at(-1)).toBe('Not linearizable either: the keys "d", "e".');
+  expect(result.kind === 'invalid' && result.evidence.at(-1)).toBe('Also not linearizable: the keys "d", "e".');
 });
 
 test('an operation that the model does not know is refused, not passed over', () => {

@@ -43,9 +43,9 @@ export type Decision =
 export interface Decider {
   /** The display name, such as `zones`. */
   readonly name: string;
-  /** In the number of calls n: `O(n log n)`. */
+  /** The complexity in the number of calls n, such as `O(n log n)`. */
   readonly complexity: string;
-  /** The paper and its section, or where the argument is written down. */
+  /** The paper and section, or the document that contains the correctness argument. */
   readonly source: string;
   decide(calls: Calls, budget: Budget): Decision;
 }

@@ -89,7 +89,7 @@ function verdictOf(
   if (violations.length > 0) return { kind: 'invalid', evidence: evidenceOf(violations, context.model) };
   if (undecided.length > 0) return { kind: 'unknown', reasons: undecided.map((part) => reasonOf(part, context)) };
   if (decisions.length === 0)
-    return { kind: 'unknown', reasons: ['No operation ended in ok, so there is nothing to judge.'] };
+    return { kind: 'unknown', reasons: ['No operation ended in ok, so there is nothing to check.'] };
   const { table, model, parts } = context;
   const names = usesOf(decisions).map(({ name }) => name);
   return {
@@ -131,9 +131,9 @@ function evidenceOf(violations: readonly PartViolation[], model: AnyModel): read
   return others.length === 0 ? told : [...told, notLinearizableEither(others)];
 }
 
-/** The sentence for the parts that are named only; `keys` as JSON. */
+/** The sentence that lists the invalid parts that are not explained. `keys` are JSON texts. */
 export function notLinearizableEither(keys: readonly string[]): string {
-  return `Not linearizable either: the ${keys.length === 1 ? 'key' : 'keys'} ${keys.join(', ')}.`;
+  return `Also not linearizable: the ${keys.length === 1 ? 'key' : 'keys'} ${keys.join(', ')}.`;
 }
 
 function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): readonly string[] {

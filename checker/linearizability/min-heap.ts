@@ -27,7 +27,7 @@ export class MinHeap {
     }
   }
 
-  /** Undefined when there is none. */
+  /** Undefined if the heap is empty. */
   pop(): number | undefined {
     const items = this.#items;
     const [least] = items;

@@ -8,12 +8,12 @@ import { type AnyModel, type Attempt, ModelError } from '../models/model.ts';
 export function parsedAttempt(model: AnyModel, attempt: Attempt): ReturnType<AnyModel['parse']> {
   const words: unknown = model.parse(attempt); // the model may come from untyped code
   if (typeof words !== 'object' || words === null || !('input' in words)) {
-    throw complaint(model, attempt, `is to give { input, output }; it gave ${JSON.stringify(words)}`);
+    throw complaint(model, attempt, `must return { input, output }, but returned ${JSON.stringify(words)}`);
   }
   const { input } = words;
   const output = 'output' in words ? words.output : undefined;
   const found = outsideJson(input) ?? outsideJson(output);
-  if (found !== null) throw complaint(model, attempt, `gave ${found}, which JSON does not tell apart`);
+  if (found !== null) throw complaint(model, attempt, `returned ${found}, which JSON cannot represent`);
   return { input, output };
 }
 

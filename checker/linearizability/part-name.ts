@@ -1,4 +1,4 @@
-/** The part of a history with this key, at the beginning of a sentence. Null: the history has no keys. */
+/** The name of the part with this key, capitalized to start a sentence. `key` is null if the history has no keys. */
 export function partName(key: string | number | null): string {
   return key === null ? 'The history' : `Key ${JSON.stringify(key)}`;
 }

@@ -16,12 +16,12 @@ const staleRead = historyOf(
   '1 invoke write 1\n1 ok write 1\n1 invoke write 2\n1 ok write 2\n1 invoke read\n1 ok read 1',
 );
 
-/** Defines a model as code does that no compiler has seen, and judges the stale read by it. */
+/** Defines a model as untyped code would, and checks the stale read against it. */
 function judgeUntyped(definition: object): void {
   Reflect.apply(checkLinearizability, undefined, [staleRead, Reflect.apply(defineModel, undefined, [definition])]);
 }
 
-/** A register in an object of some sort, made by `hold`. */
+/** A register whose state is an arbitrary object, created by `hold`. */
 function registerIn(hold: (value: unknown) => unknown): object {
   return {
     name: 'mine',
@@ -57,9 +57,7 @@ test.each<[string, (value: unknown) => unknown]>([
   ['undefined in a list', () => [undefined]],
 ])('a state that holds %s is refused where JSON would have to tell it apart', (what, hold) => {
   expect(() => judgeUntyped(registerIn(hold))).toThrow(
-    new ModelError(
-      `the state of the mine model holds ${what}, which JSON does not tell apart; give the model a \`key\``,
-    ),
+    new ModelError(`the state of the mine model holds ${what}, which JSON cannot represent; give the model a \`key\``),
   );
 });
 
@@ -93,7 +91,7 @@ test('with a key a state may be a Map, and is held to the laws', () => {
     return state;
   };
   const changing = defineModel<Values, Words, unknown>({ ...definition, initial: { values: new Map() }, step: grows });
-  expect(modelLaws(changing, samples).join('\n')).toContain('step changes what it is given');
+  expect(modelLaws(changing, samples).join('\n')).toContain('step mutates its arguments');
 });
 
 const whole = { name: 'mine', initial: { value: null }, parse, step: (state: object) => state };
@@ -105,21 +103,24 @@ test.each<[string, object]>([
   ['the mine model needs a function `parse`', { ...whole, parse: undefined }],
   ['the mine model needs a function `step`', { ...whole, step: undefined }],
   [
-    'a step of the mine model is to give the next state or null; it gave undefined',
+    'a step of the mine model must return the next state or null, but returned undefined',
     { ...whole, step: () => undefined },
   ],
-  ['a step of the mine model is to give the next state or null; it gave true', { ...whole, step: () => true }],
-  ['op 0: `parse` of the mine model is to give { input, output }; it gave undefined', { ...whole, parse: () => {} }],
+  ['a step of the mine model must return the next state or null, but returned true', { ...whole, step: () => true }],
   [
-    'op 0: `parse` of the mine model gave a Map, which JSON does not tell apart',
+    'op 0: `parse` of the mine model must return { input, output }, but returned undefined',
+    { ...whole, parse: () => {} },
+  ],
+  [
+    'op 0: `parse` of the mine model returned a Map, which JSON cannot represent',
     { ...whole, parse: () => ({ input: new Map() }) },
   ],
   [
-    'op 0: `parse` of the mine model gave NaN, which JSON does not tell apart',
+    'op 0: `parse` of the mine model returned NaN, which JSON cannot represent',
     { ...whole, parse: () => ({ input: 1, output: Number.NaN }) },
   ],
   [
-    'op 0: `parse` of the mine model is to give { input, output }; it gave null',
+    'op 0: `parse` of the mine model must return { input, output }, but returned null',
     { ...whole, parse: () => null, partition: () => 'x' },
   ],
 ])('a model that is not whole is refused in one line: %s', (complaint, definition) => {

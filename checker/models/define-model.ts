@@ -48,6 +48,6 @@ function jsonKey(name: string, state: object): string {
   const found = outsideJson(state);
   if (found === null) return canonicalJson(state);
   throw new ModelError(
-    `the state of the ${name} model holds ${found}, which JSON does not tell apart; give the model a \`key\``,
+    `the state of the ${name} model holds ${found}, which JSON cannot represent; give the model a \`key\``,
   );
 }

@@ -3,14 +3,14 @@ import { defineModel } from './define-model.ts';
 import { type Model, refused } from './model.ts';
 import { type RegisterState, type RegisterValue, registerModel } from './register.ts';
 
-/** An operation of a register, or a cas that failed because the register held another value than `from`. */
+/** An operation of a register, or a cas that failed because the register held a value other than `from`. */
 export type EtcdCasInput =
   | Readonly<{ f: 'read' }>
   | Readonly<{ f: 'write'; value: RegisterValue }>
   | Readonly<{ f: 'cas'; from: RegisterValue; to: RegisterValue }>
   | Readonly<{ f: 'failed-cas'; from: RegisterValue; to: RegisterValue }>;
 
-/** Registers as in `register`, but a cas that ended in `fail` found another value than the expected one. */
+/** Registers as in `register`, but a cas that ended in `fail` found a value other than the expected one. */
 export const etcdCasModel: Model<RegisterState, EtcdCasInput, RegisterValue> = defineModel<
   RegisterState,
   EtcdCasInput,

@@ -21,7 +21,7 @@ export const keyValueModel: Model<KeyValueState, KeyValueInput, string> = define
     if (f === 'get' && typeof output === 'string') return { input: { f }, output };
     if ((f === 'put' || f === 'append') && typeof input === 'string')
       return { input: { f, text: input }, output: undefined };
-    throw refused('key-value', operation, 'get, put or append with texts');
+    throw refused('key-value', operation, 'get, put or append with strings');
   },
   step(state, input, output) {
     if (input.f === 'get') return output === undefined || output === state.text ? state : null;

@@ -1,10 +1,10 @@
 import type { Operation } from '../history/operation.ts';
 
-/** The part of an operation that a model gets. */
+/** The fields of an operation that are passed to a model. */
 export type Attempt = Pick<Operation, 'process' | 'f' | 'key' | 'input' | 'output' | 'type' | 'invokeIndex'>;
 
 /**
- * A sequential specification: how the object behaves if one client uses it alone. All functions are pure. `step` must accept every
+ * A sequential specification: how the object behaves with a single client. All functions are pure. `step` must accept every
  * state that it can return, because the search also tries orders that never happened. A state is an object, so that null can mean
  * "not legal". Inputs and outputs are JSON: two operations with equal inputs and outputs are the same action.
  */
@@ -19,7 +19,7 @@ export interface Model<State extends object, Input, Output> {
   partition?(input: Input): string;
   /** The state after the operation; null if it is not legal in `state`. If `output` is undefined, any answer is legal. */
   step(state: State, input: Input, output: Output | undefined): State | null;
-  /** True if the operation never changes the state. Such operations cost the search nothing. */
+  /** True if the operation never changes the state. Such operations add no cost to the search. */
   observes?(input: Input): boolean;
   /** True if a failed operation counts, for example a cas that found another value. */
   hearsFailure?(operation: Attempt): boolean;

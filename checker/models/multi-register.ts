@@ -65,7 +65,7 @@ function accessesOf(operation: Attempt, nilReads: 'value' | 'unknown'): readonly
   });
 }
 
-/** `{x: 1, y: 2}` as a list of accesses of one kind; anything else as it is. */
+/** Converts `{x: 1, y: 2}` to a list of accesses of one kind. Other values are returned unchanged. */
 function tagged(f: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.entries(value).map(([register, held]) => [f, register, held]);

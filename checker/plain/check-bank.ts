@@ -26,7 +26,7 @@ export type BankResult = PlainResult<{
   total: number | null;
 }>;
 
-/** Facts about a bank. By default, accounts and total are those of the first read. */
+/** The parameters of a bank. By default, the accounts and the total come from the first read. */
 export type BankOptions = Readonly<{ accounts?: readonly string[]; total?: number; allowsNegative?: boolean }>;
 
 /**
@@ -74,7 +74,7 @@ export function bankSentence({ firstError, total }: BankResult): string | null {
     'unexpected-key': 'an account that does not exist',
     'nil-balance': 'an account without a balance',
     'wrong-total': `${found} in all accounts instead of ${total}`,
-    'negative-value': 'less than nothing in an account',
+    'negative-value': 'a negative balance',
   };
   return `The read that began at ${index} found ${wrong[type]}: ${accounts.join(', ')}.`;
 }

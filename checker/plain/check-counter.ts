@@ -52,7 +52,7 @@ export function checkCounter(table: OperationTable): CounterResult {
   return { kind: errors.length > 0 ? 'invalid' : 'valid', reads, errors };
 }
 
-/** By how much an operation changes the counter: by 1 if it names no amount, and by 0 if it is unknown, as in Jepsen. */
+/** The amount by which an operation changes the counter: 1 if it has no amount, and 0 if it is unknown, as in Jepsen. */
 function changeOf({ f, input }: Operation): number {
   const amount = Number(input ?? 1);
   if (f === 'add' || f === 'increment' || f === 'inc') return amount;

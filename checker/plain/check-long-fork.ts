@@ -82,7 +82,7 @@ function keyWrittenTwice(operations: readonly Operation[]): unknown {
   return null;
 }
 
-/** The value that was read of each key; null if the transaction also writes. */
+/** The value read from each key; null if the transaction also writes. */
 function readsOf(output: unknown): ReadonlyMap<string, string | null> | null {
   if (!Array.isArray(output) || output.length === 0) return null;
   const seen = new Map<string, string | null>();

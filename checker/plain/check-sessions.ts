@@ -21,7 +21,7 @@ export type SessionsResult = PlainResult<{
 
 /**
  * Checks a number that only grows, by `increment`s that return the new number, and `read`s. No process may get less than it got before
- * (monotonic reads), and its increments count in all of its later answers (read your writes). What other processes see does not matter.
+ * (monotonic reads), and its increments count in all of its later answers (read your writes). Each process is checked separately.
  * Linear.
  *
  * ```ts

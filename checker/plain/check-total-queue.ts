@@ -56,7 +56,7 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const recovered = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)) - (acknowledged.get(name) ?? 0));
   return {
     kind: lost.length + unexpected.length > 0 ? 'invalid' : hasCrashedDrain ? 'unknown' : 'valid',
-    ...(hasCrashedDrain && { error: 'A drain crashed, and nobody knows which elements it took.' }),
+    ...(hasCrashedDrain && { error: 'A drain crashed, so the elements that it took are unknown.' }),
     attemptCount: enqueues.length,
     acknowledgedCount: enqueues.filter(({ type }) => type === 'ok').length,
     okCount: ok.length,

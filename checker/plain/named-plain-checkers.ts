@@ -13,7 +13,7 @@ import { checkUniqueIds } from './check-unique-ids.ts';
 import { type InitialState, type PlainChecker, plainChecker, sameWrongs } from './plain-checker.ts';
 
 /**
- * The plain checkers by name, as in Jepsen where it has one. The name begins with `jepsen-` if a model of `namedModels` has the same
+ * The plain checkers by name, using Jepsen's names where they exist. The prefix is `jepsen-` if a model in `namedModels` has the same
  * name.
  */
 const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker>([
@@ -114,7 +114,8 @@ export function plainCheckerNamed(name: string): PlainChecker | undefined {
 function holdings(initial: InitialState): Readonly<{ accounts: readonly string[]; total: number }> {
   let total = 0;
   for (const [account, amount] of Object.entries(initial)) {
-    if (typeof amount !== 'number') throw new ModelError(`account ${JSON.stringify(account)} of a bank holds a number`);
+    if (typeof amount !== 'number')
+      throw new ModelError(`account ${JSON.stringify(account)} of a bank must hold a number`);
     total += amount;
   }
   return { accounts: Object.keys(initial), total };

@@ -7,7 +7,7 @@ export type InitialState = Readonly<Record<string, string | number | boolean | n
 /** A checker for one kind of error. */
 export type PlainChecker = Readonly<{
   judge: (table: OperationTable, initial?: InitialState) => PlainResult<object>;
-  /** The first error of an invalid history in a sentence; null: its facts say enough. */
+  /** The first error of an invalid history as a sentence; null if the result's fields are enough. */
   sentence: (table: OperationTable, initial?: InitialState) => string | null;
   /**
    * Whether a part of an invalid history is invalid for a reason that also holds in the whole. Leaving out operations creates new
@@ -38,13 +38,13 @@ export function plainChecker<Result extends PlainResult<object>>(
   };
 }
 
-/** Whether the whole has all errors of the part. `wrongs` lists the errors of a result, which are compared as JSON. */
+/** Whether every error of the part also occurs in the whole history. `wrongs` lists a result's errors, which are compared as JSON. */
 export function sameWrongs<Result>(
   wrongs: (result: Result) => readonly unknown[],
 ): (part: Result, whole: Result) => boolean {
   let known: Readonly<{ whole: Result; names: ReadonlySet<string> }> | null = null;
   return (part, whole) => {
-    // The same whole is compared with many parts.
+    // The whole history is compared with many parts.
     if (known?.whole !== whole) known = { whole, names: new Set(wrongs(whole).map(nameOf)) };
     const { names } = known;
     return wrongs(part).every((wrong) => names.has(nameOf(wrong)));

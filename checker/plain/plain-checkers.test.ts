@@ -17,7 +17,7 @@ import { plainVerdict } from './plain-verdict.ts';
 
 type Done = readonly [f: string, input: unknown, output?: unknown, type?: 'ok' | 'info' | 'fail'];
 
-/** One operation after the other, each by a process of its own. */
+/** Sequential operations, each by a separate process. */
 function history(...operations: readonly Done[]): OperationTable {
   const builder = new TableBuilder();
   for (const [process, [f, value, output = value, type = 'ok']] of operations.entries()) {

@@ -4,7 +4,7 @@ import { operationOfRow } from '../history/table-rows.ts';
 import type { VerdictKind } from '../verdict.ts';
 
 /**
- * The verdict of a plain checker, and facts with the names of Jepsen's checker of the same kind (in camel case where Jepsen
+ * The verdict of a plain checker, with the same result fields as the matching Jepsen checker (in camel case where Jepsen
  * has hyphens). `error` says why the verdict is `unknown`.
  */
 export type PlainResult<Facts> = Readonly<{ kind: VerdictKind; error?: string }> & Readonly<Facts>;
@@ -19,7 +19,7 @@ export function endOf({ completeIndex }: Operation): number {
   return completeIndex ?? Number.POSITIVE_INFINITY;
 }
 
-/** A text that is the same for equal JSON values. */
+/** A canonical string: equal JSON values give the same string. */
 export function nameOf(value: unknown): string {
   return JSON.stringify(value) ?? 'null';
 }

@@ -69,7 +69,7 @@ function factsOf(result: PlainResult<object>): readonly string[] {
   return [...why, ...lossIn(result), ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]), ...others];
 }
 
-/** The loss of acknowledged elements in a sentence, which says more than the counts. */
+/** A sentence about lost acknowledged elements, which is more informative than the counts. */
 function lossIn(result: PlainResult<object>): readonly string[] {
   const { lost } = result as Readonly<{ lost?: unknown }>;
   if (!Array.isArray(lost) || lost.length === 0) return [];

@@ -8,7 +8,7 @@ import type { Planting } from './plant-violation.ts';
 
 type Micro = readonly [f: 'append' | 'r', key: string, value?: number];
 
-/** A random history of one store that does each transaction at one moment, some after others that began later; last all is read. */
+/** A random history of a store with atomic transactions, some applied out of invocation order. It ends by reading every list. */
 function soundHistory(seed: number, transactions = 60): readonly Op[] {
   const below = randomNumbers(seed);
   const lists = new Map<string, number[]>();

@@ -12,7 +12,7 @@ function history(lines: readonly Line[]): readonly Op[] {
   return lines.map(([process, type, f, value = null], index) => ({ index, process, type, f, value, timeNs: index }));
 }
 
-/** An operation that is over before the next one begins. */
+/** An operation that completes before the next one begins. */
 function done(process: number, f: string, value: unknown = null, answer: unknown = value): readonly Line[] {
   return [
     [process, 'invoke', f, value],

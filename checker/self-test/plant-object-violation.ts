@@ -85,12 +85,12 @@ export function plantSecondHolder(ops: readonly Op[], choose: Choice): Planting 
     return {
       kind: 'planted',
       ops: ops.filter(({ index }) => !left.has(index)),
-      sentence: `Without the release at ${release.index} the lock is acquired again at ${next.index} while somebody has it.`,
+      sentence: `Without the release at ${release.index} the lock is acquired again at ${next.index} while another client holds it.`,
       key: null,
       changedIndices: [release.index],
     };
   }
-  return { kind: 'no-place', reason: 'no lock was acquired again after a release that surely happened' };
+  return { kind: 'no-place', reason: 'no lock was acquired again after an acknowledged release' };
 }
 
 /** Maps the index of each completion to the index of its invocation. */

@@ -41,7 +41,7 @@ export function plantStaleRead(ops: readonly Op[], choose: Choice): Planting {
       ` which was overwritten between ${overwriter.invokeIndex} and ${overwriter.completeIndex}.`;
     return planted(ops, { register, reads: [read], value: stale.value, sentence });
   }
-  return { kind: 'no-place', reason: 'no read began after a value had surely been overwritten for good' };
+  return { kind: 'no-place', reason: 'no read began after a value had been permanently overwritten' };
 }
 
 /**
@@ -73,7 +73,7 @@ export function plantLostWrite(ops: readonly Op[], choose: Choice): Planting {
       ` the read at ${witness.completeIndex} still returns ${JSON.stringify(before.value)}.`;
     return planted(ops, { register, reads, value: before.value, sentence });
   }
-  return { kind: 'no-place', reason: 'no read that began after an acknowledged write returned what that wrote' };
+  return { kind: 'no-place', reason: 'no read that began after an acknowledged write returned the written value' };
 }
 
 /**

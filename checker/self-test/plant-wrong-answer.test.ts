@@ -17,7 +17,7 @@ import type { Choice } from './shuffled.ts';
 
 type Done = readonly [process: number, f: string, asked: unknown, answer: unknown];
 
-/** Operations one after the other on the object `key`; null: they have no key. */
+/** Sequential operations on the object `key`, or without a key if `key` is null. */
 function history(key: string | null, operations: readonly Done[]): readonly Op[] {
   return operations
     .flatMap(([process, f, asked, answer]) => [

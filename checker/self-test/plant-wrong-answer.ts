@@ -65,7 +65,7 @@ export function plantForgottenRead(ops: readonly Op[], choose: Choice): Planting
 
 /** A write with the token of a lock is accepted after a write with a newer token. */
 export function plantOldToken(ops: readonly Op[], choose: Choice): Planting {
-  return plantAnswer(ops, choose, 'nobody wrote twice with tokens of one lock', (write, others) => {
+  return plantAnswer(ops, choose, 'no two writes used tokens of the same lock', (write, others) => {
     const earlier = others.find((other) => other.f === 'write' && other.type === 'ok' && precedes(other, write));
     if (write.f !== 'write' || earlier === undefined) return null;
     return { answer: Number(earlier.input) - 1, why: `after a newer token at ${earlier.completeIndex}` };
@@ -74,7 +74,7 @@ export function plantOldToken(ops: readonly Op[], choose: Choice): Planting {
 
 type Wrong = Readonly<{ answer: unknown; why: string }>;
 
-/** Plants the first wrong answer that `wrongFor` finds for an operation, given the others with its key. */
+/** Plants the first wrong response that `wrongFor` finds for an operation, given the other operations on its key. */
 function plantAnswer(
   ops: readonly Op[],
   choose: Choice,
@@ -88,7 +88,7 @@ function plantAnswer(
     const wrong = wrongFor(operation, byKey.get(key) ?? []);
     if (wrong === null || completeIndex === null) continue;
     const { answer, why } = wrong;
-    // a write repeats its request, which therefore changes as well
+    // a write's response repeats its request, so the request changes too
     const changedIndices = f === 'write' ? [invokeIndex, completeIndex] : [completeIndex];
     const object = key === null ? '' : `Key ${JSON.stringify(key)}: `;
     return {

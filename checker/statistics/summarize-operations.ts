@@ -46,7 +46,7 @@ function latenciesOf(operations: readonly Operation[]): Latencies {
   return { p50Ms: quantile(sorted, 0.5) / 1e6, p99Ms: quantile(sorted, 0.99) / 1e6, maxMs: quantile(sorted, 1) / 1e6 };
 }
 
-/** The smallest member that at least `share` of all members do not exceed (nearest rank). */
+/** The nearest-rank percentile: the smallest value that is at least as large as `share` of all values. */
 function quantile(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? Number.NaN;
 }

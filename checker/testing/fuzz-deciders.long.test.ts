@@ -3,7 +3,7 @@ import { fuzzDeciders } from './fuzz-deciders.ts';
 import { objectShapes } from './object-shapes.ts';
 
 const seed = Number(process.env['TEST_SEED'] ?? 1);
-// With the registers and the transactions, which have tests of their own, 100 000 histories each time that all tests run.
+// Together with the separate register and transaction tests, this makes 100 000 histories per full test run.
 const historiesPerFamily = 2_000;
 
 test.each(Object.keys(objectShapes))(

@@ -112,7 +112,8 @@ function illegality(table: OperationTable, model: AnyModel, order: readonly numb
     const { input, output } = model.parse(attemptOf(table, row));
     const next = model.step(state, input, output);
     if (next === null) return `the order ${order.join()} is not legal at ${row}`;
-    if ((table.ret[row] ?? 0) < latestCall) return `the order ${order.join()} puts ${row} after what began later`;
+    if ((table.ret[row] ?? 0) < latestCall)
+      return `the order ${order.join()} puts ${row} after an operation that began later`;
     state = next;
     latestCall = Math.max(latestCall, table.call[row] ?? 0);
   }

@@ -47,7 +47,11 @@ export function fuzzRegisters(
     if (expected) linearizable++;
     const lastEvents = 1 + ((one >>> 4) % (2 * calls.size));
     if (expected && !isWindowLegal(calls, lastEvents))
-      throw disagreement(one, calls, `the last ${lastEvents} events are found to have no order, and all is legal`);
+      throw disagreement(
+        one,
+        calls,
+        `the last ${lastEvents} events are reported to have no order, but the history is legal`,
+      );
     for (const decider of deciders) {
       const decision = decider.decide(calls, unlimited());
       if (decision.kind === 'declined') continue;
@@ -63,7 +67,7 @@ export function fuzzRegisters(
           throw disagreement(
             one,
             calls,
-            `${decider.name} says that ${conflict[0]} fits nowhere, and up to there all is legal`,
+            `${decider.name} says that ${conflict[0]} fits nowhere, but the history is legal up to there`,
           );
       }
       if (decision.kind === 'linearizable' && decision.order && !isLegalOrder(calls, decision.order)) {

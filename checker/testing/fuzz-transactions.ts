@@ -123,7 +123,7 @@ function judgeLarger(seed: number, workload: TransactionWorkload, random: Random
   });
   const { kind, anomalyTypes } = checkTransactions(table, { workload });
   if (kind === 'invalid')
-    throw new Disagreement(`${workload}, seed ${seed}: a right store is accused of ${anomalyTypes.join()}`);
+    throw new Disagreement(`${workload}, seed ${seed}: a correct store is reported to have ${anomalyTypes.join()}`);
 }
 
 function lineOf({ process, type, value, call, ret }: TransactionRow): string {

@@ -8,7 +8,7 @@ export type GeneratedRegisters = Readonly<{
   operations: number;
   clients: number;
   keys: number;
-  /** Each written value a new one, or drawn from 0 to this number - 1. */
+  /** Written values are all unique, or drawn from 0 to this number - 1. */
   values: 'unique' | number;
   /** Percent of the operations that crash; half of these take effect, up to 50 mean latencies late. */
   crashPercent: number;

@@ -16,5 +16,5 @@ export function historyOf(text: string): readonly Op[] {
 
 function opType(text: string): OpType {
   if (text === 'invoke' || text === 'ok' || text === 'fail' || text === 'info') return text;
-  throw new Error(`"${text}" is no type of op`);
+  throw new Error(`"${text}" is not an op type`);
 }

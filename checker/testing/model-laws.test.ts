@@ -9,7 +9,7 @@ import { modelLaws, type Sample } from './model-laws.ts';
 import { objectShapes } from './object-shapes.ts';
 import { randomNumbers } from './random-numbers.ts';
 
-/** Some operations of every kind that the shape knows, with all answers. */
+/** Sample operations of every kind in the shape, with all possible responses. */
 function samplesOf(name: string): readonly Sample<unknown, unknown>[] {
   const shape = objectShapes[name];
   if (shape === undefined) throw new RangeError(name);
@@ -53,7 +53,7 @@ const nextOf = ({ count }: Count): Count => ({ count: (count + 1) % 5 });
 
 test.each<[string, AnyModel]>([
   [
-    'changes what it is given',
+    'mutates its arguments',
     defineModel<Count, number, number>({
       ...honest,
       step: (state) => {

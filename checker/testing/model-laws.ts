@@ -1,7 +1,7 @@
 import { canonicalJson } from '../models/json.ts';
 import type { Model } from '../models/model.ts';
 
-/** An operation as `parse` of the model returns it. */
+/** An operation as returned by the model's `parse`. */
 export type Sample<Input, Output> = Readonly<{ input: Input; output: Output | undefined }>;
 
 /**
@@ -50,7 +50,7 @@ export function modelLaws<State extends object, Input, Output>(
       const next = model.step(state, input, output);
       const again = model.step(state, input, output);
       const isUnchanged = model.key(state) === key && canonicalJson([input, output]) === before;
-      if (!isUnchanged) broken.add(`${at}: step changes what it is given`);
+      if (!isUnchanged) broken.add(`${at}: step mutates its arguments`);
       if (keyOf(model, next) !== keyOf(model, again)) broken.add(`${at}: the same step has two results`);
       if (next === null) continue;
       if (model.observes?.(input) && model.key(next) !== key) broken.add(`${at}: observes, and changes the state`);

@@ -51,7 +51,7 @@ class Situations {
     this.#required = required;
   }
 
-  /** Skips the situation if a known one has the same state and has used only operations that this one has used too. */
+  /** Skips the situation if a known one has the same state and has used a subset of its operations. */
   add(situation: Situation): void {
     if (!this.all.some((known) => this.#isAsGood(known, situation))) this.all.push(situation);
   }

@@ -116,7 +116,7 @@ export function plantableAnomalies(workload: TransactionWorkload): readonly stri
 /** The events of one planted anomaly, in order. Its keys are named after `place`, so nothing else uses them. */
 export function plantedScripts(workload: TransactionWorkload, anomaly: string, place: string): readonly PlantedEvent[] {
   const script = scriptsOf(workload)[anomaly];
-  invariant(script !== undefined, 'only what can be planted is', { anomaly, workload });
+  invariant(script !== undefined, 'the anomaly can be planted', { anomaly, workload });
   const events = script.flatMap((line, id) => {
     const value = line.does.split(' ').map((word) => parseWord(workload, word, place));
     const { from = 0, to = 9, process = script.length + id, type = 'ok' } = line;

@@ -15,7 +15,7 @@ export type RegisterShape = Readonly<{
   crashPercent: number;
   /** Answers replaced by another value, so that the history may have no legal order. */
   wrongPercent: number;
-  /** Whether cas that failed are kept, as observations. */
+  /** Whether failed cas calls are kept as observations. */
   hasFailedCas: boolean;
 }>;
 

@@ -15,7 +15,7 @@ export type TransactionShape = Readonly<{
   /** How many keys are in use at a time, and after how many writes a key is replaced by a new one. */
   liveKeys: number;
   writesPerKey: number;
-  /** Percent of transactions that fail without effect, and that crash, half of which take effect. */
+  /** The percentages of transactions that fail without effect and that crash. Half of the crashed ones take effect. */
   failPercent?: number;
   crashPercent?: number;
   /** Anomalies to plant, each once and on separate keys, spread over the history. */

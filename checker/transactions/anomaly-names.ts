@@ -1,5 +1,5 @@
 /**
- * The anomalies that each anomaly implies. The names are Adya's ("Weak Consistency", 1999), or those of Elle where he has none.
+ * The anomalies that each anomaly implies. The names are Adya's ("Weak Consistency", 1999), or Elle's where Adya has none.
  * Cycles through process order or real time have a suffix; `closeUnderSuffixes` adds those rows.
  */
 const dataImplications: Readonly<Record<string, readonly string[]>> = {

@@ -22,7 +22,7 @@ import { type TransactionTable, type TransactionWorkload, transactionTable } fro
 import { countUnorderedKeys } from './unordered-keys.ts';
 import { type RegisterAssumptions, versionOrder } from './version-order.ts';
 
-/** What to check transactions for. */
+/** The options of a transaction check. */
 export type TransactionCheckOptions = RegisterAssumptions &
   EffortOptions &
   Readonly<{
@@ -39,7 +39,7 @@ export type TransactionCheckOptions = RegisterAssumptions &
     searchEdgesMax?: number;
   }>;
 
-/** The result of a check of transactions. */
+/** The result of a transaction check. */
 export type TransactionsResult = Readonly<{
   /** Invalid: a forbidden anomaly was found. Unknown: none was found, but the check is not complete. */
   kind: VerdictKind;
@@ -69,8 +69,8 @@ const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph', 'cyc
 
 /**
  * Checks a history of transactions over lists or registers by Elle's method (Kingsbury & Alvaro, VLDB 2020). Reads show the order
- * of versions, that shows the order of transactions, and a cycle in it is an anomaly of a known kind. There are no false
- * accusations, but what is found depends on the reads. Linear, except for the search for cycles, which is bounded. If a limit of
+ * of versions, which implies an order of transactions. A cycle in that order is an anomaly of a known kind. There are no false
+ * positives, but detection depends on the reads. Linear, except for the search for cycles, which is bounded. If a limit of
  * time or memory is reached, the anomalies found so far count; without any, the result is unknown.
  *
  * ```ts
@@ -201,7 +201,7 @@ function judge(findings: Findings, forbidden: ReadonlySet<string>, isStopped: bo
   const told = found.filter((type) => forbidden.has(type) || hindrances.has(type));
   const shownOtherwise = modelsRuledOutBy(told.filter((type) => !isBareExistence(type)));
   const disproved = new Set([...shownOtherwise.not, ...shownOtherwise.alsoNot]);
-  // The existence of a cycle is reported only if no other anomaly shows the same.
+  // `cycle-exists` is reported only if no other anomaly already implies it.
   const anomalyTypes = told.filter((type) => !isBareExistence(type) || !disproved.has(modelOfExistence(type)));
   const ruledOut = modelsRuledOutBy(found);
   const isBad = told.some((type) => forbidden.has(type));

@@ -36,7 +36,7 @@ const aliases: Readonly<Record<string, string>> = {
 };
 
 /**
- * The lattice: each model with the next weaker ones, whose histories include all of its own. After Adya (1999), Bailis et
+ * The lattice: each model with the next weaker ones, which allow every history that it allows. After Adya (1999), Bailis et
  * al. ("Highly Available Transactions", 2013), Cerone et al. ("A Framework for Transactional Consistency Models with Atomic
  * Visibility", 2015), Daudjee & Salem (2004, 2006) and Zuikeviciute & Pedone (2005), put together as in Elle.
  */

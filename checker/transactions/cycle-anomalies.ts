@@ -29,7 +29,7 @@ export type CycleFindings = Readonly<{
 /** The order of transactions that is used in addition to data dependencies. */
 type Order = '' | '-process' | '-realtime';
 
-/** One kind of cycle: anywhere in a component of the layer, or through an rw edge with a way back that follows `way`. */
+/** One kind of cycle: any cycle in a component of the layer, or an rw edge with a return path that follows `way`. */
 type CycleSearch = Readonly<{ name: string; way: 'anywhere' | WalkRule['rw'] }>;
 
 /** A class of walks that contains a cycle exactly when a history violates a model, and the kinds of such cycles. */

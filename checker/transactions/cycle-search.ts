@@ -37,9 +37,9 @@ export function cycleInComponent(space: SearchSpace, component: Int32Array): rea
 }
 
 /**
- * Yields a cycle through each rw-only edge of `members` that has a way back under the rule, while the budget lasts.
+ * Yields a cycle through each rw-only edge of `members` that has a return path under the rule, while the budget lasts.
  * Only edges within one component are tried; the components are those of the rule with `rw` set to `rwOfComponents`.
- * Edges with the smallest backward span in the numbering are tried first, because they have the shortest ways back.
+ * Edges with the smallest backward span in the numbering are tried first, because they have the shortest return paths.
  */
 export function* cyclesThroughRw(
   space: SearchSpace,
@@ -69,7 +69,7 @@ export function* cyclesThroughRw(
   }
 }
 
-/** How far back an rw edge leads in the numbering; -1 if it is not an rw edge, or there is no way back from its target. */
+/** How far back an rw edge leads in the numbering; -1 if it is not an rw edge, or its target has no return path. */
 function spanOf(
   { graph, rule, numberOf, ranks = null }: SearchSpace,
   from: number,

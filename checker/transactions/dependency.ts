@@ -1,7 +1,7 @@
 import type { StepKind } from './cycle.ts';
 import type { EdgeList } from './edge-list.ts';
 
-/** The order of transactions that the data show. */
+/** The transaction order implied by data dependencies. */
 export type Dependencies = Readonly<{
   /** ww, wr and rw edges between transactions, some of them through gates (see `Gates`). */
   edges: EdgeList;
@@ -13,7 +13,7 @@ export type Dependencies = Readonly<{
   evidence: (kind: 'ww' | 'wr' | 'rw', from: number, to: number) => DataStep | undefined;
 }>;
 
-/** A step of a cycle that data prove. Indices of micro-operations count from 0 within their transaction. */
+/** A cycle step that is a data dependency. Indices of micro-operations count from 0 within their transaction. */
 export type DataStep = Readonly<{
   type: 'ww' | 'wr' | 'rw';
   key: string | number;
@@ -31,7 +31,7 @@ export type CycleStep =
   | Readonly<{ type: 'process'; process: number }>
   | Readonly<{ type: 'realtime' /** Positions in the history. */; returned: number; invoked: number }>;
 
-/** Whether a step is proven by data. */
+/** Whether a step is a data dependency. */
 export function isDataKind(kind: StepKind): kind is DataStep['type'] {
   return kind === 'ww' || kind === 'wr' || kind === 'rw';
 }

@@ -15,7 +15,7 @@ export const throughGate = 32;
 
 const bytesPerEdge = 9;
 
-/** A growing list of edges. It takes 9 bytes an edge and reserves them. */
+/** A growable list of edges. It reserves 9 bytes per edge. */
 export class EdgeList {
   #from = new Int32Array(64);
   #to = new Int32Array(64);

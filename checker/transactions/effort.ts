@@ -1,6 +1,6 @@
 import { Budget, type BudgetOptions, type Limit } from '../linearizability/budget.ts';
 
-/** The limits of a check of transactions, and a callback for its progress. Without a clock there is no time limit. */
+/** The limits of a transaction check, and its progress callback. Without a clock there is no time limit. */
 export type EffortOptions = Partial<Omit<BudgetOptions, 'stepsMax'>>;
 
 /** Thrown when a limit is reached. Only the check catches it, and keeps the anomalies found so far. */
@@ -21,7 +21,7 @@ const stepsPerLook = 65_536;
 export const stages = ['transactions', 'versions', 'anomalies', 'dependencies', 'cycles'] as const;
 export type Stage = (typeof stages)[number];
 
-/** Counts the steps of a check of transactions and the bytes of its arrays, and ends the check at a limit. */
+/** Counts the steps and the array bytes of a transaction check, and stops the check at a limit. */
 export class Effort {
   readonly #budget: Budget;
   readonly #total: number;
@@ -56,7 +56,7 @@ export class Effort {
     if (this.#stepsLeft < 0) this.#look();
   }
 
-  /** Accounts for arrays that are about to be made. @throws LimitReached */
+  /** Accounts for arrays that are about to be allocated. @throws LimitReached */
   reserve(bytes: number): void {
     if (!this.#budget.reserve(bytes)) throw new LimitReached('memory');
   }

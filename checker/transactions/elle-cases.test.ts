@@ -7,8 +7,8 @@ import { type TransactionRow, tableOfTransactions } from './table-of-transaction
 import type { MicroOperation } from './transaction-table.ts';
 
 /**
- * Elle's own test suite: each call with its options, its history and the map it expects. The corpus is data of another project
- * and is read where it lies; without `BALLOTPROOF_CORPORA` these tests are skipped. Keywords are strings that begin with a
+ * Elle's own test suite: each call with its options, its history and the expected map. The corpus belongs to another project
+ * and is read in place; without `BALLOTPROOF_CORPORA` these tests are skipped. Keywords are strings that begin with a
  * colon, sets are `{"#set": [...]}`.
  */
 const folder = process.env['BALLOTPROOF_CORPORA'];
@@ -54,7 +54,7 @@ describe.skipIf(checks.length === 0)('the cases of Elle', () => {
     '%s',
     (_, each) => {
       const { rows, indices } = rowsOf(each.args[0] ?? []);
-      // These look at one transaction after the other, and their histories are none: elements are appended twice.
+      // These cases check each transaction separately. Together they are not a valid history: elements are appended twice.
       const isInternal = each.fn === 'internal-cases';
       const histories = isInternal
         ? rows.map((row, at) => ({ rows: [row], indices: [indices[at] ?? 0] }))
@@ -95,7 +95,7 @@ function optionsOf({ suite, args }: Case): TransactionCheckOptions {
   };
 }
 
-/** Completions with the invocation they belong to; completions alone follow one another. */
+/** Pairs completions with their invocations. Completions without invocations are treated as sequential. */
 function rowsOf(history: Json): { rows: readonly TransactionRow[]; indices: readonly number[] } {
   const events = (history ?? []) as unknown as readonly Event[];
   const open: Event[] = [];
@@ -129,12 +129,12 @@ function plainValue(value: readonly MicroOperation[]): readonly MicroOperation[]
   return value.map((mop) => words(mop) as MicroOperation);
 }
 
-/** An invocation asks for what the completion did, but for the values of reads. */
+/** An invocation has the same micro-operations as its completion, except for the values of reads. */
 function shapeOf(value: readonly MicroOperation[]): string {
   return JSON.stringify(value.map(([f, key, argument]) => (f === ':r' ? [f, key] : [f, key, argument])));
 }
 
-/** Cycles as sets of steps between rows, so that it does not matter with which one they begin; other cases by their fields. */
+/** Cycles are compared as sets of steps between rows, so the starting step does not matter. Other cases are compared by field. */
 function summaryOf(
   { anomalies }: TransactionsResult,
   indices: readonly number[],
@@ -229,7 +229,7 @@ function expectedCase(found: Fields, index: (op: unknown) => unknown): unknown {
   );
 }
 
-/** Keywords as our results have them. */
+/** Converts keywords to the form used in our results. */
 function words(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(words);
   if (value === ':elle.list-append/init') return 'init';

@@ -2,7 +2,7 @@ import { endings, type OperationTable } from '../history/operation-table.ts';
 import type { MicroOperation, TransactionTable } from './transaction-table.ts';
 import { microOperationsOf } from './transaction-table.ts';
 
-/** A transaction in results. */
+/** A transaction as it appears in results. */
 export type ShownTransaction = Readonly<{
   /** Row of the operation table, from 0. */
   row: number;
@@ -11,7 +11,7 @@ export type ShownTransaction = Readonly<{
   value: readonly MicroOperation[];
 }>;
 
-/** Transaction `t` for results. */
+/** Converts transaction `t` to its form in results. */
 export function shownTransaction(table: TransactionTable, t: number): ShownTransaction {
   const { operations } = table;
   return {

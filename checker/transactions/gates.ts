@@ -1,13 +1,13 @@
 import { type EdgeList, edgeKinds, throughGate } from './edge-list.ts';
 
-/** Gates are used if there are more pairs than this for each reader and writer. */
+/** Gates are used if the number of reader-writer pairs exceeds this many per reader and writer. */
 const pairsPerMember = 4;
 
 /**
  * Puts every reader of a version before every writer of the next ones. That can take n^2 / 4 rw edges. So if there are many, walks
  * lead through gates: vertices with numbers after those of the transactions. One row of gates leads to the writers in ascending
  * order, another one in descending order. A reader may be a writer too and does not precede itself, so it enters both rows next to
- * itself. This takes at most 2 edges a reader and 4 a writer, and there is a walk exactly where there would be an edge.
+ * itself. This takes at most 2 edges per reader and 4 per writer, and there is a walk exactly where there would be an edge.
  */
 export class Gates {
   readonly #edges: EdgeList;
@@ -37,7 +37,7 @@ export class Gates {
     const edges = this.#edges;
     const count = writers.length;
     const up = this.#next; // the gate up + i leads to the writers from i on
-    const down = up + count; // the gate down + i to those up to i
+    const down = up + count; // the gate down + i leads to the writers up to i
     this.#next = down + count;
     for (const [place, writer] of writers.entries()) {
       edges.add(up + place, writer, throughGate);
@@ -47,7 +47,7 @@ export class Gates {
       edges.add(down + place, down + place - 1, throughGate);
     }
     let lower = 0; // writers below the reader
-    let others = 0; // those, and the reader itself
+    let others = 0; // the same writers, plus the reader itself
     for (const reader of readers) {
       while (lower < count && (writers[lower] ?? 0) < reader) lower++;
       while (others < count && (writers[others] ?? 0) <= reader) others++;

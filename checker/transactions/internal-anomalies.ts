@@ -6,11 +6,11 @@ import { isSameValue } from './versions.ts';
 /** Stands for the elements of a list that the transaction did not read or append. */
 const unknownBeginning = '...';
 
-/** A transaction's knowledge of a key from its own operations. `before`: the last list it read, or null. */
+/** The state of a key as implied by a transaction's own operations. `before`: the last list it read, or null. */
 type Known = { before: readonly unknown[] | null; appended: unknown[]; reads: MicroOperation[] };
 
 /**
- * Finds transactions over lists that contradict themselves. `internal`: a read does not show what the same transaction read or
+ * Finds transactions over lists that contradict themselves. `internal`: a read misses elements that the same transaction read or
  * appended before (Cerone et al. 2015, axiom INT). `future-read`: it shows an element that the transaction appends later. Reports
  * the first case of each in a transaction.
  */
@@ -44,7 +44,7 @@ export function findInternalListAnomalies(table: TransactionTable, findings: Fin
 }
 
 /**
- * Finds transactions over registers that contradict themselves. `internal`: a read does not show what the same transaction read or
+ * Finds transactions over registers that contradict themselves. `internal`: a read differs from the value that the same transaction read or
  * wrote last. `future-read`: it shows a value that the transaction writes later. Reports the first case of each in a transaction.
  */
 export function findInternalRegisterAnomalies(table: TransactionTable, findings: Findings): void {

@@ -3,7 +3,7 @@ import type { TransactionsResult } from './check-transactions.ts';
 import { modelsImpliedBy, modelsLeftBy, ruledOutWith } from './consistency-models.ts';
 import { checkSessions, type SessionCheckOptions, type SessionsResult } from './sessions/check-sessions.ts';
 
-/** The result of the search for cycles, and that of the check of sessions; null: there are too many sessions. */
+/** The results of the cycle search and of the session check. The latter is null if there are too many sessions. */
 export type JudgedTransactions = TransactionsResult & Readonly<{ sessions?: SessionsResult | null }>;
 
 /** Beyond this number of transactions only causal consistency is checked, because serializability takes quadratic time. */

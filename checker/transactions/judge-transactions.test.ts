@@ -109,7 +109,7 @@ test('no small history with a legal order of commits is accused', () => {
   expect(kinds.valid).toBeGreaterThan(300);
 });
 
-/** Up to five transactions of two sessions; each read sees one of the last versions. */
+/** Up to five transactions in two sessions. Each read sees one of the latest versions. */
 function serialRegisters(random: (limit: number) => number): readonly TransactionRow[] {
   const written = new Map<string | number, unknown[]>([
     ['x', [null]],

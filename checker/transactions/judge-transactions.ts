@@ -15,7 +15,7 @@ import { transactionVerdict } from './transaction-verdict.ts';
 import type { RegisterAssumptions } from './version-order.ts';
 import { namedInRealTime, ordersVersionsInRealTime, realTimeOrder } from './versions-in-real-time.ts';
 
-/** What to check transactions for. */
+/** The options of a transaction check. */
 export type TransactionQuestion = Readonly<{
   workload: TransactionWorkload;
   /** Default: `strict-serializable`, without real time `serializable`. */
@@ -25,13 +25,13 @@ export type TransactionQuestion = Readonly<{
 }> &
   KeyAssumptions;
 
-/** Assumptions about each register that order its versions. A wrong assumption leads to wrong accusations. */
+/** Assumptions about each register that order its versions. A wrong assumption leads to false positives. */
 export type KeyAssumptions = Readonly<{
   /** Each is linearizable: its versions follow real time. */
   linearizableKeys?: boolean | undefined;
   /** Each is sequentially consistent: its versions follow the order of each process. */
   sequentialKeys?: boolean | undefined;
-  /** A transaction that reads a register and writes it writes the next version, or a later one. */
+  /** If a transaction reads a register and then writes it, the written version comes after the version read. */
   writesFollowReads?: boolean | undefined;
 }>;
 
@@ -40,8 +40,8 @@ export type KeyAssumptions = Readonly<{
  * `checkTransactions`, the axioms of `checkSessions`, or both.
  *
  * Without real time, a history consists of sessions, and their order counts. `checkSessions` decides read committed, read
- * atomic and causal consistency, and what stronger models imply of them. With real time, the models are those of Elle's
- * lattice, and `checkSessions` decides only `causal`. Registers are also checked for what the model implies of sessions, and
+ * atomic and causal consistency, also where stronger models imply them. With real time, the models are those of Elle's
+ * lattice, and `checkSessions` decides only `causal`. Registers are also checked for the session level that the model implies, and
  * their versions are ordered in real time if the model implies that.
  * @throws ModelError if the model needs real time and the history has none
  * @throws TransactionError if the history does not consist of such transactions
@@ -102,7 +102,7 @@ export function judgeTransactions(
 /** The names of the command-line flags. */
 export const assumptionNames = 'linearizable-keys, sequential-keys and wfr-keys';
 
-/** Names of models that order all transactions in real time. Those of sessions only order each process. */
+/** Names of models that order all transactions in real time. Session models order only the transactions of each process. */
 const needsRealTime = /^(?:strict-|strong-(?!session-))/;
 
 /** The session level that decides `model`, or that must also be satisfied; null if there is none. */

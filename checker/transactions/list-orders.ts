@@ -6,7 +6,7 @@ import { isSameValue } from './versions.ts';
 export type ListOrders = Readonly<{
   /** The longest list that was read of each key; empty if there was no read. Reads of aborted transactions do not count. */
   longest: readonly (readonly unknown[])[];
-  /** The versions in `longest[key]` in order, each once. Without reads, the append of a key that has only one. */
+  /** The distinct versions in `longest[key]`, in order. For an unread key with exactly one append, that append. */
   orderOf: readonly Int32Array[];
   /** A version's index in the order of its key; `none` if no read shows it. Includes versions that were never written. */
   position: Int32Array;

@@ -1,8 +1,8 @@
 import type { Effort } from './effort.ts';
 
 /**
- * The arrays of searches in one graph. They are reused, because a graph may have millions of vertices. Each has two entries a
- * vertex, one for each state (see `WalkRule`): 56 bytes a vertex together.
+ * The work arrays for searches in one graph. They are reused, because a graph may have millions of vertices. Each has two entries per
+ * vertex, one for each state (see `WalkRule`): 56 bytes per vertex in total.
  */
 export type SearchRoom = {
   readonly order: Int32Array;
@@ -19,7 +19,7 @@ export type SearchRoom = {
   readonly effort: Effort | undefined;
 };
 
-/** Makes the arrays for a graph with `vertexCount` vertices. */
+/** Allocates the arrays for a graph with `vertexCount` vertices. */
 export function searchRoom(vertexCount: number, effort?: Effort): SearchRoom {
   effort?.reserve(56 * vertexCount);
   const make = (): Int32Array => new Int32Array(2 * vertexCount);

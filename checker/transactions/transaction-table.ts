@@ -104,7 +104,7 @@ export function transactionTable(
   return { ...table, ...writersOf(table, duplicateWrites) };
 }
 
-/** For the columns of the table and of the data derived from it, if most versions are written once. */
+/** Memory for the columns of the table and of the data derived from it, if most versions are written once. */
 const bytesPerMicroOperation = 48;
 const stepsPerTransaction = 16;
 
@@ -115,7 +115,7 @@ export function initialOf({ versions }: TransactionTable, key: number): number {
 
 /** The micro-operations of transaction `t`, as in the history. */
 export function microOperationsOf({ operations }: TransactionTable, t: number): readonly MicroOperation[] {
-  return transactionAt(operations, t) as readonly MicroOperation[]; // checked when the table was made
+  return transactionAt(operations, t) as readonly MicroOperation[]; // checked when the table was built
 }
 
 /** The micro-operation with number `place`, as in the history. */
@@ -175,7 +175,7 @@ function parseMicroOperation(
   const value = list[2] ?? null;
   if (typeof key !== 'string' && typeof key !== 'number') return refuse();
   if (f === 'r') {
-    // A completed read needs its value. A missing one would be taken for the initial state and lead to false accusations.
+    // A completed read needs its value. A missing one would be taken for the initial state and lead to false positives.
     if (workload === 'rw-register' && list.length < 3 && operations.type[row] === ok) return refuse();
     if (workload === 'list-append' && value !== null && !Array.isArray(value)) return refuse();
     return [f, key, value];

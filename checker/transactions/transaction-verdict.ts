@@ -4,7 +4,7 @@ import type { JudgedTransactions } from './judge-by-sessions.ts';
 import { ordersVersionsInRealTime } from './versions-in-real-time.ts';
 
 const namesTold = 8;
-/** Sentences shown from the beginning and from the end of an explanation. */
+/** The number of sentences shown from the start and from the end of an explanation. */
 const sentencesTold = 12;
 /** Length of an example in characters. */
 const exampleMax = 2_000;
@@ -38,7 +38,7 @@ export function transactionVerdict(result: JudgedTransactions): Verdict {
 
 function independent({ dependencyCount }: TransactionsResult): readonly string[] {
   if (dependencyCount > 0) return [];
-  return ['No transaction read or overwrote what another one wrote, so this shows little about the system.'];
+  return ['No transaction read or overwrote a write of another one, so this shows little about the system.'];
 }
 
 function unorderedKeys({ unorderedKeyCount: count, consistency }: TransactionsResult): readonly string[] {

@@ -50,5 +50,5 @@ export function countUnorderedKeys(
   return isUnordered.reduce((count, each) => count + each, 0);
 }
 
-/** For its key, the number of versions before it, and its place in the list of removable versions. */
+/** Memory per version: its key, its number of predecessors, and its entry in the list of removable versions. */
 const bytesPerVersion = 16;

@@ -21,11 +21,11 @@ export type RegisterAssumptions = Readonly<{
   /** Each key by itself is linearizable: versions follow real time. */
   linearizableKeys?: boolean;
   /**
-   * The model implies an order in real time. Then reads that show that writes are missing are ignored. Where `linearizableKeys`
+   * The model implies a real-time order. Reads that reveal missing writes are then ignored. Where `linearizableKeys`
    * makes the order cyclic, writes are ordered without later reads, so that a stale read is found as a cycle of transactions.
    */
   isImpliedByModel?: boolean;
-  /** Rank of the transaction in each row, by which versions are ordered; undefined where it is not known. */
+  /** The rank of the transaction in a row, used to order versions; undefined if it is unknown. */
   transactionOrder?: (row: number) => number | undefined;
 }>;
 
@@ -33,7 +33,7 @@ export type RegisterAssumptions = Readonly<{
 type Source = Readonly<{ name: string; insteadOf?: string; add: (edges: EdgeList) => void }>;
 
 /**
- * The order of versions that all sources give together: a graph over versions, with the initial ones last. A source that makes
+ * The combined version order of all sources: a graph over versions, with the initial ones last. A source that makes
  * it cyclic is reported as `cyclic-versions` and ignored.
  */
 export function versionOrder(

@@ -50,7 +50,7 @@ export function keyRealTimeOrder(table: TransactionTable, external: ExternalOper
 
 /**
  * Orders writes in real time only: a version that a transaction read or wrote comes before each version that is written by a
- * transaction that was invoked after the first one was ok. This order has no cycles, also where stale reads make the order of
+ * transaction that was invoked after the first one was ok. This order has no cycles, even where stale reads make the order of
  * \`keyRealTimeOrder\` cyclic.
  */
 export function keyWriteOrder(table: TransactionTable, external: ExternalOperations, edges: EdgeList): void {

@@ -4,7 +4,7 @@ import type { AnomalyCase } from './findings.ts';
 
 /**
  * Whether `model` implies that the versions of each register follow real time. Under strong snapshot isolation a transaction
- * sees everything that was committed before it began, and what it writes comes later. All stronger models include this.
+ * sees everything that was committed before it began, and its own writes come later. All stronger models include this.
  */
 export function ordersVersionsInRealTime(model: string): boolean {
   return modelsImpliedBy(model).has(weakestModel);
@@ -17,7 +17,7 @@ export const realTimeOrder = { writesFollowReads: true, linearizableKeys: true, 
 
 /**
  * A result whose anomalies were found only with the real-time order of versions. They rule out no model below
- * `strong-snapshot-isolation`, so they get the names of anomalies in real time.
+ * `strong-snapshot-isolation`, so they get the real-time anomaly names.
  */
 export function namedInRealTime(result: TransactionsResult): TransactionsResult {
   const anomalies: Record<string, readonly AnomalyCase[]> = {};

@@ -15,7 +15,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** A file with that content, however short its life. */
+/** Writes a temporary file with this content, and returns its path. */
 function fileOf(name: string, content: string | Uint8Array): string {
   const path = join(directory, name);
   writeFileSync(path, content);
@@ -36,7 +36,7 @@ describe('a history alone', () => {
     ['stale-read.jsonl', 1, 'INVALID as register\n'],
     ['write-skew.edn', 1, 'INVALID as list-append\n  - G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
     ['bank.edn', 1, 'INVALID as bank\n'],
-    ['sessions.txt', 1, 'break causal-cerone and serializable. Kept: read-committed, read-atomic.\n'],
+    ['sessions.txt', 1, 'break causal-cerone and serializable. Satisfied: read-committed, read-atomic.\n'],
     ['queues-by-key.json', 0, 'VALID as fifo-queue\n  - 3 operations in 2 parts'],
   ])('%s is judged as what its functions tell', async (name, status, words) => {
     const { stdout, stderr, ...ended } = await check(example(name));
@@ -51,7 +51,7 @@ describe('a history alone', () => {
       0,
       'no anomaly that snapshot-isolation',
     ],
-    ['--consistency of sessions', ['sessions.txt', '--consistency', 'read-atomic'], 0, 'keep read-atomic'],
+    ['--consistency of sessions', ['sessions.txt', '--consistency', 'read-atomic'], 0, 'satisfy read-atomic'],
     ['a level that cannot be decided', ['write-skew.edn', '--consistency', 'PRAM'], 2, 'cannot be decided'],
     ['--initial of a bank', ['bank.edn', '--initial', '{"0": 10, "1": 7}'], 1, '"total":20'],
     ['--format', ['stale-read.jsonl', '--format', 'json'], 1, 'read as json'],
@@ -137,7 +137,7 @@ describe('wrong usage is one line on stderr and 254', () => {
     [['stale-read.jsonl', '--by-key'], 'expected a pair of a key and a value'],
     [['stale-read.jsonl', '--initial', '{"x": 1}'], 'can be set for multi-register and bank only'],
     [['bank.edn', '--initial', 'ten'], '--initial takes a JSON object'],
-    [['bank.edn', '--initial', '{"0": "ten"}'], 'account "0" of a bank holds a number'],
+    [['bank.edn', '--initial', '{"0": "ten"}'], 'account "0" of a bank must hold a number'],
     [['bank.edn', '--unwritten-reads', 'maybe'], '--unwritten-reads "maybe" is unknown'],
     [['bank.edn', '--time-limit', '0'], '--time-limit takes a number of seconds from 0.001'],
     [['bank.edn', '--memory', '1'], '--memory takes a whole number from 64'],

@@ -2,9 +2,9 @@ import { HistoryError } from '../history-error.ts';
 import { fence, plainLayout, type TextLayout } from './text-layout.ts';
 
 /** Terminal escape sequences such as colours, and a partial sequence at the end of a chunk. */
-// oxlint-disable-next-line eslint/no-control-regex -- this is what is looked for
+// oxlint-disable-next-line eslint/no-control-regex -- the pattern has to match control characters
 const terminalMark = /\u001b\[[\d;?]*[A-Za-z]/g;
-// oxlint-disable-next-line eslint/no-control-regex -- this is what is looked for
+// oxlint-disable-next-line eslint/no-control-regex -- the pattern has to match control characters
 const cutMark = /\u001b(?:\[[\d;?]*)?$/;
 
 /**
@@ -56,6 +56,6 @@ async function assertNoFence(beginning: string, pieces: AsyncIterable<string>): 
   if (!rest.split('\n').some((line) => fence.test(line))) return;
   throw new HistoryError(
     'HISTORY_MALFORMED',
-    'expected one code block, found another one behind it; copy the history to a file of its own',
+    'expected one code block, found a second one; copy the history to a separate file',
   );
 }

@@ -22,7 +22,7 @@ const beginnings: readonly (readonly [Format, RegExp])[] = [
   ['polylin', /^(?:\d+ )?[a-z_]+ -?\d+ \d+ \d+\s*(?:\n|$)/],
 ];
 
-/** Space, comments of EDN, and comments of call logs. */
+/** Whitespace, EDN comments and call-log comments. */
 const ignored = /^(?:\s+|;[^\n]*(?:\n|$)|#(?=[ \t@])[^\n]*(?:\n|$))+/;
 
 /**

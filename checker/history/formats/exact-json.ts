@@ -8,7 +8,7 @@ const suspect = /[\d.]{16}|\d[eE]/;
 /** Numbers that Python writes into JSON, although they are not valid JSON. */
 const notJson = /\b(?:NaN|Infinity)\b/;
 const stringOrNotJson = /"(?:[^"\\]|\\.)*"|-?\b(?:NaN|Infinity)\b/g;
-/** A prefix that no string in a history has. */
+/** A prefix that does not occur in the strings of a history. */
 const mark = '\u0000inexact ';
 
 /** Deeper nesting would overflow the stack of code that walks the value, and JSON.parse ignores memory limits. */

@@ -105,10 +105,10 @@ export class FormScanner {
   }
 }
 
-/** A form, and where it begins and ends in the text that the parser was given. */
+/** A form, with its start and end offsets in the parser's input. */
 export type Parsed<Form> = Readonly<{ form: Form; start: number; end: number }>;
 
-/** A form, and where it begins in the file. */
+/** A form, with its start position in the file. */
 export type Placed<Form> = Readonly<{ form: Form; place: Place }>;
 
 /** A parser throws this if the text cannot become a valid form, whatever follows. */
@@ -132,7 +132,7 @@ export class EndOfFile extends MalformedForm {
   }
 }
 
-/** The field that each event has once. */
+/** The field that occurs exactly once in each event. */
 const oncePerEvent = /:type\b|"(?:type|action|[Cc]all)"/g;
 
 /**

@@ -11,7 +11,7 @@ const startNames = ['call', 'start', 'starttime', 'calltime', 'invoketime', 'beg
 const endNames = ['return', 'end', 'endtime', 'returntime', 'completetime', 'finish'] as const;
 const processNames = ['clientid', 'process', 'client', 'proc', 'thread'] as const;
 
-/** Whether a record is one operation with its start and its end, as Porcupine's `Operation`. */
+/** Whether a record is one operation with start and end times, like Porcupine's `Operation`. */
 export function isIntervalRecord(record: unknown): boolean {
   const fields = plainFields(record);
   if (fields === null || fields['type'] === 'invoke') return false;
@@ -21,7 +21,7 @@ export function isIntervalRecord(record: unknown): boolean {
 /**
  * Reads Porcupine's `{ClientId, Input, Call, Output, Return}` with the inputs of etcd's robustness tests or `{Op, Key,
  * Value}`, and records such as `{process, f, value, start, end}`.
- * @throws HistoryError HISTORY_MALFORMED with the place
+ * @throws HistoryError HISTORY_MALFORMED with the location
  */
 export function intervalOperation(record: unknown, place: Place): TimedOperation {
   const fields = plainFields(record);

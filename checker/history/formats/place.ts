@@ -22,9 +22,9 @@ export function atPlace(place: Place, error: unknown): unknown {
   return new HistoryError(error.code, `${file}:${line}:${column}: ${error.message}`, { line, cause: error.cause });
 }
 
-/** At most 80 characters in one line. Control characters are shown as escapes, so that a terminal is safe from them. */
+/** Formats text as one line of at most 80 characters. Control characters are escaped to protect the terminal. */
 function excerpt(text: string): string {
   const short = text.length <= 80 ? text : `${text.slice(0, 80)}…`;
-  // oxlint-disable-next-line eslint/no-control-regex -- these are what is looked for
+  // oxlint-disable-next-line eslint/no-control-regex -- the pattern has to match control characters
   return short.replaceAll(/[\u0000-\u001f\u007f-\u009f]/g, (character) => JSON.stringify(character).slice(1, -1));
 }

@@ -85,7 +85,7 @@ function end(
   const { kind = 'insert', argument = null } = running.get(process) ?? {};
   const value = valueOf(returned);
   if (kind === 'remove' && argument !== null && returned !== '' && value !== argument) {
-    throw malformed(place, `${argument}, which the call names, to be returned`, text);
+    throw malformed(place, `${argument} as the return value, to match the call`, text);
   }
   builder.complete({ process, type: 'ok', value: kind === 'insert' ? argument : (argument ?? value) });
 }

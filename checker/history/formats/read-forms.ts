@@ -5,7 +5,7 @@ import { RecordReader } from './record-reader.ts';
 import { parseJsonObject, startOfToken } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
-/** How a notation is read: where the next form begins, the form itself, and what surrounds and separates events. */
+/** The parser of a notation: it finds the next form, parses it, and defines the delimiters and separators of events. */
 type Notation = Readonly<{
   startOf: (text: string, from: number, isComplete: boolean) => number;
   parse: (text: string, from: number, isComplete: boolean) => Parsed<unknown>;
@@ -26,7 +26,7 @@ export function readEdn(file: string, builder: TableBuilder, options?: TextOptio
   return readForms(new FormScanner(file, options), builder, edn);
 }
 
-/** Reads a history in JSON that is one list of events, or events one after the other; otherwise as `readEdn`. */
+/** Reads a JSON history: one list of events, or a sequence of events. Otherwise like `readEdn`. */
 export function readJson(file: string, builder: TableBuilder, options?: TextOptions): Promise<boolean> {
   return readForms(new FormScanner(file, options), builder, json);
 }

@@ -80,7 +80,7 @@ function valueAt(at: number, text: string, place: Place): unknown {
 
 /**
  * Whether a last line without a newline may be the beginning of a longer one. A bracket or a quotation mark ends a value.
- * A number or a word may have been cut, if the history has another value that begins with it.
+ * A number or a word may be truncated if the history has another value that begins with it.
  */
 function isCut(text: string, found: RegExpExecArray | null, builder: TableBuilder): boolean {
   if (found === null) return true;

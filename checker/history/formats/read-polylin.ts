@@ -6,7 +6,7 @@ import type { TextOptions } from './text-chunks.ts';
 import { TimedOperations } from './timed-operations.ts';
 
 const operation = /^(?:(\d+) )?([a-z_]+) (-?\d+) (\d+) (\d+)$/;
-/** PolyLin's methods that our models know. */
+/** The PolyLin methods that our models support. */
 const methods: Readonly<Record<string, string>> = { push: 'push', pop: 'pop', enq: 'enqueue', deq: 'dequeue' };
 const taking: ReadonlySet<string> = new Set(['pop', 'dequeue']);
 /** The value that pop or deq returns for an empty container. */

@@ -82,7 +82,7 @@ function requestOf(record: unknown): Fields {
   return plainFields((plainFields(record) ?? {})['input']) ?? {};
 }
 
-/** etcd's tests write one file for each client, and its reads return what other clients wrote. */
+/** etcd's tests write one file per client, and a client's reads return values that other clients wrote. */
 function oneClient(client: string): HistoryError {
   return new HistoryError(
     'HISTORY_MALFORMED',

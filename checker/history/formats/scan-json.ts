@@ -17,7 +17,7 @@ export function startOfToken(text: string, from: number): number {
  */
 export function parseJsonObject(text: string, from: number, isComplete: boolean): Parsed<unknown> {
   const start = Math.max(from, startOfToken(text, from));
-  if (text[start] !== '{') throw new MalformedForm(start, 'an object that is an event', text.slice(start, start + 20));
+  if (text[start] !== '{') throw new MalformedForm(start, 'an event object', text.slice(start, start + 20));
   const end = endOfJson(text, start);
   if (end < 0 && !isComplete) throw new TextEnds();
   if (end < 0) throw new EndOfFile(text.length, 'the end of an object');

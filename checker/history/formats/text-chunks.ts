@@ -10,7 +10,7 @@ import type { TextLayout } from './text-layout.ts';
 const chunkBytes = 2 ** 18;
 
 export type TextOptions = Readonly<{
-  /** Whether the file may end inside a character, as when its writer was killed: it is read as U+FFFD. Default: false. */
+  /** Whether the file may end mid-character, as when its writer was killed. The partial character becomes U+FFFD. Default: false. */
   mayBeCut?: boolean;
   /** The text around the history. Default: none. */
   layout?: TextLayout;
@@ -47,7 +47,7 @@ async function bytesOf(file: string): Promise<AsyncIterable<Uint8Array>> {
   if (!(await stat(file)).isFile()) {
     throw new HistoryError(
       'HISTORY_UNREADABLE',
-      `${file} is no file with a history. Write the history to a file and name that file.`,
+      `${file} is not a regular file. Write the history to a file and pass that file.`,
     );
   }
   const isPacked = await isGzip(file); // before the stream opens, because an error here would leave it open
@@ -69,7 +69,7 @@ async function isGzip(file: string): Promise<boolean> {
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** PowerShell writes UTF-16, with a byte order mark or without one; then every second byte of the first letters is 0. */
+/** PowerShell writes UTF-16, with or without a byte order mark. Without one, every second byte at the start is 0. */
 function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
@@ -119,7 +119,7 @@ class StrictDecoder {
     return malformed(
       { file: this.#file, line: this.#line, column: this.#column },
       `text in ${this.#encoding.toUpperCase()}`,
-      'bytes that are none',
+      'invalid bytes',
     );
   }
 

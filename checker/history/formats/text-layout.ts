@@ -2,7 +2,7 @@ import { detectFormat, type Format } from './detect-format.ts';
 
 /** Describes the text around the history in a file. */
 export type TextLayout = Readonly<{
-  /** Lines before the history: a title, or text up to the fence ``` of Markdown. */
+  /** The number of lines before the history: a title, or the text up to a Markdown fence (```). */
   titleLines: number;
   /** Whether the history ends at the next fence. */
   isFenced: boolean;
@@ -12,12 +12,12 @@ export const plainLayout: TextLayout = { titleLines: 0, isFenced: false };
 
 /** The first line of a code block in Markdown: ``` or ~~~, and the name of a language. */
 export const fence: RegExp = /^\s*(?:```|~~~)[ \t]*[\w-]*[ \t]*\r?$/;
-/** Signs of an event. A matching line may be a truncated event, or an event in an unknown format. */
+/** Matches text that looks like an event. A matching line may be a truncated event, or an event in an unknown format. */
 const eventLike = /[{}\t]|":|^\s*[[(]|:(?:invoke|ok|fail|info)\b|\b(?:call|return)\b/;
 const titleLinesMax = 5;
 
 /**
- * Finds the history in the beginning of a file, below a title or in a code block of Markdown. Null: there is none.
+ * Finds the history at the start of a file, below a title or in a Markdown code block. Returns null if there is none.
  */
 export function findHistory(beginning: string): Readonly<{ format: Format; layout: TextLayout }> | null {
   const lines = beginning.split('\n');

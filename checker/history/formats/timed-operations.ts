@@ -11,7 +11,7 @@ export type TimedOperation = Readonly<{
   key?: string | number | null;
   input: unknown;
   output: unknown;
-  /** `info`: it may have had an effect, and its end does not count. */
+  /** `info`: the operation may have taken effect, and its end time is ignored. */
   type: 'ok' | 'fail' | 'info';
   /** Any unit, the same for all operations. */
   start: bigint;
@@ -84,7 +84,9 @@ export class TimedOperations {
       builder.invoke({ process, f: 'write', key, value: output });
       builder.complete({ process, type: 'ok', f: 'write', key, value: output });
       const subject = key === null ? 'The register' : `Register ${key}`;
-      builder.note(`${subject} is taken to hold ${printed(output)} at first, because it was read and nobody wrote it.`);
+      builder.note(
+        `${subject} is taken to hold ${printed(output)} at first, because that value was read but never written.`,
+      );
     }
   }
 }

@@ -12,7 +12,7 @@ export function emptyBesideValues(values: ContainerValues, { call, ret }: Calls)
   const wrong = values.empties.find((empty) => stays.cover(call[empty] ?? 0, ret[empty] ?? 0));
   return wrong === undefined
     ? null
-    : { conflict: [wrong], why: 'it found nothing, and all the while some value was there' };
+    : { conflict: [wrong], why: 'it found the container empty, but a value was present the whole time' };
 }
 
 /** The time intervals during which some value is certainly in the container. */

@@ -7,13 +7,13 @@ import type { Action } from '../general/model-calls.ts';
 export const containerKind: Readonly<{ put: 0; take: 1; takeNothing: 2; takeUnknown: 3 }> = {
   put: 0,
   take: 1,
-  /** It found the container empty. */
+  /** The call found the container empty. */
   takeNothing: 2,
-  /** It is unknown what it took, if anything. */
+  /** It is unknown which value the call took, if any. */
   takeUnknown: 3,
 };
 
-/** An action of a container model as a word: see `containerKind`. */
+/** Encodes an action of a container model: see `containerKind`. */
 export function containerWord({ input, output }: Action): Word {
   if (isPut(input)) return { kind: containerKind.put, about: input.value };
   if (output === undefined) return { kind: containerKind.takeUnknown, about: null };
@@ -71,7 +71,7 @@ export function containerValues(calls: Calls): ContainerValues | Impossible | st
     if (kind[each] !== containerKind.take) continue;
     const value = a[each] ?? 0;
     const put = putBy[value] ?? -1;
-    if (put === -1) return impossible([each], 'it takes a value that nobody put');
+    if (put === -1) return impossible([each], 'it takes a value that was never put');
     if (takenBy[value] !== -1) return impossible([each, takenBy[value] ?? 0], 'one value is taken twice');
     if ((ret[each] ?? 0) < (call[put] ?? 0)) return impossible([each, put], 'it takes a value before it is put');
     takenBy[value] = each;

@@ -3,7 +3,7 @@ import type { Budget } from '../budget.ts';
 import type { Calls, Decider, Decision } from '../decider.ts';
 import { type ContainerValues, containerValues } from './container-calls.ts';
 
-/** Calls that contradict each other, and why; null: there is a legal order. */
+/** The conflicting calls and the reason; null if there is a legal order. */
 export type Contradiction = Readonly<{ conflict: readonly number[]; why: string }> | null;
 
 /** Calls whose positions are counted from 0 without gaps; all are below `end`. */
@@ -33,7 +33,7 @@ export function containerDecider(
         const contradiction = 'kind' in values ? values : judge(values, timeline);
         if (contradiction === null) return { kind: 'linearizable' };
         if (!('kind' in values) && values.unknowns.length > 0 && values.takenBy.includes(-1)) {
-          return { kind: 'declined', why: 'a crashed call may have taken a value that nobody else took' };
+          return { kind: 'declined', why: 'a crashed call may have taken a value that no other call took' };
         }
         return { kind: 'not-linearizable', conflict: contradiction.conflict, why: contradiction.why };
       } finally {

@@ -20,7 +20,7 @@ test.each([
   ['priority-queue', 'the greater value leaves first', put(1, 1) + put(1, 2) + take(2, 2) + take(2, 1)],
   [
     'priority-queue',
-    'a take that began early takes a value put while a lesser one was there',
+    'a take that began early takes a value put while a smaller one was present',
     `3 invoke take\n${put(1, 1)}${put(1, 2)}3 ok take 2\n`,
   ],
   ['priority-queue', 'nothing is found beside a value', put(1, 1) + take(2, null)],

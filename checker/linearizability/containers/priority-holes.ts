@@ -28,12 +28,12 @@ function findContradiction(values: ContainerValues, { calls, end }: Timeline): C
     const taker = takenBy[value] ?? -1;
     const earliest = Math.max(takeCall[value] ?? 0, putCall[value] ?? 0);
     if (taker !== -1 && holes.from(earliest) >= (takeRet[value] ?? 0)) {
-      return { conflict: [taker], why: 'it takes a value while a lesser one was there' };
+      return { conflict: [taker], why: 'it takes a value while a smaller one was present' };
     }
     holes.fill(Math.min(end, putRet[value] ?? 0), takeCall[value] === neverReturned ? end : (takeCall[value] ?? 0));
   }
   const wrong = values.empties.find((empty) => holes.from(calls.call[empty] ?? 0) >= (calls.ret[empty] ?? 0));
   return wrong === undefined
     ? null
-    : { conflict: [wrong], why: 'it found nothing, and all the while some value was there' };
+    : { conflict: [wrong], why: 'it found the container empty, but a value was present the whole time' };
 }

@@ -102,8 +102,9 @@ class Counting {
       return null;
     }
     const steps = ((this.#calls.a[each] ?? 0) - this.#count) / this.#delta;
-    if (steps < 0) return 'it saw what the counter had left behind before';
-    if (!Number.isInteger(steps) || steps > this.#openChanges.size) return 'not enough had been added to see this';
+    if (steps < 0) return 'it read a value that the counter had already passed';
+    if (!Number.isInteger(steps) || steps > this.#openChanges.size)
+      return 'too few changes had begun to reach this value';
     for (let step = 0; step < steps; step++) this.#change();
     return null;
   }

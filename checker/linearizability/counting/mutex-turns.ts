@@ -8,7 +8,7 @@ import { eventsOf } from './events.ts';
 const acquire = 0;
 const release = 1;
 
-/** An action of the mutex model as a word: 0 acquires, 1 releases. */
+/** Encodes an action of the mutex model: 0 acquires, 1 releases. */
 export function mutexWord({ input }: Action): Word {
   const isRelease = typeof input === 'object' && input !== null && 'f' in input && input.f === 'release';
   return { kind: isRelease ? release : acquire, about: null };
@@ -50,7 +50,7 @@ function decide(calls: Calls, budget: Budget): Decision {
       const returning = -event - 1;
       if (isDone[returning] === 1) continue;
       if (turn !== kind[returning] && take() === -1)
-        return misfit(returning, 'nobody could have changed the lock before');
+        return misfit(returning, 'no other call could have changed the lock before it');
       take(); // the open call of this kind that returns first is the returning call itself
     }
     return { kind: 'linearizable' };

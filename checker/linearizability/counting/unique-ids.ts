@@ -2,7 +2,7 @@ import { type Calls, type Decider, noValue } from '../decider.ts';
 import type { Word } from '../family.ts';
 import type { Action } from '../general/model-calls.ts';
 
-/** An action of the unique-ids model as a word: `a` is the id, or `noValue` if it is unknown. */
+/** Encodes an action of the unique-ids model: `a` is the id, or `noValue` if it is unknown. */
 export function idWord({ output }: Action): Word {
   return { kind: 0, about: output ?? null };
 }

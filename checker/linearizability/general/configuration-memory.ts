@@ -27,7 +27,7 @@ export class ConfigurationMemory {
     this.#reserve(this.#table.byteLength);
   }
 
-  /** Looks for the first `length` numbers of `words`, and remembers them when they are new. */
+  /** Looks up the first `length` numbers of `words`, and stores them if they are new. */
   add(words: Int32Array, length: number): Remembered {
     const hash = hashOf(words, length);
     const mask = this.#table.length - 1;

@@ -50,7 +50,7 @@ class GeneralSearch {
   readonly #requiredAction: Int32Array;
   readonly #optionalAction: Int32Array;
   readonly #isObserver: Uint8Array;
-  /** Per optional call the one before it with the same action; -1: none. */
+  /** Per optional call: the previous call with the same action, or -1. */
   readonly #sameBefore: Int32Array;
   /** The call in each slot at the current return. */
   readonly #occupant: Int32Array;

@@ -19,11 +19,11 @@ export type PendingCalls = Readonly<{
   slot: Int32Array;
   returnOf: Int32Array;
   previous: Int32Array;
-  /** The most required calls that are open at one moment. */
+  /** The maximum number of required calls that are open at the same time. */
   width: number;
 }>;
 
-/** Finds the slots in one sweep. O(n log n), for the order of the returns. */
+/** Assigns the slots in one sweep. O(n log n), because the returns are sorted. */
 export function pendingCalls({ size, call, ret }: Calls): PendingCalls {
   const all = Array.from({ length: size }, (_, each) => each);
   const required = Int32Array.from(all.filter((each) => ret[each] !== neverReturned));

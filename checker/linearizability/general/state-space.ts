@@ -77,7 +77,9 @@ export class StateSpace {
     if (next === null) return noState;
     if (typeof next === 'object') return this.#idOf(next);
     const { name } = this.#model;
-    throw new ModelError(`a step of the ${name} model is to give the next state or null; it gave ${String(next)}`);
+    throw new ModelError(
+      `a step of the ${name} model must return the next state or null, but returned ${String(next)}`,
+    );
   }
 
   #idOf(state: object): number {

@@ -40,7 +40,7 @@ test('an answer that nobody can have seen is found in the middle of a long histo
   const spoilt = { ...calls, a: calls.a.slice(), valueCount: calls.valueCount + 1 };
   spoilt.a[middle] = calls.valueCount;
   const decision = justInTime.decide(spoilt, budget());
-  expect(decision).toMatchObject({ kind: 'not-linearizable', why: expect.stringMatching(/another value was there/) });
+  expect(decision).toMatchObject({ kind: 'not-linearizable', why: expect.stringMatching(/held a value other than/) });
   expect(decision.kind === 'not-linearizable' && decision.conflict?.[0]).toBe(middle);
 });
 

@@ -13,7 +13,7 @@ import { WindowedSearch, type WindowOptions } from './windowed-search.ts';
  * - A pending read or failed cas that is legal in the current state is linearized immediately.
  * - A blind write hides any other that comes right before it. So when one is linearized, all pending writes are no longer
  *   owed; they remain available, to be seen later, until they return.
- * - A write whose value no pending call wants is not linearized until it returns, because later is just as good.
+ * - A write whose value no pending call needs is not linearized until it returns, because later is just as good.
  * - Among equal pending calls, the one that returns first is chosen; crashed calls are counted by class.
  * - A configuration is dropped when a better one is known (see `Configurations`).
  * - When the search is stuck, a few events alone may prove that there is no order (see `WindowedSearch`).

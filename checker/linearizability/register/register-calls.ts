@@ -220,6 +220,6 @@ function isPair(value: unknown): value is readonly [unknown, unknown] {
 function refused({ functions, f, values, input, call }: OperationTable, row: number): ModelError {
   const asked = JSON.stringify(values[input[row] ?? -1]) ?? 'nothing';
   return new ModelError(
-    `event ${call[row]}: a register knows read, write and cas of [from, to]; found ${functions[f[row] ?? -1]} of ${asked}`,
+    `event ${call[row]}: a register supports read, write and cas of [from, to]; found ${functions[f[row] ?? -1]} of ${asked}`,
   );
 }

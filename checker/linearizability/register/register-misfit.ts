@@ -26,8 +26,8 @@ export function registerMisfit(
   for (const maker of lastMaker.values()) inTheWay.add(maker);
   const why =
     kind[misfit] === registerKind.failedCas
-      ? 'in every order the value was there that it did not find'
-      : 'in every order another value was there than the one it found';
+      ? 'in every order the register held the value that it expected'
+      : 'in every order the register held a value other than the one it found';
   return {
     kind: 'not-linearizable',
     conflict: [misfit, ...[...inTheWay].toSorted((one, other) => one - other)],

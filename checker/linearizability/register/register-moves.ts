@@ -109,13 +109,13 @@ export class RegisterMoves {
     return next;
   }
 
-  /** Marks the values that a pending call wants to find, directly or by way of crashed cas. */
+  /** Marks the values that a pending call needs, directly or through crashed cas calls. */
   #findWanted(): void {
     const { calls, slotWords, classNeeds, classLeaves } = this.#timeline;
     const { callIn } = this.#cursor;
     const now = this.#now;
     for (let word = 0; word < slotWords; word++) {
-      // A pending write is owed or available, too, but wants nothing.
+      // A pending write is also owed or available, but needs no value.
       let bits = ((now[word] ?? 0) | (now[slotWords + word] ?? 0)) & ~(this.#cursor.writes[word] ?? 0);
       for (; bits !== 0; bits &= bits - 1) {
         const i = callIn[32 * word + 31 - Math.clz32(bits & -bits)] ?? 0;
@@ -156,7 +156,7 @@ export class RegisterMoves {
           this.#moves.push({ isCas: true, isPass: false, place: slot, value, score: 0 });
       }
     }
-    // A failed cas that has so far seen only its expected value wants any other value.
+    // A failed cas that has so far seen only its expected value needs any other value.
     const isAnyWanted = this.#isAnyOwed(this.#cursor.failedCas);
     for (let one = 0; one < classNeeds.length; one++) {
       const value = classLeaves[one] ?? 0;
@@ -217,7 +217,7 @@ export class RegisterMoves {
     return (((this.#now[slot >>> 5] ?? 0) >>> (slot & 31)) & 1) === 1;
   }
 
-  /** Whether a crashed call of the class is not used up. */
+  /** Whether the class still has an unused crashed call. */
   #isLeft(one: number): boolean {
     return (this.#cursor.crashed[one] ?? 0) > (this.#now[2 * this.#timeline.slotWords + one] ?? 0);
   }

@@ -89,7 +89,7 @@ export class RegisterSearch {
     return this.#furthest;
   }
 
-  /** How many calls returned before that. */
+  /** The number of calls that returned before that event. */
   get returned(): number {
     return this.#returned;
   }

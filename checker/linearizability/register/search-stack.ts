@@ -16,7 +16,7 @@ export class SearchStack {
     this.#budget = budget;
   }
 
-  /** False: there is no room. */
+  /** Returns false if there is no room. */
   push(event: number, state: number, words: Int32Array): boolean {
     const length = this.#length + 2 + this.#words;
     if (length > this.#entries.length && !this.#grow(length)) return false;
@@ -27,7 +27,7 @@ export class SearchStack {
     return true;
   }
 
-  /** Copies the words out and returns the event; null: nothing is left. */
+  /** Pops a configuration, copies its words and returns its event; null if the stack is empty. */
   pop(into: Int32Array): number | null {
     if (this.#length === 0) return null;
     this.#length -= 2 + this.#words;

@@ -39,7 +39,7 @@ export class TimelineCursor {
     this.crashed = new Int32Array(classNeeds.length);
   }
 
-  /** Goes to just before `event`. */
+  /** Moves to the position just before `event`. */
   seek(event: number): void {
     const { events } = this.#timeline;
     while (this.#event < event) this.#pass(events[this.#event++] ?? 0, true);

@@ -16,7 +16,7 @@ export type Timeline = Readonly<{
   place: Int32Array;
   /** The number of 32-bit words needed for all slots, that is, for the largest number of overlapping calls. */
   slotWords: number;
-  /** The greatest number of calls that returned and were pending at one time. */
+  /** The maximum number of simultaneously pending calls, not counting crashed ones. */
   windowMax: number;
   /** Per class: the value it requires (-1: any), and the value it writes. */
   classNeeds: Int32Array;
@@ -28,7 +28,7 @@ export function timelineBytes(size: number): number {
   return 20 * size;
 }
 
-/** Puts the events in order, and gives slots and classes. O(n log n). */
+/** Sorts the events, and assigns slots and classes. O(n log n). */
 export function timeline(calls: Calls): Timeline {
   const { size, kind, a, b, call, ret, valueCount } = calls;
   const pending = new MinHeap(ret);

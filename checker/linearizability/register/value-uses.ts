@@ -48,7 +48,7 @@ export function valueUses(calls: Calls): ValueUses | string {
       if (taker[value] === -1) taker[value] = i;
       else secondTaker = i;
       made = b[i] ?? noValue;
-    } else return 'a failed cas tells what a value was not';
+    } else return 'a failed cas only rules out a value';
     if (made === noValue) continue;
     if (maker[made] !== nobody) return 'a value is written more than once';
     maker[made] = i;

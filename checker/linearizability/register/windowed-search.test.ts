@@ -8,7 +8,7 @@ import { registerCalls, registerColumns, registerKind } from './register-calls.t
 
 const { read, write, cas } = registerKind;
 
-/** Five values, thirty clients, one in a hundred crashed; a read in the middle finds a value that nobody wrote. */
+/** Five values, thirty clients, 1% crashes. A read in the middle returns a value that was never written. */
 function impossibleRead(seed: number): Calls {
   const table = generateRegisters({
     seed,
@@ -62,7 +62,7 @@ test('of two equal cas, one from before the window, the one that has to take eff
 });
 
 test('a read that was called long before the window is owed there, when its value was never there since', () => {
-  // 0: read 2 [0, 21], and ten times: write 1, over before the next one begins.
+  // 0: read 2 [0, 21], and ten sequential writes of 1.
   const writes = 10;
   const calls: Calls = {
     size: writes + 1,

@@ -20,11 +20,11 @@ export type WindowedSearchOptions = Readonly<{
   moves: RegisterMoves;
   budget: Budget;
   windows: WindowOptions;
-  /** Whether crashed calls may take effect any number of times; then only the verdict that there is no order counts. */
+  /** Whether crashed calls may take effect any number of times. If so, only a "no order" verdict is reliable. */
   isCrashReusable: boolean;
 }>;
 
-/** The first window before an event has one return, each further one four times as many. */
+/** The first window before an event contains one return. Each further window contains four times as many. */
 const widening = 4;
 
 /** Starting a window replays all earlier events. This many of them cost about as much as one search step. */
@@ -34,7 +34,7 @@ const eventsPerStep = 8;
  * A search of the whole history that, when stuck before a return, checks whether the last few events up to that return
  * have any order at all, whatever came before (see `startOfWindow`). There are usually thousands of ways to reach a
  * violation, and the search would have to try them all, whereas a conflict among the last few calls is found quickly.
- * If there is none, it tries a wider window and then resumes the search with twice the patience. Windows get only a
+ * If there is none, it tries a wider window and then resumes the search with twice the step limit. Windows get only a
  * small share of the steps, so they barely slow down legal histories.
  */
 export class WindowedSearch {

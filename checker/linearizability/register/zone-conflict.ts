@@ -29,7 +29,7 @@ export function zoneConflict(violation: ZoneViolation, context: ZoneContext): De
   const inOrder = withWitnesses(needed, conflict)
     .map(numberOf)
     .toSorted((one, other) => one - other);
-  // That a crashed call did happen is known only when its witnesses have returned.
+  // A crashed call is known to have taken effect only after its witnesses have returned.
   const isPlain = misfit !== undefined && conflict.every((i) => needed.ret[i] !== neverReturned);
   const first = isPlain ? numberOf(misfit) : lastToReturn(calls, inOrder);
   return { kind: 'not-linearizable', why, conflict: [first, ...inOrder.filter((i) => i !== first)] };
@@ -46,7 +46,7 @@ type Explained = Readonly<{ why: string; conflict: readonly number[]; misfit?: n
 function explained(violation: ZoneViolation, { needed, uses }: ZoneContext): Explained {
   switch (violation.kind) {
     case 'unmade value':
-      return { why: 'a value is seen that nobody wrote', conflict: [violation.user], misfit: violation.user };
+      return { why: 'a value is read that was never written', conflict: [violation.user], misfit: violation.user };
     case 'taken twice': {
       const takers = [violation.first, violation.second];
       return {
@@ -57,7 +57,7 @@ function explained(violation: ZoneViolation, { needed, uses }: ZoneContext): Exp
     }
     case 'circle of cas':
       return {
-        why: 'cas made each of these values from another of them, and none of them was there first',
+        why: 'these values form a cycle of cas operations, so none of them can come first',
         conflict: makersOf(needed, uses, violation.value),
       };
     case 'misplaced':
@@ -87,7 +87,7 @@ function misplaced(
     if (comesBefore && (late === -1 || (calls.call[i] ?? -1) > (calls.call[late] ?? -1))) late = i;
   }
   return {
-    why: 'a value was seen before it can have been there',
+    why: 'a value was seen before it could have been written',
     conflict: [...new Set([...makers, late, early])].filter((i) => i !== -1),
     misfit: makers.includes(late) ? early : late, // the value was not yet written, or already gone
   };
@@ -149,12 +149,12 @@ function makersOf(calls: Calls, { maker }: ValueUses, value: number): readonly n
   return [...makers].reverse();
 }
 
-/** The value that is there right after the call. */
+/** The register's value right after the call. */
 function madeBy({ kind, a, b }: Calls, call: number): number {
   return (kind[call] === registerKind.cas ? b[call] : a[call]) ?? -1;
 }
 
-/** The value that the write or cas leaves, and the one that it found, where that matters. */
+/** The value that the write or cas stores, and the value that it found, if relevant. */
 function valuesAround({ kind, a, b }: Calls, call: number): readonly number[] {
   return kind[call] === registerKind.cas ? [a[call] ?? -1, b[call] ?? -1] : [a[call] ?? -1];
 }

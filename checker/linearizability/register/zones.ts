@@ -8,7 +8,7 @@ import { type ZoneViolation, zoneConflict } from './zone-conflict.ts';
 
 /**
  * Registers on which every needed value is written once (Gibbons & Korach). The operations of a value, from its write
- * to its last read, stand next to each other in every legal order, and values that cas turn into one another form one
+ * to its last read, are adjacent in every legal order, and values that are linked by cas calls form one
  * such block. With f the first return and s the last call of a block, block A must precede B if and only if
  * f(A) < s(B). A block with f < s has a forward zone [f, s], any other a backward zone [s, f]. There is a legal order of
  * blocks if and only if no two forward zones overlap and no backward zone lies in a forward one, since every longer
@@ -59,7 +59,7 @@ function secondTaker({ a }: Calls, { taker, secondTaker: second }: ValueUses): Z
   return second === -1 ? null : { kind: 'taken twice', first: taker[a[second] ?? 0] ?? -1, second };
 }
 
-/** Two blocks of which each must precede the other. */
+/** Two blocks that must each precede the other. */
 function crossedBlocks(blocks: ValueBlocks): ZoneViolation | null {
   const { count, first, last } = blocks;
   let forwardCount = 0;
@@ -81,7 +81,7 @@ function crossedBlocks(blocks: ValueBlocks): ZoneViolation | null {
   return moment === null ? null : crossedPair(blocks, moment);
 }
 
-/** Where a forward zone begins within another; null when they are disjoint. */
+/** The start of a forward zone that begins inside another; null if all are disjoint. */
 function overlappingZone(starts: Int32Array, ends: Int32Array): number | null {
   for (let zone = 1; zone < starts.length; zone++) {
     const start = starts[zone] ?? 0;
@@ -109,7 +109,7 @@ function enclosedZone({ count, first, last }: ValueBlocks, starts: Int32Array, e
   return null;
 }
 
-/** The block whose zone begins at `moment`, and one whose forward zone is around it. */
+/** The block whose zone begins at `moment`, and a block whose forward zone contains that moment. */
 function crossedPair({ count, root, first, last }: ValueBlocks, moment: number): ZoneViolation {
   let around = -1;
   let beginning = -1;

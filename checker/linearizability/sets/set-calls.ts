@@ -11,11 +11,11 @@ export const setKind: Readonly<{
   removeAnyhow: 5;
   readAll: 6;
 }> = {
-  /** It found the element: `contains`, or an `add` that changed nothing. */
+  /** The call found the element: `contains`, or an `add` that changed nothing. */
   present: 0,
-  /** It did not: `contains`, or a `remove` that changed nothing. */
+  /** The call did not find the element: `contains`, or a `remove` that changed nothing. */
   absent: 1,
-  /** Its response says that it changed the set. */
+  /** The response shows that the call changed the set. */
   add: 2,
   /** It is unknown whether the element was present before. */
   addAnyhow: 3,
@@ -24,7 +24,7 @@ export const setKind: Readonly<{
   readAll: 6,
 };
 
-/** An action of the set model as a word. */
+/** Encodes an action of the set model. */
 export function setWord({ input, output }: Action): Word {
   if (typeof input !== 'object' || input === null || !('f' in input) || !('element' in input)) {
     return { kind: setKind.readAll, about: null };

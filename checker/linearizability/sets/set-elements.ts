@@ -30,7 +30,11 @@ function decide(calls: Calls, budget: Budget): Decision {
       const isLegal = isOnceAddedLegal(calls, own);
       if (isLegal === true) continue;
       if (isLegal === false)
-        return { kind: 'not-linearizable', conflict: Array.from(own), why: 'of all calls about this element' };
+        return {
+          kind: 'not-linearizable',
+          conflict: Array.from(own),
+          why: 'the calls on this element have no legal order',
+        };
       const decision = searchElement(calls, own, budget);
       if (decision.kind !== 'linearizable') return decision;
     }
@@ -73,7 +77,7 @@ function searchElement(calls: Calls, own: Int32Array, budget: Budget): Decision 
   return { ...decision, conflict: (decision.conflict ?? []).map((each) => own[each] ?? 0) };
 }
 
-/** One element, which is there or not; the input is a kind of `setKind`. */
+/** The model of one element, which is present or absent. The input is a `setKind` code. */
 const elementModel: Model<Readonly<{ isThere: boolean }>, number, never> = defineModel<
   Readonly<{ isThere: boolean }>,
   number,

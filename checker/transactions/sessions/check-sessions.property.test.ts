@@ -5,7 +5,7 @@ import { type TransactionRow, tableOfTransactions } from '../table-of-transactio
 import type { MicroOperation } from '../transaction-table.ts';
 import { checkSessions, sessionLevels } from './check-sessions.ts';
 
-/** Up to five transactions of up to three sessions; reads see any version that some transaction wrote, or none, or rubbish. */
+/** Up to five transactions in up to three sessions. Reads return any written version, the initial state, or garbage. */
 function tinyHistory(random: (limit: number) => number): readonly TransactionRow[] {
   const keys = ['x', 'y', 'z'].slice(0, 2 + random(2));
   const written: MicroOperation[] = [];
@@ -56,7 +56,7 @@ test('levels are kept exactly when some order of commits keeps their axiom', () 
       kept.set(name, (kept.get(name) ?? 0) + 1);
     }
   }
-  // Each level tells histories apart that the one below does not.
+  // Each level rejects some histories that the next weaker level accepts.
   const counts = exactLevels.map((level) => kept.get(`${level} kept`) ?? 0);
   expect(counts[0]).toBeGreaterThan((counts[1] ?? 0) + 50);
   expect(counts[1]).toBeGreaterThan((counts[2] ?? 0) + 5);

@@ -26,7 +26,7 @@ describe('the weakest level that is broken', () => {
         'Let T1 = operation 0 of process 0: [["w","x",1]].',
         'Let T2 = operation 1 of process 0: [["w","x",2],["w","y",2]].',
         'Let T3 = operation 2 of process 1: [["r","y",2],["r","x",1]].',
-        'T1 committed before T2, because process 0 ran the one before the other.',
+        'T1 committed before T2, because process 0 ran them in this order.',
         'However, T2 committed before T1, because T3 read ["r","y",2] from T2, which wrote "x" too, and saw T1 in ["r","x",1]: a contradiction.',
       ].join('\n'),
     );
@@ -35,7 +35,7 @@ describe('the weakest level that is broken', () => {
   test('is read atomic when a transaction sees half of another', () => {
     const result = check(done(0, w('x', 1), w('y', 1)), done(1, r('x', null), r('y', 1)));
     expect(result.kept).toEqual(['read-committed']);
-    expect(explanationOf(result)).toContain('because nothing comes before that');
+    expect(explanationOf(result)).toContain('because nothing precedes the initial state');
   });
 
   test('is read atomic when a session does not see what it wrote', () => {
@@ -58,7 +58,7 @@ describe('the weakest level that is broken', () => {
 });
 
 test('the read that proves a step is told however many prove nothing', () => {
-  // Both reads of the second see the same transaction, which demands nothing.
+  // Both reads of the second transaction see the same writer, which adds no constraint.
   const idle = [done(5, w('a', 1), w('b', 1)), done(6, r('a', 1), r('b', 1), r('a', 1))];
   const result = check(...idle, done(0, w('x', 1)), done(0, w('x', 2), w('y', 2)), done(1, r('y', 2), r('x', 1)));
   expect(explanationOf(result)).toContain('because T3 read ["r","y",2] from T2, which wrote "x" too, and saw T1');

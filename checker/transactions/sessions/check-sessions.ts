@@ -22,20 +22,20 @@ export const sessionLevels = ['read-committed', 'read-atomic', 'causal-cerone', 
 /** A level that depends only on sessions and the reads-from relation, not on time. */
 export type SessionLevel = (typeof sessionLevels)[number];
 
-/** What to check sessions for. */
+/** The options of a session check. */
 export type SessionCheckOptions = EffortOptions &
   Readonly<{
     workload: TransactionWorkload;
     level: SessionLevel;
     /** Registers only: whether reads of never-written values are reported or ignored. Default: garbage-read. */
     unwrittenReads?: UnwrittenReads | undefined;
-    /** How many cases of an anomaly are shown at most; all are counted. Default: 1000. */
+    /** The maximum number of cases shown per anomaly; all are counted. Default: 1000. */
     casesMax?: number;
   }>;
 
 /** The result of a session check. */
 export type SessionsResult = Readonly<{
-  /** The level that was asked for. */
+  /** The requested level. */
   level: SessionLevel;
   /** The satisfied and the violated levels, up to `level`. `serializable` can be refuted but never confirmed. */
   kept: readonly SessionLevel[];

@@ -3,7 +3,7 @@ import { microOperationAt, none } from '../transaction-table.ts';
 import type { CommitStep } from './commit-order.ts';
 import { initialState, type SessionHistory } from './session-history.ts';
 
-/** A cycle of commits as a case: its transactions, why each must commit before the next, and the same in sentences. */
+/** Describes a commit cycle as an anomaly case: its transactions, and why each commits before the next, as data and as text. */
 export function explainCommitCycle(history: SessionHistory, level: string, cycle: readonly CommitStep[]): AnomalyCase {
   const { table } = history;
   const names = new Map<number, string>([[initialState(table), 'the initial state']]);
@@ -44,9 +44,9 @@ function reason(
   const { table } = history;
   switch (kind) {
     case 'session':
-      return `process ${table.operations.process[to]} ran the one before the other`;
+      return `process ${table.operations.process[to]} ran them in this order`;
     case 'initial':
-      return 'nothing comes before that';
+      return 'nothing precedes the initial state';
     case 'read':
       return `${name(to)} read what ${name(from)} wrote: ${JSON.stringify(readFrom(history, from, to))}`;
     case 'overwritten': {

@@ -2,7 +2,7 @@ import type { EdgeList } from '../edge-list.ts';
 import type { Effort } from '../effort.ts';
 import { rowsOf } from '../rows.ts';
 
-/** Which vertices can be reached from which, by at least one edge. */
+/** Whether one vertex can be reached from another by a path of at least one edge. */
 export type Reachability = Readonly<{ has: (from: number, to: number) => boolean }>;
 
 /** The transitive closure as a matrix of bits; null: there is a cycle. O(edges · vertices / 32), vertices² / 8 bytes. */

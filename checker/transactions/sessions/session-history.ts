@@ -16,7 +16,7 @@ export type SessionHistory = Readonly<{
   session: Int32Array;
   /** The transaction before t in its session; `none`: it is the first. */
   before: Int32Array;
-  /** The keys that t wrote, each once, ascending: `writtenKeys[writeStart[t]]` to `writtenKeys[writeStart[t + 1] - 1]`. */
+  /** The distinct keys that t wrote, ascending: `writtenKeys[writeStart[t]]` to `writtenKeys[writeStart[t + 1] - 1]`. */
   writeStart: Int32Array;
   writtenKeys: Int32Array;
   /**

@@ -16,7 +16,7 @@ export function sessionVerdict(result: SessionsResult): Verdict {
   const details = { ...result, consistency: [level], anomalyTypes, not: broken.slice(0, 1), alsoNot };
   const size = `${transactionCount} transactions of ${sessionCount} sessions`;
   if (weakest !== undefined) {
-    const standing = kept.length === 0 ? 'None that is weaker is kept.' : `Kept: ${kept.join(', ')}.`;
+    const standing = kept.length === 0 ? 'No weaker level is satisfied.' : `Satisfied: ${kept.join(', ')}.`;
     const broke = `${size} break ${broken.join(' and ')}. ${standing}`;
     return { kind: 'invalid', evidence: [...toldAnomalies(anomalyTypes, { counts, anomalies }), broke], details };
   }
@@ -25,14 +25,14 @@ export function sessionVerdict(result: SessionsResult): Verdict {
     ...(untracedReads === 0
       ? []
       : [
-          `${untracedReads} reads saw values that several transactions wrote, so that nobody knows from whom. Write each value once.`,
+          `${untracedReads} reads saw values that several transactions wrote, so their writer is unknown. Write each value once.`,
         ]),
     ...(stopped !== null || kept.includes(level)
       ? []
-      : [`Nothing was found that ${level} forbids, which does not show that it is kept.`]),
+      : [`No violation of ${level} was found, which does not prove that the level is satisfied.`]),
   ];
   if (unknown.length > 0) return { kind: 'unknown', reasons: unknown, details };
-  return { kind: 'valid', evidence: [`${size} keep ${level}: some order of commits explains them all.`], details };
+  return { kind: 'valid', evidence: [`${size} satisfy ${level}: some order of commits explains them all.`], details };
 }
 
 function strongerThan(level: string): readonly string[] {
