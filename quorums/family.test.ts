@@ -28,7 +28,7 @@ test('the inequalities say what enumerating all sets of nodes says', () => {
   }
 });
 
-/** Every phase-1 quorum meets every classic quorum, and any two fast quorums in one node. */
+/** Whether every phase-1 quorum intersects every classic quorum, and shares a node with any two fast quorums. */
 function isSafeByEnumeration(setting: CardinalitySetting): boolean {
   const family = cardinalityFamily(setting);
   const sets: NodeSet[] = Array.from({ length: fullNodeSet(setting.nodes) + 1 }, (_, set) => set);

@@ -4,7 +4,7 @@ import { fromLamport, largestClassicCrashes, largestFastCrashes, toLamport } fro
 import { checkSetting } from './requirement.ts';
 
 test.each([
-  // eF,eC of the largest eF; eC,eF of the largest eC.
+  // Columns: N; eF,eC with the largest eF; eC,eF with the largest eC.
   [3, '0,0', '1,0'],
   [4, '1,1', '1,1'],
   [5, '1,1', '2,1'],
@@ -42,7 +42,7 @@ test('the extreme choices are safe, and no safe choice survives more', () => {
       checkSetting(fromLamport({ nodes, fastCrashes, classicCrashes })).isSafe;
     const { fastCrashes, classicCrashes } = largestFastCrashes(nodes);
     expect(isSafe(fastCrashes, classicCrashes)).toBe(true);
-    // With as many on the classic path; fewer of those would leave more for the fast path.
+    // Assumes eC = eF; a smaller eC would allow a larger eF.
     expect(isSafe(fastCrashes + 1, fastCrashes + 1)).toBe(false);
     const other = largestClassicCrashes(nodes);
     expect(isSafe(other.fastCrashes, other.classicCrashes)).toBe(true);

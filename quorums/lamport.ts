@@ -1,7 +1,7 @@
 import { assertMeaningful, type CardinalitySetting } from './cardinality.ts';
 
 /**
- * The sizes of Fast Paxos as Lamport gives them: fast rounds survive `fastCrashes` (eF), classic rounds and leader changes
+ * Lamport's quorum sizes for Fast Paxos: fast rounds survive `fastCrashes` (eF), classic rounds and leader changes
  * survive `classicCrashes` (eC). Safe if and only if N > 2eC and N > 2eF + eC. Fast Paxos, section 3.1.
  */
 export type LamportSetting = Readonly<{ nodes: number; fastCrashes: number; classicCrashes: number }>;

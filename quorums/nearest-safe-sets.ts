@@ -9,8 +9,8 @@ const candidatesMax = { each: 20, total: 500 } as const;
 const quickSteps = 20_000;
 
 /**
- * A safe system with the same nodes, in which some of the listed quorums have more members, as few as a short search finds. Null if
- * it finds none. For a safe system the result is the system itself.
+ * A safe system with the same nodes, made by adding as few members to the listed quorums as a short search allows. Null if
+ * the search finds none. For a safe system the result is the system itself.
  */
 export function nearestSafeSets(system: ExplicitSystem): ExplicitSystem | null {
   let candidates: readonly ExplicitSystem[] = [system];

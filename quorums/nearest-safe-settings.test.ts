@@ -55,7 +55,7 @@ test('the answer agrees with trying every setting', () => {
   }
 });
 
-/** By rising phase 1. */
+/** Ordered by ascending phase-1 size. */
 function allSettings(nodes: number): CardinalitySetting[] {
   const sizes = Array.from({ length: nodes }, (_, index) => index + 1);
   return sizes.flatMap((phase1) =>

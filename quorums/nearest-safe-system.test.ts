@@ -15,7 +15,7 @@ function sizesInSum({ phase1, classic, fast }: WeightedSystem): number {
   return phase1 + classic + (fast ?? 0);
 }
 
-/** By trying all thresholds. */
+/** A brute-force reference that tries all thresholds. */
 function leastSumOfSafe(system: WeightedSystem, total: number): number {
   let least = Number.POSITIVE_INFINITY;
   for (let phase1 = system.phase1; phase1 <= total; phase1 += 1) {

@@ -109,7 +109,7 @@ test('a matrix that does not fit the nodes is a programming error', () => {
 test('proposals of one region collide with those of the other, unless one is much earlier', () => {
   const collision = (fast: number, homes: [number, number], windowMs: number): number | null =>
     collisionProbabilityBetween(sizes(5, 5, 1, fast), { delaysMs, homes, windowMs });
-  // n1 to n3 hear n1 up to 29 ms later than n5, n4 hears n5 up to 29 ms later: four votes take 29 ms.
+  // n1 to n3 receive n1 up to 29 ms later than n5, and n4 receives n5 up to 29 ms later: four votes take 29 ms.
   expect(collision(4, [0, 4], 10)).toBe(1);
   expect(collision(4, [0, 4], 58)).toBeCloseTo(0.5, 9);
   expect(collision(3, [0, 4], 58)).toBe(0);

@@ -27,7 +27,7 @@ function blockingSet({ system, phase }: PathSide): NodeSet | null {
   return phase === 'reports' ? smallestUnsettled(system) : smallestBlockingSet({ system, phase });
 }
 
-/** A smallest set of nodes without whose reports a collision may stay open: the common members of two fast quorums. */
+/** A smallest set of nodes whose missing reports can leave a collision unresolved: the intersection of two fast quorums. */
 function smallestUnsettled(system: QuorumSystem): NodeSet | null {
   if (system.kind === 'cardinality') return fullNodeSet(Math.max(0, 2 * (system.fast ?? 0) - system.nodes)) || null;
   const fast = { system, phase: 'fast' } as const;

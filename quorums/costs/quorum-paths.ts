@@ -15,7 +15,7 @@ export type PathPhase = QuorumPhase | 'reports';
 export type PathSide = Readonly<{ system: QuorumSystem; phase: PathPhase }>;
 
 /**
- * The families of which a path needs a member at the same time. A coordinated recovery needs reports that settle the collision, and
+ * The families from which a path needs one quorum each, all at once. A coordinated recovery needs reports that settle the collision, and
  * then a classic quorum. Null if the path exists only with fast rounds.
  */
 export function phasesOf(path: QuorumPath, system: QuorumSystem): readonly PathPhase[] | null {

@@ -6,7 +6,7 @@ import { quorumsBySize } from './quorums-by-size.ts';
 
 /**
  * The average time that each path waits for its quorum, in units of the mean reply time, if reply times are independent and
- * exponential. The fast path waits for replies of all; on the other paths the leader's own reply takes no time.
+ * exponential. The fast path waits for replies from all; on the other paths the leader's own reply takes no time.
  * A recovery waits for reports that settle every collision, and then for a classic quorum; the leader may notice the collision
  * later. Null: the path exists only with fast rounds, or the result is too expensive to compute.
  * `leader` is a node's index; it matters only where nodes differ. protocol.md 3.2.

@@ -164,7 +164,7 @@ class Maker {
     return [{ kind: 'round', round, roundKind, coordinator, quorum, informed }];
   }
 
-  /** A coordinator that does not know of round 1 begins a higher round only if its node index is higher. */
+  /** A coordinator that has not seen round 1 begins a higher round only if its node index is higher. */
   #mayBeUnknownTo(c2: string, c1: string, heard: readonly string[]): boolean {
     return !heard.includes(c2) && this.#names.indexOf(c2) < this.#names.indexOf(c1);
   }

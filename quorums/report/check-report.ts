@@ -23,7 +23,7 @@ import { type Price, priceOf } from './price.ts';
 import { settingNames } from './setting-names.ts';
 import { type ZonesKept, zonesKept } from './zones-kept.ts';
 
-/** The answer of `quorum check` for one system. `--json` prints it. */
+/** The result of `quorum check` for one system. `--json` prints it. */
 export type CheckReport = Readonly<{
   version: 1;
   /** In the format of quorum files. */

@@ -31,7 +31,7 @@ test('a safe setting comes with its proof and its costs', () => {
       n1..n10
 
     Quorums
-      phase 1        any 8 of 10 nodes  a new leader asks them what may be chosen
+      phase 1        any 8 of 10 nodes  a new leader asks them for their earlier votes
       classic round  any 3 of 10 nodes  their votes choose the leader's value
       fast round     any 7 of 10 nodes  their votes choose a value without a leader
 
@@ -75,7 +75,7 @@ test('an unsafe setting comes with quorums that share no node, the consequence, 
       n1..n5
 
     Quorums
-      phase 1        any 4 of 5 nodes  a new leader asks them what may be chosen
+      phase 1        any 4 of 5 nodes  a new leader asks them for their earlier votes
       classic round  any 4 of 5 nodes  their votes choose the leader's value
       fast round     any 3 of 5 nodes  their votes choose a value without a leader
 
@@ -111,7 +111,7 @@ test('a grid names the nodes whose crash stops it', () => {
       n1..n3 / n4..n6
 
     Quorums
-      phase 1        a full row (3 nodes)          a new leader asks them what may be chosen
+      phase 1        a full row (3 nodes)          a new leader asks them for their earlier votes
       classic round  a full column (2 nodes)       their votes choose the leader's value
       fast round     any 2 full columns (4 nodes)  their votes choose a value without a leader
 
@@ -152,7 +152,7 @@ test('weights that fail the sums are safe where their quorums meet', () => {
       weights: n1 3, n2 1, n3 1, n4 1
 
     Quorums
-      phase 1        nodes with a total weight of at least 4 of 6  a new leader asks them what may be chosen
+      phase 1        nodes with a total weight of at least 4 of 6  a new leader asks them for their earlier votes
       classic round  nodes with a total weight of at least 3 of 6  their votes choose the leader's value
       fast round     nodes with a total weight of at least 4 of 6  their votes choose a value without a leader
 

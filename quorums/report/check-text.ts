@@ -61,7 +61,7 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport, next: NextC
 function quorumLines(system: QuorumSystem): readonly string[] {
   const { phase1, classic, fast } = quorumsInWords(system);
   return textTable([
-    ['phase 1', phase1, 'a new leader asks them what may be chosen'],
+    ['phase 1', phase1, 'a new leader asks them for their earlier votes'],
     ['classic round', classic, "their votes choose the leader's value"],
     ...(fast === null ? [] : [['fast round', fast, 'their votes choose a value without a leader']]),
   ]);

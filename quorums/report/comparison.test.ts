@@ -64,7 +64,7 @@ test('systems stand side by side', () => {
     classic path: messages                28                 28
     leader change: messages               18                 18
     collision recovery: messages          54                 54
-    two at the same moment collide        66 %               66 %
+    simultaneous proposals collide        66 %               66 %
 
     Enough nodes up: probability, if each node is down 1 % of the time, independently.
     Waiting: average time until the quorum has answered, in mean reply times of a node.

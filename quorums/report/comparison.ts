@@ -22,13 +22,13 @@ export type ComparedRow = Readonly<{
   better: 'A' | 'B' | 'same' | null;
 }>;
 
-/** The answer of `quorum compare`. `--json` prints it. */
+/** The result of `quorum compare`. `--json` prints it. */
 export type Comparison = Readonly<{
   version: 1;
   a: ComparedSystem;
   b: ComparedSystem;
   rows: readonly ComparedRow[];
-  /** The conclusion: which system is better, or what each is better at. */
+  /** The conclusion: the better system, or the strengths of each. */
   sentence: string;
 }>;
 
@@ -93,7 +93,7 @@ function measures({ delays }: Circumstances): readonly Measure[] {
       : ofPaths('median ms', (price) => price.latency?.medianMs ?? null, duration, false)),
     ...ofPaths('messages', (price) => price.costs.messages.elsewhere, String, false),
     {
-      name: 'two at the same moment collide',
+      name: 'simultaneous proposals collide',
       valueOf: ({ collisionProbability }) => collisionProbability,
       text: percent,
       isMoreBetter: false,

@@ -75,7 +75,7 @@ export function geographyOf(nodes: readonly string[], table: DelayTable): Geogra
 }
 
 /**
- * The delays from each of these nodes to each other one. `option`: where the table was named.
+ * The delays from each of these nodes to each other one. `option`: the option that named the table.
  * @throws UsageError when the table lacks one of them
  */
 export function delaysBetween(

@@ -15,7 +15,7 @@ import { answer, inCommon } from './requirement-words.ts';
 import { section } from './section.ts';
 import { witnessText } from './witness-text.ts';
 
-/** The answer of `quorum check` for a file with quorums for each round. `--json` prints it. */
+/** The result of `quorum check` for a file with quorums for each round. `--json` prints it. */
 export type RoundsReport = Readonly<{
   version: 1;
   /** In the format of quorum files, in the order of the rounds. */

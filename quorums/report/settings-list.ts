@@ -9,7 +9,7 @@ import { pathsText } from './zones-text.ts';
 /** The order of safe settings. */
 export type Preference = 'crashes' | 'fast-latency' | 'leader-change';
 
-/** A safe setting with its price. */
+/** A safe setting with its costs. */
 export type ListedSetting = Readonly<{
   system: object;
   text: string;
@@ -22,7 +22,7 @@ export type ListedSetting = Readonly<{
   lost: readonly StoppedPath[] | null;
 }>;
 
-/** The answer of `quorum list`. `--json` prints it. */
+/** The result of `quorum list`. `--json` prints it. */
 export type SettingsList = Readonly<{
   version: 1;
   nodes: number;

@@ -11,7 +11,7 @@ export function lostHeadline(kept: ZonesKept | null): string | null {
   return `Before you change: ${pathsText(kept.lost)}. With ${todayText(kept)}, this keeps working.`;
 }
 
-/** The same as the reason against a change, with the nearest setting that loses nothing. */
+/** The same paths as an objection to a change, with the nearest setting that loses nothing. */
 export function lostText(kept: ZonesKept | null): string | null {
   if (kept === null || kept.lost.length === 0) return null;
   const [largest, second] = kept.zones.toSorted((one, other) => other.nodes.length - one.nodes.length);

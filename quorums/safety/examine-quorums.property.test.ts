@@ -97,7 +97,7 @@ test('sides of different systems, such as those of different rounds, are searche
   );
 });
 
-/** Safety, margins and witnesses against all quorums of the families, with no thought given to which are minimal. */
+/** Checks safety, margins and witnesses against all quorums of the families, minimal or not. */
 function agreesWithTryingAll(system: QuorumSystem): void {
   const examination = examineQuorums(system);
   const text = JSON.stringify(system);

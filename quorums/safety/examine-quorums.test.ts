@@ -150,7 +150,7 @@ function weights(list: readonly number[], phase1: number, classic: number, fast:
   return { system: 'weighted', weights: list, phase1, classic, fast };
 }
 
-/** Majorities of the zones and of each of their `count` members, and fast quorums by `fast`. */
+/** A zone system with majorities of the zones and of the `count` members of each. `fast` defines the fast quorums. */
 function zonesOf(count: number, fast: Readonly<{ zones: number; members: number }>): object {
   const names = Array.from({ length: count }, (_, index) => index + 1);
   const zones = Object.fromEntries(names.map((zone) => [`z${zone}`, names.map((node) => `z${zone}-${node}`)]));
@@ -163,7 +163,7 @@ function explicit({ phase1, fast }: Readonly<{ phase1: string[][]; fast: string[
   return { kind: 'explicit', nodes, phase1, classic: [nodes], fast };
 }
 
-/** The witness by names. */
+/** The witness with node names. */
 function shown(system: QuorumSystem): Readonly<Record<string, string>> {
   const { kind: _, ...quorums } = examineQuorums(system).witness ?? { kind: null };
   return Object.fromEntries(

@@ -92,7 +92,7 @@ export function meetingOf(
   }
 }
 
-/** The requirement with its answer. */
+/** The requirement with its result. */
 export function examinedRequirement(
   name: ExaminedRequirement['name'],
   phase1Of: QuorumSystem,

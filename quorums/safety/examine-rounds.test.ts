@@ -4,7 +4,7 @@ import { examineRounds } from './examine-rounds.ts';
 
 const names = ['n1', 'n2', 'n3', 'n4'];
 
-/** Round 2 may ignore n1 in phase 1 since round 1 cannot choose without n2; round 3 has to ask for both. */
+/** Round 2 may ignore n1 in phase 1, because round 1 cannot choose without n2. Round 3 needs both. */
 const overlapping = [
   round([['n1']], [['n1', 'n2']]),
   round([['n2']], [['n3', 'n4']]),

@@ -5,7 +5,7 @@ import type { ExaminationLimits, Meeting } from './smallest-meeting.ts';
 
 const searchStepsMax = 1_000_000;
 
-/** Whether there is an intersection matters more than its size, so the search for the size is shorter. */
+/** The existence of an intersection matters more than its size, so the search for the size gets fewer steps. */
 const membersStepsMax = 100_000;
 
 /**

@@ -34,7 +34,7 @@ export function assertMeaningfulSystem(system: QuorumSystem): void {
 }
 
 /**
- * Refuses invalid quorums for rounds: no rounds, an invalid system, or other nodes than in round 1. @throws QuorumSettingError
+ * Refuses invalid quorums for rounds: no rounds, an invalid system, or nodes that differ from round 1. @throws QuorumSettingError
  */
 export function assertMeaningfulRounds(rounds: readonly QuorumSystem[]): void {
   const [first] = rounds;

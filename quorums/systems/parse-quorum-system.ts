@@ -107,7 +107,7 @@ function parseWeighted(reader: JsonReader): QuorumSystem {
   };
 }
 
-/** A list gives n1, n2, ... their weights; an object names the nodes. */
+/** A list holds the weights of n1, n2, ...; an object maps node names to weights. */
 function parseWeights(reader: JsonReader): Readonly<{ nodes: readonly string[]; weights: readonly number[] }> {
   if (Array.isArray(reader.value)) {
     const weights = reader.list((weight) => weight.number());
@@ -141,7 +141,7 @@ function parseExplicit(reader: JsonReader): QuorumSystem {
   };
 }
 
-/** `missing` if the file does not have the field; null if the file says null. */
+/** Returns `missing` if the field is absent, and null if its value is null. */
 function numberOrNull(field: JsonReader, missing: number | null): number | null {
   if (field.value === undefined) return missing;
   return field.value === null ? null : field.number();

@@ -3,7 +3,7 @@ import type { CardinalitySetting } from '../cardinality.ts';
 /**
  * A quorum system as plain data: which sets of nodes are phase-1 quorums, phase-2 quorums of classic rounds and phase-2
  * quorums of fast rounds. `fast: null` (and `fastColumns: null`): no fast rounds. Every superset of a quorum is a quorum.
- * `quorumFamily` makes predicates of it. protocol.md 3.3.
+ * `quorumFamily` converts it to predicates. protocol.md 3.3.
  */
 export type QuorumSystem = CardinalitySystem | WeightedSystem | GridSystem | ExplicitSystem | ZoneSystem;
 
