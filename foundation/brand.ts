@@ -1,4 +1,4 @@
 declare const brand: unique symbol;
 
-/** A `T` that only its maker function may produce, so that two quantities of one type are not confused. */
+/** A `T` that only its constructor function can produce, so that two quantities of the same type cannot be confused. */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };

@@ -1,6 +1,6 @@
 import { unicodeEscape, visibleText } from './visible-text.ts';
 
-/** Half surrogate pairs and characters that XML forbids. */
+/** Unpaired surrogates and characters that XML forbids. */
 const forbidden = /[^\t\n\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
 /** Escapes text for element content and attributes in XML, SVG and HTML. Invisible characters are written as escapes. */

@@ -14,8 +14,8 @@ export function isCheckout(): boolean {
 }
 
 /**
- * The name of a module's file where it is named as a file: for a thread, a child process or a container. TypeScript runs as
- * it is where no bundle was made of it.
+ * The file name with which a thread, a child process or a container runs a module. Without a bundle, the TypeScript
+ * source runs directly.
  *
  * ```ts
  * console.log(fileAsRun('checker/check-worker.ts')); // → checker/check-worker.ts
@@ -25,7 +25,7 @@ export function fileAsRun(source: `${string}.ts`): string {
   return isCompiled ? source.replace(/\.ts$/, '.js') : source;
 }
 
-/** The file that `source`, a path from the project's directory, runs from. It has to be an entry in `scripts/bundle.mjs`. */
+/** The file to run for `source`, a path relative to the project root. `source` must be an entry in `scripts/bundle.mjs`. */
 export function moduleUrl(source: `${string}.ts`): URL {
   return new URL(fileAsRun(source), programRoot);
 }

@@ -32,7 +32,7 @@ export function invariant(
   if (!condition && areInvariantsOn) throw new InvariantViolation(fact, details);
 }
 
-/** Makes a `switch` over a union complete: a new kind does not compile until it is handled. @throws InvariantViolation */
+/** Makes a `switch` over a union exhaustive: a new kind does not compile until it is handled. @throws InvariantViolation */
 export function assertNever(value: never): never {
   throw new InvariantViolation('every kind is handled', { value });
 }

@@ -3,8 +3,8 @@ import { nearestWord } from './nearest-word.ts';
 type ErrorClass = new (message: string) => Error;
 
 /**
- * A value in a JSON file that also knows its place there, for example `the scenario: faults[0].node`. Each method returns
- * the value if it fits. Otherwise it throws an error that names the place, what is expected and what was found.
+ * A JSON value together with its location in the file, for example `the scenario: faults[0].node`. Each method returns
+ * the value if it is valid. Otherwise it throws an error with the location, the expected value and the actual value.
  */
 export class JsonReader {
   readonly value: unknown;
@@ -44,7 +44,7 @@ export class JsonReader {
     return (key) => this.field(key);
   }
 
-  /** One field of an object whose other keys do not matter yet. */
+  /** One field of an object, without validating the other keys. */
   field(key: string): JsonReader {
     const { value } = this;
     if (!isObject(value)) return this.refuse('an object');
@@ -52,7 +52,7 @@ export class JsonReader {
     return this.#inner(Object.hasOwn(value, key) ? value[key] : undefined, path);
   }
 
-  /** The fields of an object whose keys the author of the file chose. */
+  /** The fields of an object with user-defined keys. */
   entries(): readonly (readonly [key: string, field: JsonReader])[] {
     const { value } = this;
     if (!isObject(value)) return this.refuse('an object');

@@ -9,7 +9,7 @@ test('the median is the middle value, or the mean of the two in the middle', () 
 });
 
 test('the interval has the ranks of a binomial distribution', () => {
-  // of 100 throws, 95 % have between 40 and 60 heads
+  // in 100 coin tosses, the number of heads is between 40 and 60 with probability 95 %
   expect(medianInterval(upTo(100))).toEqual({ median: 50.5, low: 41, high: 60 });
   expect(medianInterval(upTo(5))).toEqual({ median: 3, low: 1, high: 5 });
 });

@@ -1,5 +1,5 @@
 /**
- * An operating error: a problem outside of the program, or an impossible request. `code` is stable and for callers.
+ * An operating error: a problem outside of the program, or an impossible request. `code` is stable, so callers can match on it.
  * `message` says what failed, where, and what to do. The cause is chained, not repeated.
  */
 export class OperatingError extends Error {

@@ -24,7 +24,7 @@ export function wholeNumber(option: string, text: string, min: number, max: numb
 }
 
 /**
- * Parses a number from `min` to `max`, for example `2.5`. `unit`, and `word`, which the option takes instead of a number, are only used in
+ * Parses a number from `min` to `max`, for example `2.5`. `unit` and `word` (a keyword that the option also accepts) are only used in
  * the error message.
  * @throws UsageError
  */

@@ -1,4 +1,4 @@
-/** The shortest text that has room for a number, its own size and a space. */
+/** The minimum length of a padded text: it must hold a number, the size and a space. */
 export const paddedBytesMin = 16;
 
 /**
@@ -20,7 +20,7 @@ export function numberOfPadded(value: unknown): unknown {
   const isWhole =
     digits !== '' && Number(size) === value.length && paddedNumber(Number(digits), value.length) === value;
   if (isWhole) return Number(digits);
-  // a client may use what it read in its next operation
+  // a client may reuse a value that it read in its next operation
   return value.startsWith(damage) ? value : `${damage} ${damageIn(value)}`;
 }
 

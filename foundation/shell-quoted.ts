@@ -1,8 +1,8 @@
 import { unicodeEscape, visibleText } from './visible-text.ts';
 
 /**
- * The text as one word of a command line that is pasted into a POSIX shell. Characters that a terminal does not show are
- * written as escapes, which bash and zsh read.
+ * Quotes the text as one word for pasting into a POSIX shell. Invisible characters are
+ * written as escapes, which bash and zsh understand.
  *
  * ```ts
  * console.log(shellQuoted("it's $(here)")); // → 'it'\''s $(here)'
@@ -15,7 +15,7 @@ export function shellQuoted(text: string): string {
   return `$'${visibleText(quoted)}'`;
 }
 
-/** The text as one word of a script that `sh` runs. Unlike bash, it reads no escapes, so line breaks stay as they are. */
+/** Quotes the text as one word for an `sh` script. Unlike bash, `sh` has no such escapes, so line breaks are kept. */
 export function scriptQuoted(text: string): string {
   return `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

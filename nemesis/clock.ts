@@ -26,7 +26,7 @@ type ClockSpec = Readonly<{ kind: string; text: string; variants: readonly strin
 /**
  * The clock mode of the nodes in a run with these faults: the requested one, else the one that the variants need, else
  * `wall`. null: there are no clock faults.
- * @throws FaultPlanError if the variants need different modes, or another one than requested
+ * @throws FaultPlanError if the variants need different modes, or a mode other than the requested one
  */
 export function clockModeFor(specs: readonly ClockSpec[], asked: ClockMode | null): ClockMode | null {
   const ofClocks = specs.filter(({ kind }) => kind === 'clock');
@@ -62,7 +62,7 @@ export function drawClockSkew(variant: ClockVariant, rng: Rng): ClockSkew {
   }
 }
 
-/** The clock fault that applies to each node the change that was drawn for it. */
+/** A clock fault that applies the drawn change to each node. */
 export function clockFault(variant: ClockVariant, skews: Readonly<Record<string, ClockSkew>>): Fault {
   return { kind: 'clock', variant, skews };
 }

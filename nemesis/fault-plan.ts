@@ -137,7 +137,7 @@ function drawLinkFault({ kind, variant, target }: ChoiceOf<'link'>, nodes: reado
   return onLinks(aimedGrudge(side, nodes, victims));
 }
 
-/** The fault of a plan on the leader, once `leader` is known. */
+/** Resolves a plan that targets the leader to a fault, once `leader` is known. */
 export function faultOnLeader(
   plan: Extract<SinglePlan, { on: 'leader' }>,
   nodes: readonly string[],
@@ -168,7 +168,7 @@ export function faultOnLeader(
   }
 }
 
-/** The fault of a plan with overlapping parts, once `leader` is known; null: no part needs the leader. */
+/** Resolves a plan with overlapping parts to a fault. `leader` may be null if no part needs it. */
 export function overlapOnLeader(
   { parts }: Extract<FaultPlan, { on: 'overlap' }>,
   nodes: readonly string[],
@@ -182,7 +182,7 @@ export function overlapOnLeader(
   return { kind: 'overlap', faults };
 }
 
-/** The fault of a plan along quorums, once `leader` is known. null: the quorums do not allow it. */
+/** Resolves a plan along quorums to a fault, once `leader` is known. Returns null if the quorums do not allow it. */
 export function faultOnQuorums(
   { choice, order }: Extract<FaultPlan, { on: 'quorums' }>,
   quorums: NamedQuorums,

@@ -13,7 +13,7 @@ export type WantedLeader = Readonly<{
 
 /**
  * Finds the leader in the status of all nodes. If several nodes claim to lead, the one with the highest round wins,
- * because the others were deposed and do not know it yet. `wanted` adds conditions. null: no such leader within
+ * because the others have been deposed without noticing yet. `wanted` adds conditions. null: no such leader within
  * `timeoutMs`.
  */
 export async function findLeader(

@@ -1,7 +1,7 @@
 import type { NodeTrouble } from '#ports';
 import { type Target, target } from './target.ts';
 
-/** Every kind of trouble that whole nodes can have, with its variants. `disk:short` is last: it is only drawn when it is named. */
+/** Every kind of node-level fault, with its variants. `disk:short` is last, and is drawn only if it is requested by name. */
 export const nodeTroubles: readonly NodeTrouble[] = [
   { kind: 'kill' },
   { kind: 'pause' },
@@ -22,12 +22,12 @@ export const nodeTroubles: readonly NodeTrouble[] = [
 
 export type NodeTroubleKind = NodeTrouble['kind'];
 
-/** The variants of a kind of trouble; empty if it has none. */
+/** The variants of a node-level fault; empty if it has none. */
 export function troubleVariants(kind: NodeTroubleKind): readonly string[] {
   return nodeTroubles.flatMap((trouble) => (trouble.kind === kind && 'variant' in trouble ? [trouble.variant] : []));
 }
 
-/** The troubles of `kind` among `variants`; null: all that a correct node can survive without losing data. */
+/** The faults of `kind` among `variants`. If `variants` is null: all that a correct node can survive without losing data. */
 export function troublesOf(kind: NodeTroubleKind, variants: readonly string[] | null): readonly NodeTrouble[] {
   return nodeTroubles.filter((trouble) => {
     if (trouble.kind !== kind) return false;
@@ -36,7 +36,7 @@ export function troublesOf(kind: NodeTroubleKind, variants: readonly string[] | 
   });
 }
 
-/** The targets that are drawn for a trouble without one. */
+/** The targets to draw from if a fault has no explicit target. */
 export function usualTargets(trouble: NodeTrouble): readonly Target[] {
   switch (trouble.kind) {
     case 'kill':
@@ -53,7 +53,7 @@ export function usualTargets(trouble: NodeTrouble): readonly Target[] {
   }
 }
 
-/** Whether the processes of the nodes end. Then no other trouble of the same nodes can be observed. */
+/** Whether the fault ends the node processes. If so, no other fault on the same nodes can be observed. */
 export function endsNodes(kind: string): boolean {
   return ['kill', 'power', 'restart', 'disk', 'own'].includes(kind);
 }

@@ -172,7 +172,7 @@ class Performer {
     return staged;
   }
 
-  /** The effect of the earlier stages shows only when a new leader, which does not know the decisions, takes over. */
+  /** The effect of the earlier stages shows only when a new leader takes over without knowing the decisions. */
   async #waitForSuccessor(fault: WindowFault): Promise<void> {
     const among = fault.kind === 'quorum' ? fault.stages.at(-1)?.untilLedBy : undefined;
     if (among !== undefined) await findLeader(this.#cluster, successorTimeoutMs, this.#signal, { among });
@@ -202,7 +202,7 @@ class Performer {
     if (healed) this.#record(fault.kind, { phase: 'heal', window, fault });
   }
 
-  /** Runs also after an abort. The injector has its own deadlines. */
+  /** Also runs after an abort. The injector has its own deadlines. */
   async #healAndAudit(): Promise<void> {
     const unaborted = new AbortController().signal;
     try {

@@ -59,7 +59,7 @@ test('in a grid it matters which nodes live, not how many', () => {
   const six = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
   const grid = quorumFamily({ kind: 'grid', rows: 2, columns: 3, fastColumns: 2 });
   const predictKill = (...killed: readonly string[]) => predictProgress([{ kind: 'kill', nodes: killed }], six, grid);
-  expect(predictKill('n5', 'n6')).toBe('must'); // a row and a column live
+  expect(predictKill('n5', 'n6')).toBe('must'); // a row and a column are alive
   expect(predictKill('n1', 'n5')).toBe('may'); // a column, but no row for a new leader
   expect(predictKill('n4', 'n5', 'n6')).toBe('cannot'); // a row, but no column
   expect(predictProgress([split(['n1', 'n2', 'n3', 'n4'], ['n5', 'n6'])], six, grid)).toBe('must');

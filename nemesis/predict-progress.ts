@@ -69,7 +69,7 @@ function viewUnder(faults: readonly Fault[], nodes: readonly string[]): View {
   };
 }
 
-/** The nodes that do nothing as long as the fault is in force. */
+/** The nodes that are inactive while the fault is in force. */
 function nodesDown(fault: Fault): readonly string[] {
   switch (fault.kind) {
     case 'kill':

@@ -7,7 +7,7 @@ export type NamedVerdict = Readonly<{
   verdict: Verdict & Readonly<{ explanations?: readonly Explanation[] }>;
 }>;
 
-/** A rule of a system that applied to a run, with its sentence. */
+/** A system rule that applied to a run, with its description. */
 export type AuditFinding = Readonly<{ row: string; verdict: VerdictKind; sentence: string }>;
 
 /** The harness's record of a run. `digests`: the state digests of the nodes at the end; null: not requested. */
@@ -47,7 +47,7 @@ export type SystemDrawing = Readonly<{ heading: string; svg: string | null; note
 export type SystemAudit = Readonly<{
   /** The system and its setting in a few words, for example `fast-flexible, N=5 L=3 R=3 F=4`. */
   title: string;
-  /** The sets of nodes that are enough to make progress, and the same in words. */
+  /** The sets of nodes that are enough to make progress, with a text description. */
   quorums: QuorumFamily;
   quorumText: string;
   /** Verdicts on the system's internal guarantees, in addition to the checks of the client history. */

@@ -2,7 +2,7 @@
 export type Attempt = Readonly<{
   client: string;
   sequence: number;
-  /** Every lower sequence of this client has ended. */
+  /** All operations of this client with a lower sequence number have ended. */
   acknowledged: number;
   f: string;
   /** Absent for transactions, whose value names the keys. */

@@ -13,7 +13,7 @@ export type NodeControl = Readonly<{
   hasFirstImage: (node: ClusterNode) => Promise<boolean>;
   /** Ends all processes of a node. */
   kill: (node: ClusterNode) => Promise<void>;
-  /** Starts a node: with its old data, or as a `replacement`, which its command has to start without any. */
+  /** Starts a node with its old data or, as a `replacement`, without data (the node's command must ensure that). */
   start: (node: ClusterNode, as?: 'restart' | 'replacement') => Promise<void>;
 }>;
 

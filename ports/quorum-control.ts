@@ -8,7 +8,7 @@ export type KnownQuorums = Readonly<{
   number: number;
   /** False while the latest change is not complete. */
   isSettled: boolean;
-  /** The number of the quorums of the highest round in which this node takes part. */
+  /** The number of the quorum setting used by the highest round that this node has joined. */
   numberInUse: number;
   leads: boolean;
   /** How many decisions the node has made as a leader since its start. */

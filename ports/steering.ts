@@ -1,6 +1,6 @@
 import type { QuorumSystem } from '#quorums';
 
-/** A message between two nodes that is held. Its other fields depend on its kind. */
+/** A held message between two nodes. Its other fields depend on its kind. */
 export type HeldMessage = Readonly<{
   from: string;
   to: string;
@@ -37,7 +37,7 @@ export type PeerPart =
   | Readonly<{ kind: 'message'; message: HeldMessage['message'] }>
   | Readonly<{ kind: 'frame'; bytes: Buffer }>;
 
-/** The messages that wait for their release. */
+/** The held messages. */
 export type HeldMessages = Pick<Steering, 'held' | 'release' | 'repeat' | 'passAll'> & Readonly<{ open(): void }>;
 
 /** The functions that a system must provide to support playing a message schedule. */

@@ -7,7 +7,7 @@ import type { SteeringSupport } from './steering.ts';
 
 export type Address = Readonly<{ host: string; port: number }>;
 
-/** The paths of Node and of this project's sources, as a node sees them. */
+/** The paths of the Node binary and of this project's sources, as seen from a node. */
 export type Installation = Readonly<{ node: string; sources: string }>;
 
 /** The parameters for one start of a node. Port 0: the node chooses a port and prints it. */
@@ -53,7 +53,7 @@ export type NodeAddress = Readonly<{
 }>;
 
 /**
- * A system under test. It knows the command of each node and how to speak to it; the environment decides where and when the node
+ * A system under test. It defines each node's command and client protocol; the environment decides where and when the node
  * runs.
  */
 export interface System {
@@ -137,8 +137,8 @@ export interface ContainerSetup {
   /** The shell script that runs the node; null: use the image's default command. */
   script(node: ClusterNode, occasion: StartOccasion): string | null;
   /**
-   * A shell script that prints how far the data of a stopped node got, as a number. After all nodes have died, the node with the greatest
-   * one starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
+   * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
+   * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
    */
   progressScript(node: ClusterNode): string | null;
   /** Called once, when all nodes are ready for the first time. */

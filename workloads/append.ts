@@ -7,7 +7,7 @@ import { untilOk } from './generator/until-ok.ts';
 export type AppendOptions = Readonly<{
   /** Number of lists in use at the same time. */
   keysInUse: number;
-  /** Number of appends after which a new list replaces a list. Limits the size of a response. */
+  /** Number of appends after which a list is replaced by a new one. Limits the size of a response. */
   appendsPerKey: number;
   /** Maximum number of micro-operations in a transaction. */
   microsMax: number;

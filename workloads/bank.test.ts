@@ -21,6 +21,6 @@ test('half of the ops read all accounts, and the others move money between two o
     net.set(from, (net.get(from) ?? 0) - amount);
     net.set(to, (net.get(to) ?? 0) + amount);
   }
-  // no account only pays, else most transfers would be refused
+  // every account also receives money; otherwise most transfers would be refused
   expect(Math.max(...[...net.values()].map(Math.abs))).toBeLessThan(150);
 });

@@ -4,7 +4,7 @@ import type { PlannedOp } from '#ports';
 import { fencedLockOps } from './fenced-lock.ts';
 import { drive } from './generator/drive.ts';
 
-/** Drives the ops against a lock; returns them with the token of each acquisition. */
+/** Runs the ops against a lock, and returns them with the token of each acquisition. */
 function driven(ops: number): readonly Readonly<{ op: PlannedOp; token: number | null }>[] {
   const done: { op: PlannedOp; token: number | null }[] = [];
   let holder: number | null = null;

@@ -9,7 +9,7 @@ export function lockOps(): Generator {
 }
 
 type State = Readonly<{
-  /** The processes that have the lock, or think so, and the time at which each releases it. */
+  /** The processes that hold the lock or may hold it, and the time at which each releases it. */
   heldUntilNs: ReadonlyMap<number, number>;
   opsIssued: number;
 }>;
@@ -27,7 +27,7 @@ function lockOpsWith(state: State): Generator {
       const heldUntilNs = new Map(state.heldUntilNs);
       const heldMs = rng.fork(`hold ${state.opsIssued}`).int(holdMs.min, holdMs.max);
       if (f === 'acquire' && type === 'ok') heldUntilNs.set(process, nowNs + heldMs * 1e6);
-      // After a failed release the client tries again. After an unknown one another process replaces it.
+      // After a failed release, the client retries. After a release with an unknown outcome, another process replaces the client.
       else if (f === 'release' && type !== 'fail') heldUntilNs.delete(process);
       return lockOpsWith({ ...state, heldUntilNs });
     },

@@ -5,7 +5,7 @@ import { onObjects } from './generator/on-objects.ts';
 import { untilOk } from './generator/until-ok.ts';
 
 const finalAttemptsMax = 1000;
-/** More go in than come out, so that the queue is never empty for long. */
+/** Enqueues outnumber dequeues, so that the queue is never empty for long. */
 const enqueuedShare = 0.6;
 
 /** Jepsen's queue: every `enqueue` has a unique element, and `dequeue` takes some out. The generator never ends. */
@@ -20,12 +20,12 @@ export function keyedQueueOps(): Generator {
   );
 }
 
-/** Takes out everything that is left, through every node. The caller limits the time. */
+/** Dequeues all remaining elements through every node. The caller limits the time. */
 export function queueFinalDrains(nodes: readonly string[]): Generator {
   return untilOk(finalAttemptsMax, onNodes(nodes, [{ f: 'drain', value: null, final: true }]));
 }
 
-/** Takes elements out of every queue through every node, until the node says that the queue is empty. The caller limits the time. */
+/** Drains every queue through every node, until the node reports that the queue is empty. The caller limits the time. */
 export function keyedQueueFinalDequeues(keys: readonly string[], nodes: readonly string[]): Generator {
   const dequeues = keys.map((key): Intent => ({ f: 'dequeue', key, value: null, final: true }));
   return untilOk(finalAttemptsMax, onNodes(nodes, dequeues), ({ value }) => value === null);

@@ -8,13 +8,13 @@ import { untilOk } from './generator/until-ok.ts';
 export type RegisterOptions = Readonly<{
   /** Number of registers in use at the same time. */
   keysInUse: number;
-  /** Number of ops after which a new register replaces a register. Limits the search space of the checker. */
+  /** Number of ops after which a register is replaced by a new one. Limits the checker's search space. */
   opsPerKey: number;
   /** `unique`: no value is written twice to a key, so each read identifies its write. `repeated`: values 0 to 4. */
   values: 'unique' | 'repeated';
   /** `skewed`: the first register gets half of the ops, the next half of the rest, and so on (default: all get the same share). */
   keys?: 'skewed';
-  /** Whether clients compare and set (default: true). Writes take the place of cas. */
+  /** Whether clients use compare-and-set (default: true). If not, writes replace the cas operations. */
   hasCas?: boolean;
 }>;
 
@@ -105,7 +105,7 @@ function afterOp(state: State, index: number, register: Register): State {
   };
 }
 
-/** The value that `event` shows in its register. undefined: it shows none. */
+/** The register's value after `event`; undefined if the event does not reveal it. */
 function valueSeen(event: Op): unknown {
   if (event.type !== 'ok') return undefined;
   if (event.f === 'cas') return Array.isArray(event.value) ? event.value[1] : undefined;

@@ -44,7 +44,7 @@ export function quorumChangeDeck(
 const disturbanceKinds: readonly BasicFault['kind'][] = ['partition', 'kill', 'pause'];
 
 /**
- * The safe sizes for the same nodes, without those of `system`. They have fast rounds if `system` has them, and if possible a crash stops
+ * All other safe quorum sizes for the same nodes. They have fast rounds if `system` does. If possible, a single crash stops
  * no path.
  */
 export function otherQuorums(system: QuorumSystem): readonly CardinalitySystem[] {

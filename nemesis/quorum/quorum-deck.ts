@@ -8,7 +8,7 @@ import { crashChoices, type QuorumChoice, type QuorumVariant, quorumVariants } f
 
 /**
  * Deals faults along quorums. Every second one is tight, because tight faults test the quorum setting itself. The kinds
- * of crashes take turns. null: these quorums allow none of `variants` (null: all variants).
+ * of crashes alternate. null: these quorums allow none of `variants` (null: all variants).
  */
 export function quorumDeck(
   variants: readonly QuorumVariant[] | null,

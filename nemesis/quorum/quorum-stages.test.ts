@@ -148,7 +148,7 @@ test('without fast rounds there are no faults along fast quorums, and no stage t
 });
 
 test('a node whose weight every quorum needs is never left out', () => {
-  const weights = [3, 1, 1, 1]; // of 6: L=4 R=3 F=4, so a quorum holds n1 or, classic, all others
+  const weights = [3, 1, 1, 1]; // total weight 6: L=4 R=3 F=4, so a quorum contains n1, or is the classic quorum of all other nodes
   const weightOf = (set: number): number => weights.reduce((sum, weight, bit) => sum + ((set >> bit) & 1) * weight, 0);
   const quorums = new NamedQuorums(['n1', 'n2', 'n3', 'n4'], {
     nodes: 4,

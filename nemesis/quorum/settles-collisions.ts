@@ -5,7 +5,7 @@ const examinedMax = 14;
 
 /**
  * Whether the reports of `reporters` are enough to recover every collision of a fast round: any two fast quorums have a common
- * member among them. That is so for each phase-1 quorum. protocol.md 3.2.
+ * member among them. This holds for every phase-1 quorum. protocol.md 3.2.
  */
 export function settlesCollisions(reporters: NodeSet, quorums: QuorumFamily): boolean {
   if (quorums.isPhase1(reporters)) return true;

@@ -30,7 +30,7 @@ export function tightStages(
 }
 
 /**
- * Long enough for messages sent earlier to the other nodes, and too short for the leader to open a fast round again.
+ * Long enough for earlier messages to reach the other nodes, and too short for the leader to open a fast round again.
  */
 const exactQuorumMs = 100;
 /** Shorter than any election timeout: a node that is paused for this time resumes as a follower. */
@@ -39,14 +39,14 @@ const untilClassicMs = 2_000;
 /** Long enough to finish earlier requests of its clients. */
 const clientlessMs = 20;
 /**
- * Shorter than an election timeout, so no node misses the leader yet. After that time most clients are waiting and send
+ * Shorter than an election timeout, so no node suspects the leader yet. After that time most clients are waiting and send
  * no new requests.
  */
 const muteMs = 220;
 
 /**
  * One voter, which is also in the next phase-1 quorum, is paused. The others vote, and nothing is decided. It resumes
- * when no node receives the leader any more, and votes for all waiting requests. So the leader alone learns the
+ * when no node receives the leader's messages any more, and votes for all waiting requests. So the leader alone learns the
  * decisions. With few voters the leader could not end a fast round. So fast decisions are prevented first, until the
  * leader gives up fast rounds.
  */
@@ -65,7 +65,7 @@ function tightClassic(quorums: NamedQuorums, leader: string, sets: TightSets): r
 
 /**
  * In a fast round voters do not need the leader. Until they time out, decisions accumulate that only the leader knows.
- * Meanwhile no client reaches the leader, because requests that only it receives would bring its votes out of order.
+ * Meanwhile no client reaches the leader, because requests that only it receives would put its votes out of order.
  */
 function tightFast({ nodes }: NamedQuorums, leader: string, sets: TightSets): readonly FaultStage[] {
   const outside = cutOff(nodes, sets.voters);

@@ -1,6 +1,6 @@
 import type { Generator } from '#ports';
 
-/** As many as a node has with the default number of clients. */
+/** The number of clients per node with the default settings. */
 const waitingMax = 2;
 
 /**

@@ -1,6 +1,6 @@
 import type { Intent } from './each.ts';
 
-/** Each intent once for every node, grouped by intent. */
+/** Repeats each intent on every node, grouped by intent. */
 export function onNodes(nodes: readonly string[], intents: readonly Intent[]): readonly Intent[] {
   return intents.flatMap((intent) => nodes.map((node) => ({ ...intent, node })));
 }

@@ -7,7 +7,7 @@ export type ObjectOptions = Readonly<{
   type: string;
   /** Number of objects in use at the same time. The first gets half of the ops, the next half of the rest, and so on. */
   inUse: number;
-  /** Number of ops after which a new object replaces an object. Limits the size of its state and the search of the checker. */
+  /** Number of ops after which an object is replaced by a new one. Limits its state size and the checker's search space. */
   opsEach: number;
 }>;
 
