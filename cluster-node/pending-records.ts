@@ -23,12 +23,14 @@ export class PendingRecords {
 
   /** Returns the bytes to write after a batch, or null if there are none. Notes alone cause a sync only if there are many. */
   takeFor(effects: readonly Effect[]): Buffer | null {
-    const records: JournalRecord[] = [];
+    let records: JournalRecord[] | null = null;
     for (const effect of effects) {
-      if (effect.kind === 'persist') records.push(effect.record);
-      else if (effect.kind === 'note') this.#notes.push(effect.record);
+      const { kind } = effect;
+      if (kind === 'note') this.#notes.push(effect.record);
+      else if (kind === 'persist' && records === null) records = [effect.record];
+      else if (kind === 'persist') records?.push(effect.record);
     }
-    return records.length === 0 && this.#notes.length <= notesMax ? null : this.#take(records);
+    return records === null && this.#notes.length <= notesMax ? null : this.#take(records ?? []);
   }
 
   /** Returns the remaining notes before the node stops, or null if there are none. */

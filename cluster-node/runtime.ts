@@ -158,7 +158,9 @@ export class Runtime {
     for (let at = start; at < end && !this.#hasHalted; at += 1) {
       const effect = effects[at];
       if (effect === undefined) continue;
-      if (effect.kind !== 'send' || effect.to === this.#self) {
+      const { kind } = effect;
+      if (kind === 'persist' || kind === 'note') continue;
+      if (kind !== 'send' || effect.to === this.#self) {
         this.#performOne(effect);
         continue;
       }
@@ -192,11 +194,8 @@ export class Runtime {
     else this.#inbox.push(event);
   }
 
-  #performOne(effect: Effect): void {
+  #performOne(effect: Exclude<Effect, { kind: 'persist' | 'note' }>): void {
     switch (effect.kind) {
-      case 'persist':
-      case 'note':
-        return;
       case 'send':
         return this.#enqueue({ kind: 'message', from: this.#self, message: effect.message });
       case 'answer':

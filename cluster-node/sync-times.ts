@@ -49,7 +49,8 @@ export class SyncTimes {
 /** The `count` highest samples in descending order. It does not sort the others. */
 function slowestOf(samples: Float64Array, count: number): Float64Array {
   const highest = new Float64Array(count).fill(Number.NEGATIVE_INFINITY);
-  for (const sample of samples) {
+  for (let at = 0; at < samples.length; at += 1) {
+    const sample = samples[at] ?? 0;
     if (sample <= (highest[count - 1] ?? 0)) continue;
     let place = count - 1;
     for (; place > 0 && (highest[place - 1] ?? 0) < sample; place -= 1) highest[place] = highest[place - 1] ?? 0;

@@ -8,6 +8,7 @@ import type { Rounds } from './rounds.ts';
  * outstanding votes of the nodes in `awaited`. protocol.md 4.4.
  */
 export function isCollision(tallies: readonly Tally[], round: Round, awaited: NodeSet, rounds: Rounds): boolean {
+  if (tallies.length < 2) return false;
   const votes = tallies.filter((tally) => tally.round === round);
   const heard = votes.reduce<NodeSet>((set, { voters }) => set | voters, 0);
   const unheard = awaited & ~heard;

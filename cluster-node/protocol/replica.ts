@@ -102,9 +102,10 @@ export class Replica {
     const notedThrough = learner.chosenThrough;
     this.#handle(event, step);
     for (const effect of step.effects) {
-      if (effect.kind === 'alarm') this.#alarms.push(effect.message);
+      const { kind } = effect;
+      if (kind === 'alarm') this.#alarms.push(effect.message);
       // earlier notes are written with this record at the latest, and everything sent from now on waits for it
-      else if (effect.kind === 'persist') settled.onRecorded(this.#self, notedThrough);
+      else if (kind === 'persist') settled.onRecorded(this.#self, notedThrough);
     }
     return step.effects;
   }

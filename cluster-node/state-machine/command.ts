@@ -38,18 +38,20 @@ function operandsOf(operation: KeyValueOperation): readonly unknown[] {
 const decodedMax = 2_048;
 const decoded = new Map<Value, Command | null>();
 /** The latest result, because most commands are decoded several times in a row. */
-let last: Readonly<{ value: Value; command: Command | null }> | null = null;
+let lastValue: Value | null = null;
+let lastCommand: Command | null = null;
 
 /** Decodes a value; null: it is the no-op, or not a command of this state machine. */
 export function decodeCommand(value: Value): Command | null {
-  if (last?.value === value) return last.command;
+  if (value === lastValue) return lastCommand;
   let command = decoded.get(value);
   if (command === undefined) {
     command = commandIn(value);
     if (decoded.size >= decodedMax) decoded.clear();
     decoded.set(value, command);
   }
-  last = { value, command };
+  lastValue = value;
+  lastCommand = command;
   return command;
 }
 

@@ -18,6 +18,18 @@ export function textHash(text: string): number {
   return hash;
 }
 
+let lastValue = '';
+let lastValueHash = textHash(lastValue);
+
+/** `textHash` for commands. Messages and nodes hash the same command many times in a row, so the last result is cached. */
+export function valueHash(value: string): number {
+  if (value !== lastValue) {
+    lastValue = value;
+    lastValueHash = textHash(value);
+  }
+  return lastValueHash;
+}
+
 /** The seed of an independent stream, identified by names: `streamSeed(7, 'link', 'n1', 'n2')`. */
 export function streamSeed(seed: number, ...names: readonly string[]): number {
   let hash = mixed(mixed(0, seed | 0), Math.floor(seed / 2 ** 32));

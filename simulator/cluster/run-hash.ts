@@ -1,4 +1,4 @@
-import { mixed, textHash } from './chance.ts';
+import { mixed, textHash, valueHash } from './chance.ts';
 import type { SimEvent } from './sim-event.ts';
 
 /** The codes of the counted kinds of events. */
@@ -30,15 +30,19 @@ export class RunHash {
   /** Other kinds of events follow from those that are counted here. */
   observe(event: SimEvent, nowMs: number): void {
     const { kind } = event;
-    if (kind === 'delivered') this.#add(nowMs, counted.delivered, event.to, mixed(event.hash, event.from));
+    if (kind === 'delivered') this.onDelivered(event, nowMs);
     else if (kind === 'timer') this.#add(nowMs, counted.timer, event.node, textHash(event.timer));
     else if (kind === 'durable') this.#add(nowMs, counted.durable, event.node, event.checksum);
     else if (kind === 'failed-sync') this.#add(nowMs, counted.failedSync, event.node, event.checksum);
-    else if (kind === 'asked') this.#add(nowMs, counted.client, event.node, textHash(event.value));
+    else if (kind === 'asked') this.#add(nowMs, counted.client, event.node, valueHash(event.value));
     else if (kind === 'answered') {
-      const content = mixed(textHash(event.value), textHash(JSON.stringify(event.outcome)));
+      const content = mixed(valueHash(event.value), textHash(JSON.stringify(event.outcome)));
       this.#add(nowMs, counted.client, event.node, content);
     }
+  }
+
+  onDelivered({ from, to, hash }: Extract<SimEvent, { kind: 'delivered' }>, nowMs: number): void {
+    this.#add(nowMs, counted.delivered, to, mixed(hash, from));
   }
 
   /** `content`: a hash of the rest of the event. */

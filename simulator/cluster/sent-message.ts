@@ -1,6 +1,6 @@
 import { encodeFrame, FrameReader, type Message, parseMessage, peerFrameBytesMax } from '#cluster-node';
 import { invariant } from '#foundation';
-import { mixed, textHash } from './chance.ts';
+import { mixed, textHash, valueHash } from './chance.ts';
 
 /** The kind of a message: a number from 0, for tables, and a hash of its name. */
 export type SentKind = Readonly<{ place: number; hash: number }>;
@@ -88,8 +88,8 @@ function isSameVote(a: Phase2b, b: Phase2b): boolean {
 function hashOf(message: Message, { hash }: SentKind): number {
   const { kind } = message;
   if (kind === 'phase2a' || kind === 'phase2b')
-    return mixed(mixed(mixed(hash, message.round), message.instance), textHash(message.value));
-  if (kind === 'propose') return mixed(mixed(hash, message.next), textHash(message.value));
+    return mixed(mixed(mixed(hash, message.round), message.instance), valueHash(message.value));
+  if (kind === 'propose') return mixed(mixed(hash, message.next), valueHash(message.value));
   if (kind === 'heartbeat-ack') {
     const all = mixed(mixed(hash, message.round), message.chosenThrough);
     return message.recorded === undefined ? all : mixed(all, message.recorded);
@@ -100,6 +100,6 @@ function hashOf(message: Message, { hash }: SentKind): number {
 
 function hashOfChosen({ entries, next, vouched }: Extract<Message, { kind: 'chosen' }>, hash: number): number {
   let all = mixed(mixed(hash, next), vouched === true ? 1 : 0);
-  for (const [instance, value] of entries) all = mixed(mixed(all, instance), textHash(value));
+  for (const [instance, value] of entries) all = mixed(mixed(all, instance), valueHash(value));
   return all;
 }

@@ -1,5 +1,5 @@
 import { type CommandOutcome, noOp } from '#cluster-node';
-import { mixed, textHash } from '../chance.ts';
+import { mixed, textHash, valueHash } from '../chance.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
@@ -63,7 +63,7 @@ export class DivergenceOracle {
     // the state machine sees neither no-ops nor changes of the quorums
     const isExecuted = value !== noOp && !value.startsWith('{');
     const outcome = isExecuted ? (executed.outcomes.shift() ?? 0) : 0;
-    const state = mixed(mixed(executed.state, textHash(value)), outcome);
+    const state = mixed(mixed(executed.state, valueHash(value)), outcome);
     executed.applied = instance;
     executed.state = state;
     if (instance > this.#highest) return this.#add(instance, state);

@@ -78,31 +78,31 @@ export class Oracles {
 
   /** @throws OracleViolation unless `onViolation` handles it */
   observe(event: SimEvent): void {
-    if (event.kind === 'durable') {
+    const { kind } = event;
+    if (kind === 'durable') {
       for (const record of event.records) this.#judgeRecord(event.node, record);
       return;
     }
     try {
-      this.#judge(event);
+      if (kind === 'stepped') this.#judgeStep(event);
+      else if (kind === 'sent') this.#judgeSent(event.from, event.message);
+      else if (kind === 'trace') this.#judgeTrace(event.node, event.trace);
+      else if (kind === 'executed') this.divergence.onExecuted(event.node, event.outcome);
+      else if (kind === 'answered') this.#judgeAnswer(event);
+      else if (kind === 'started') this.#onRestart(event.node);
     } catch (error) {
       this.#object(error);
     }
   }
 
-  #judge(event: SimEvent): void {
-    const { kind } = event;
-    if (kind === 'stepped') this.#judgeStep(event);
-    else if (kind === 'sent') this.#judgeSent(event.from, event.message);
-    else if (kind === 'trace') this.#judgeTrace(event.node, event.trace);
-    else if (kind === 'executed') this.divergence.onExecuted(event.node, event.outcome);
-    else if (kind === 'answered') {
-      const { node, value, outcome } = event;
-      judgeAnswer({ node: this.#name(node), value, outcome }, this.#reads, this.agreement);
-    } else if (kind === 'started') {
-      this.picking.onRestart(event.node);
-      this.sharedVotes.onRestart(event.node);
-      this.divergence.onRestart(event.node);
-    }
+  #judgeAnswer({ node, value, outcome }: Extract<SimEvent, { kind: 'answered' }>): void {
+    judgeAnswer({ node: this.#name(node), value, outcome }, this.#reads, this.agreement);
+  }
+
+  #onRestart(node: number): void {
+    this.picking.onRestart(node);
+    this.sharedVotes.onRestart(node);
+    this.divergence.onRestart(node);
   }
 
   #judgeSent(node: number, message: Message): void {
