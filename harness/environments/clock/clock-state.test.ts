@@ -97,6 +97,12 @@ describe('a rate', () => {
     expect(state(rate, ...run(1.06, 4000, 15))).toBe('skewed');
   });
 
+  test('is proved for a fast clock although one response was very slow', () => {
+    // The node read its clock 200 ms before the middle of this request, in which time it advances by 212 ms.
+    const slow = reading(1300, 40, { boundMs: 201, monotonicMs: 700 + 1300 * 0.06 - 212 });
+    expect(state(rate, ...run(1.06, 1000), slow)).toBe('skewed');
+  });
+
   test('is not proved at once', () => {
     expect(state(rate, ...run(1.06, 300, 0))).toBe('undecided');
     expect(measuredRate(before, run(1.06, 300))).toBeNull();

@@ -32,7 +32,7 @@ export function measuredRate(before: ClockReading, readings: readonly ClockReadi
 /** An interval of possible values; empty when `from` is greater than `to`. */
 type Range = Readonly<{ from: number; to: number }>;
 
-type Movement = Readonly<{ atMs: number; wall: Range; monotonic: Range }>;
+type Movement = Readonly<{ atMs: number; boundMs: number; wall: Range; monotonicMs: number }>;
 
 /** Over a shorter time, even a small error hides the rate. */
 const rateTimeMinMs = 400;
@@ -41,11 +41,12 @@ const quietChanges = 3;
 
 function movement(before: ClockReading, reading: ClockReading): Movement {
   const boundMs = before.boundMs + reading.boundMs;
-  const around = (value: number): Range => ({ from: value - boundMs, to: value + boundMs });
+  const wallMs = reading.wallMs - before.wallMs;
   return {
     atMs: reading.atNs / 1e6,
-    wall: around(reading.wallMs - before.wallMs),
-    monotonic: around(reading.monotonicMs - before.monotonicMs),
+    boundMs,
+    wall: { from: wallMs - boundMs, to: wallMs + boundMs },
+    monotonicMs: reading.monotonicMs - before.monotonicMs,
   };
 }
 
@@ -72,10 +73,12 @@ function rateBetween(moved: readonly Movement[]): Range {
   return overlap(
     pairs
       .filter(({ timeMs }) => timeMs >= rateTimeMinMs)
-      .map(({ earlier, later, timeMs }) => ({
-        from: 1 + (later.monotonic.from - earlier.monotonic.to) / timeMs,
-        to: 1 + (later.monotonic.to - earlier.monotonic.from) / timeMs,
-      })),
+      .map(({ earlier, later, timeMs }) => {
+        // The node's elapsed time is exact. The true time between its two readings is uncertain.
+        const elapsedMs = timeMs + later.monotonicMs - earlier.monotonicMs;
+        const boundMs = earlier.boundMs + later.boundMs;
+        return { from: elapsedMs / (timeMs + boundMs), to: elapsedMs / Math.max(0, timeMs - boundMs) };
+      }),
   );
 }
 
