@@ -27,8 +27,7 @@ export class PendingRecords {
     for (const effect of effects) {
       const { kind } = effect;
       if (kind === 'note') this.#notes.push(effect.record);
-      else if (kind === 'persist' && records === null) records = [effect.record];
-      else if (kind === 'persist') records?.push(effect.record);
+      else if (kind === 'persist') (records ??= []).push(effect.record);
     }
     return records === null && this.#notes.length <= notesMax ? null : this.#take(records ?? []);
   }
