@@ -5,6 +5,7 @@ import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { inputsDirectory } from '../input-codec.ts';
 import { encodeJournalFrame } from '../journal-codec.ts';
 import { configurationOf, type NodeOptions } from '../node-options.ts';
+import type { PeerBundle } from '../ports.ts';
 import { Replica } from '../protocol/replica.ts';
 import { type Round, roundKind, roundNumber, roundOwner, roundStep, settingOf } from '../protocol/round.ts';
 import type { Value } from '../protocol/value.ts';
@@ -122,13 +123,9 @@ export class NodeProcess {
 
   async #open(self: number): Promise<void> {
     const { names, id, listen } = this.#options;
-    const peers = peerServer(id, names, this.#traffic, (bundle) => {
-      const { from, messages } = bundle;
-      // a full inbox drops messages, as a network may
-      if (this.#runtime.inboxLength < inboxMax) this.#inputs?.arrived(bundle);
-      for (const message of messages) {
-        if (this.#runtime.inboxLength < inboxMax) this.#runtime.deliver({ kind: 'message', from, message });
-      }
+    const peers = peerServer(id, names, this.#traffic, {
+      connected: (from) => this.#links.get(from)?.onPeerSeen(),
+      receive: (bundle) => this.#receive(bundle),
     });
     const admin = adminServer({
       health: () => ({ node: id, incarnation: this.#incarnation }),
@@ -162,6 +159,15 @@ export class NodeProcess {
     const { quorums, settings } = this.#options;
     this.#logger.info('started', { applied: this.#replica.status.applied, quorums, settings });
     this.#runtime.deliver({ kind: 'start' });
+  }
+
+  /** A full inbox drops messages, as a network may. */
+  #receive(bundle: PeerBundle): void {
+    const { from, messages } = bundle;
+    if (this.#runtime.inboxLength < inboxMax) this.#inputs?.arrived(bundle);
+    for (const message of messages) {
+      if (this.#runtime.inboxLength < inboxMax) this.#runtime.deliver({ kind: 'message', from, message });
+    }
   }
 
   /** Passes a request for a round to the replica. Returns the reason if it is refused, else null. */

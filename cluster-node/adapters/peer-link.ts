@@ -8,7 +8,9 @@ import type { PeerTraffic } from './peer-traffic.ts';
 
 const pingEveryMs = 250;
 const silenceMaxMs = 1_500;
-const redialAfterMs = 50;
+const reviewEveryMs = 50;
+/** The time between two dials doubles from `reviewEveryMs` up to this limit while the peer does not answer. */
+const redialMaxMs = 400;
 const queuedBytesMax = peerFrameBytesMax;
 
 /**
@@ -25,6 +27,7 @@ export class PeerLink {
   #isOpen = false;
   #heardAtMs = 0;
   #dialAtMs = 0;
+  #redialMs = reviewEveryMs;
   #pingedAtMs = 0;
   #hasStopped = false;
 
@@ -38,13 +41,19 @@ export class PeerLink {
     this.#hello = hello;
     this.#traffic = traffic;
     this.#logger = logger;
-    this.#timer = setInterval(() => this.#review(), redialAfterMs);
+    this.#timer = setInterval(() => this.#review(), reviewEveryMs);
     this.#dial();
   }
 
   send(messages: readonly Message[]): void {
     if (!this.#isWritable) return;
     for (const frame of peerFrames(messages)) this.#write(frame);
+  }
+
+  /** The peer has connected to this node, so it is up: the next dial does not wait. */
+  onPeerSeen(): void {
+    this.#resetBackoff();
+    if (this.#socket === null && !this.#hasStopped) this.#dial();
   }
 
   stop(): void {
@@ -69,12 +78,18 @@ export class PeerLink {
     const reader = new FrameReader(64);
     this.#socket = socket;
     this.#heardAtMs = performance.now();
+    this.#dialAtMs = this.#heardAtMs + this.#redialMs;
+    this.#redialMs = Math.min(2 * this.#redialMs, redialMaxMs);
+    // a proxy accepts connections also for a peer that is down
+    let hasAnswered = false;
     socket.on('connect', () => {
       this.#isOpen = true;
       this.#write({ json: JSON.stringify(this.#hello), messages: 0 });
     });
     socket.on('data', (chunk: Buffer) => {
+      hasAnswered = true;
       this.#heardAtMs = performance.now();
+      this.#resetBackoff();
       try {
         reader.push(chunk);
       } catch {
@@ -84,11 +99,15 @@ export class PeerLink {
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
       if (this.#socket !== socket) return;
-      if (this.#isOpen) this.#logger.info('lost a peer', { peer: this.#hello.to });
+      if (hasAnswered) this.#logger.info('lost a peer', { peer: this.#hello.to });
       this.#socket = null;
       this.#isOpen = false;
-      this.#dialAtMs = performance.now() + redialAfterMs;
     });
+  }
+
+  #resetBackoff(): void {
+    this.#redialMs = reviewEveryMs;
+    this.#dialAtMs = 0;
   }
 
   #review(): void {

@@ -8,12 +8,15 @@ import type { PeerTraffic } from './peer-traffic.ts';
 
 const connectionsMax = 1_024;
 
+/** `connected`: the peer with this index has introduced itself. */
+type PeerEvents = Readonly<{ connected: (from: number) => void; receive: (bundle: PeerBundle) => void }>;
+
 /** The port for peers. Only the newest connection of each peer counts. */
 export function peerServer(
   self: string,
   names: readonly string[],
   traffic: PeerTraffic,
-  receive: (bundle: PeerBundle) => void,
+  { connected, receive }: PeerEvents,
 ): Server {
   const newest = new Map<number, FramedConnection>();
   return framedServer(peerFrameBytesMax, connectionsMax, {
@@ -22,6 +25,7 @@ export function peerServer(
       if (typeof from === 'string') return from;
       newest.get(from)?.close();
       newest.set(from, connection);
+      connected(from);
       return (message, frame) => {
         if (typeof message === 'number') return connection.write(message);
         const messages: Message[] = [];
