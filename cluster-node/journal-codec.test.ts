@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { decodeJournal, decodeJournalFrame, encodeJournalFrame, JournalDamage } from './journal-codec.ts';
 import type { JournalRecord } from './protocol/records.ts';
@@ -28,6 +29,16 @@ describe('a journal', () => {
       tornBytes: 0,
       frames: 3,
     });
+  });
+
+  test.each([1, 70_000, 2 ** 31, 2 ** 32 + 5, 2 ** 48 - 1])('has the header of the format in frame %i', (number) => {
+    const frame = encodeJournalFrame(number, frames[0] ?? []);
+    expect([
+      frame.toString('latin1', 0, 4),
+      frame.readUIntBE(4, 6),
+      frame.readUInt32BE(10),
+      frame.readUInt32BE(14),
+    ]).toEqual(['BPJ1', number, frame.length - 18, crc32(Buffer.concat([frame.subarray(4, 14), frame.subarray(18)]))]);
   });
 
   test('may be empty', () => {

@@ -49,14 +49,28 @@ export function encodeJournalFrame(number: number, records: readonly JournalReco
   frame[sizeBytes - 1] = closingBracket;
   const payloadBytes = sizeBytes - headerBytes;
   // number and length are first written right before the payload, so that one call computes the checksum
-  frame.writeUIntBE(number, 8, 6);
-  frame.writeUInt32BE(payloadBytes, 14);
-  const checksum = crc32(frame.subarray(8));
-  frame.writeUInt32BE(magicNumber, 0);
-  frame.writeUIntBE(number, 4, 6);
-  frame.writeUInt32BE(payloadBytes, 10);
-  frame.writeUInt32BE(checksum, 14);
+  putNumberAndLength(frame, 8, number, payloadBytes);
+  const checksum = crc32(new Uint8Array(frame.buffer, frame.byteOffset + 8, sizeBytes - 8));
+  put32(frame, 0, magicNumber);
+  putNumberAndLength(frame, 4, number, payloadBytes);
+  put32(frame, 14, checksum);
   return frame;
+}
+
+function putNumberAndLength(frame: Buffer, at: number, number: number, payloadBytes: number): void {
+  const high = Math.floor(number / 2 ** 32);
+  frame[at] = high >>> 8;
+  frame[at + 1] = high;
+  put32(frame, at + 2, number);
+  put32(frame, at + 6, payloadBytes);
+}
+
+/** Writes the lowest 32 bits of `value`, big endian. It is faster than the methods of `Buffer`, which check their arguments. */
+function put32(frame: Buffer, at: number, value: number): void {
+  frame[at] = value >>> 24;
+  frame[at + 1] = value >>> 16;
+  frame[at + 2] = value >>> 8;
+  frame[at + 3] = value;
 }
 
 /**

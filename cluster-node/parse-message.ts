@@ -11,50 +11,65 @@ const entriesMax = 100_000;
 export function parseMessage(received: unknown): Message | null {
   if (typeof received !== 'object' || received === null) return null;
   const fields = received as Record<string, unknown>;
-  const { kind, round, instance, from, next, value } = fields;
+  // each case reads its own fields: a read that sees only one kind of message is faster
+  const { kind } = fields;
   switch (kind) {
-    case 'phase1a':
+    case 'phase1a': {
+      const { round, from } = fields;
       return isSomeRound(round) && isInstance(from) ? { kind, round, from } : null;
+    }
     case 'phase1b':
       return parsePhase1b(fields);
-    case 'phase1a-instance':
+    case 'phase1a-instance': {
+      const { round, instance } = fields;
       return isSomeRound(round) && isInstance(instance) ? { kind, round, instance } : null;
+    }
     case 'phase1b-instance': {
+      const { round, instance } = fields;
       const vote = parseVote(fields['vote']);
       return isSomeRound(round) && isInstance(instance) && vote !== undefined ? { kind, round, instance, vote } : null;
     }
     case 'nack': {
-      const { promised } = fields;
+      const { round, promised } = fields;
       return isSomeRound(round) && isSomeRound(promised) ? { kind, round, promised } : null;
     }
     case 'phase2a':
-    case 'phase2b':
+    case 'phase2b': {
+      const { round, instance, value } = fields;
       return isSomeRound(round) && isInstance(instance) && isValue(value) ? { kind, round, instance, value } : null;
+    }
     case 'any': {
-      const { reporters } = fields;
+      const { round, from, next, reporters } = fields;
       if (!isSomeRound(round) || roundKind(round) !== 'fast' || !isInstance(from) || !isInstance(next)) return null;
       if (reporters === undefined) return { kind, round, from, next };
       return isNodeSet(reporters) ? { kind, round, from, next, reporters } : null;
     }
-    case 'propose':
+    case 'propose': {
+      const { next, value } = fields;
       return isValue(value) && isInstance(next) ? { kind, value, next } : null;
-    case 'forward':
+    }
+    case 'forward': {
+      const { value } = fields;
       return isValue(value) ? { kind, value } : null;
+    }
     case 'chosen': {
+      const { next } = fields;
       const entries = parseList(fields['entries'], parseChosenEntry);
       if (entries === null || !isInstance(next)) return null;
       return fields['vouched'] === true ? { kind, entries, next, vouched: true } : { kind, entries, next };
     }
-    case 'learn':
+    case 'learn': {
+      const { from } = fields;
       return isInstance(from) ? { kind, from } : null;
+    }
     case 'heartbeat': {
-      const { chosenThrough, settled } = fields;
+      const { round, next, chosenThrough, settled } = fields;
       if (!isSomeRound(round) || !isInstance(next) || !isCount(chosenThrough)) return null;
       if (settled === undefined) return { kind, round, next, chosenThrough };
       return isCount(settled) ? { kind, round, next, chosenThrough, settled } : null;
     }
     case 'heartbeat-ack': {
-      const { chosenThrough, recorded } = fields;
+      const { round, chosenThrough, recorded } = fields;
       if (!isSomeRound(round) || !isCount(chosenThrough)) return null;
       if (recorded === undefined) return { kind, round, chosenThrough };
       return isCount(recorded) ? { kind, round, chosenThrough, recorded } : null;
@@ -64,17 +79,17 @@ export function parseMessage(received: unknown): Message | null {
       return isCount(id) ? { kind, id } : null;
     }
     case 'read-index': {
-      const { id } = fields;
+      const { instance, id } = fields;
       return isCount(id) && isCount(instance) ? { kind, id, instance } : null;
     }
     case 'confirm':
     case 'confirmation': {
-      const { sequence } = fields;
+      const { round, sequence } = fields;
       return isRound(round) && isCount(sequence) ? { kind, round, sequence } : null;
     }
     case 'lease-request':
     case 'lease-grant': {
-      const { sentAtMs } = fields;
+      const { round, sentAtMs } = fields;
       return isRound(round) && typeof sentAtMs === 'number' && Number.isFinite(sentAtMs)
         ? { kind, round, sentAtMs }
         : null;

@@ -41,11 +41,14 @@ export class PendingRecords {
     const together = this.#notes;
     this.#notes = [];
     for (const record of records) together.push(record);
-    const frames = this.#rules.journalFrames(together).map((framed) => {
-      this.#frames += 1;
-      return encodeJournalFrame(this.#frames, framed);
-    });
-    const [only] = frames;
-    return frames.length === 1 && only !== undefined ? only : Buffer.concat(frames);
+    const frames = this.#rules.journalFrames(together);
+    const only = frames[0];
+    if (only !== undefined && frames.length === 1) return this.#encode(only);
+    return Buffer.concat(frames.map((framed) => this.#encode(framed)));
+  }
+
+  #encode(records: readonly JournalRecord[]): Buffer {
+    this.#frames += 1;
+    return encodeJournalFrame(this.#frames, records);
   }
 }

@@ -12,6 +12,7 @@ export interface Stepping {
 }
 
 const batchMax = 1_024;
+const noEffects: readonly Effect[] = [];
 export const exitAfterAlarm = 3;
 export const exitAfterFailedSync = 4;
 
@@ -135,13 +136,15 @@ export class Runtime {
   }
 
   #step(events: readonly ReplicaEvent[], nowMs: number, wallMs: number): readonly Effect[] {
-    const gathered: Effect[] = [];
-    let effects: readonly Effect[] = gathered;
+    let effects: readonly Effect[] = noEffects;
     try {
-      for (const event of events) {
-        const more = this.#replica.step(event, nowMs, wallMs);
-        if (events.length === 1) effects = more;
-        else for (const effect of more) gathered.push(effect);
+      const only = events[0];
+      if (only !== undefined && events.length === 1) effects = this.#replica.step(only, nowMs, wallMs);
+      else {
+        const gathered: Effect[] = [];
+        effects = gathered;
+        for (const event of events)
+          for (const effect of this.#replica.step(event, nowMs, wallMs)) gathered.push(effect);
       }
     } catch (error) {
       this.#inputs?.record({ events, nowMs, wallMs, effects, failure: String(error) });

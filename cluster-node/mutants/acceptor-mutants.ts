@@ -1,9 +1,7 @@
 import type { AcceptorReport } from '../protocol/acceptor-rules.ts';
-import type { Effect } from '../protocol/effects.ts';
 import type { ChosenEntry, VoteEntry } from '../protocol/messages.ts';
 import { noRound, withStep } from '../protocol/round.ts';
 import { paxosRules } from '../protocol/rules.ts';
-import type { Vote } from '../protocol/value.ts';
 import { broken, type Mutant, sizes } from './mutant.ts';
 
 /** Acceptors that promise, vote, remember or report wrongly. */
@@ -20,7 +18,12 @@ export const acceptorMutants: readonly Mutant[] = [
     number: 2,
     wrongStep: 'an acceptor sends a vote before it is on disk',
     system: sizes(3, 2, 2, 3),
-    rules: broken({ voteEffects: (persist, tell) => [...tell, persist] }),
+    rules: broken({
+      castVote: (record, send, step) => {
+        send();
+        step.persist(record);
+      },
+    }),
   },
   {
     name: 'torn-vote',
@@ -28,7 +31,10 @@ export const acceptorMutants: readonly Mutant[] = [
     wrongStep: 'an acceptor writes the round and the value of a vote in two steps',
     system: sizes(3, 2, 2),
     rules: broken({
-      voteEffects: (persist, tell, before) => [...roundAlone(persist, before), persist, ...tell],
+      castVote: (record, send, step, before) => {
+        if (before !== null) step.persist({ ...record, value: before.value });
+        paxosRules.castVote(record, send, step, before);
+      },
       journalFrames: (records) => records.map((record) => [record]),
     }),
   },
@@ -99,10 +105,4 @@ export const acceptorMutants: readonly Mutant[] = [
 function withoutChosen(votes: readonly VoteEntry[], chosen: readonly ChosenEntry[]): AcceptorReport {
   const left = new Set(chosen.map(([instance]) => instance));
   return { votes: votes.filter(([instance]) => !left.has(instance)), chosen: [] };
-}
-
-/** The first of the two writes: the new round with the value of the previous vote, if there was one. */
-function roundAlone(persist: Effect, before: Vote | null): readonly Effect[] {
-  if (before === null || persist.kind !== 'persist' || persist.record.kind !== 'vote') return [];
-  return [{ kind: 'persist', record: { ...persist.record, value: before.value } }];
 }

@@ -2,7 +2,9 @@ import type { NodeSet, QuorumFamily } from '#quorums';
 import type { Effect } from './effects.ts';
 import type { ChosenEntry, VoteEntry } from './messages.ts';
 import { type CutVotes, cutByInstance } from './phase1b-parts.ts';
+import type { JournalRecord } from './records.ts';
 import { lastStep, type Round } from './round.ts';
+import type { Step } from './step.ts';
 import type { Vote } from './value.ts';
 
 /**
@@ -10,6 +12,8 @@ import type { Vote } from './value.ts';
  * collision themselves; absent: the coordinator recovers it.
  */
 export type OpenRound = Readonly<{ round: Round; from: number; reporters?: NodeSet }>;
+
+type VoteRecord = Extract<JournalRecord, { kind: 'vote' }>;
 
 /** The content of a 1b: votes, and values known to be chosen. */
 export type AcceptorReport = Readonly<{ votes: readonly VoteEntry[]; chosen: readonly ChosenEntry[] }>;
@@ -29,8 +33,8 @@ export type AcceptorRules = Readonly<{
   promiseEffects(persist: Effect, tell: readonly Effect[]): readonly Effect[];
   /** Like `promiseEffects`, for a promise in a single instance. */
   instancePromiseEffects(persist: Effect, tell: readonly Effect[]): readonly Effect[];
-  /** Like `promiseEffects`, for a vote; `before` is the vote that it replaces. */
-  voteEffects(persist: Effect, tell: readonly Effect[], before: Vote | null): readonly Effect[];
+  /** Requests the effects of a vote in order: its record, and `send` for its messages. `before`: the vote that it replaces. */
+  castVote(record: VoteRecord, send: () => void, step: Step, before: Vote | null): void;
   /**
    * Is a vote in a fast round sent to `node`? `coordinator`: the owner of the round; `proposer`: the node that proposed the
    * value.
@@ -69,7 +73,10 @@ export const acceptorRules: AcceptorRules = {
   promiseAfterVote: (promised, voted) => (voted > promised ? voted : promised),
   promiseEffects: (persist, tell) => [persist, ...tell],
   instancePromiseEffects: (persist, tell) => [persist, ...tell],
-  voteEffects: (persist, tell) => [persist, ...tell],
+  castVote: (record, send, step) => {
+    step.persist(record);
+    send();
+  },
   hearsVote: (node, coordinator, proposer) => node === coordinator || node === proposer,
   recoversFrom: (named, heard) => ((named & ~heard) === 0 ? named : null),
   reportedVote: (vote) => vote,

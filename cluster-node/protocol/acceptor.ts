@@ -191,12 +191,12 @@ export class Acceptor {
     const open = this.#openNow();
     if (open === null) return;
     const { round } = open;
-    const tell = this.#listeners(round, proposer);
+    const recipients = this.#listeners(round, proposer);
     const before = this.#places.instanceOf(value);
     if (before !== undefined) {
       const vote = this.voteIn(before);
       if (vote?.round !== round) return;
-      for (const to of tell) step.send(to, { kind: 'phase2b', instance: before, ...vote });
+      for (const to of recipients) step.send(to, { kind: 'phase2b', instance: before, ...vote });
       return;
     }
     let instance = Math.max(open.from, this.cursor, next);
@@ -208,7 +208,7 @@ export class Acceptor {
     }
     this.#places.continueFrom(this.#rules.nextFastPlace(instance));
     this.#places.add(value, instance);
-    this.#castVote(instance, { round, value }, tell, step);
+    this.#castVote(instance, { round, value }, recipients, step);
   }
 
   /** The nodes whose votes it uses to recover a collision of the fast round `round`; null: it does not recover them. */
@@ -258,14 +258,15 @@ export class Acceptor {
       this.#places.add(value, instance);
   }
 
-  #castVote(instance: number, vote: Vote, tell: readonly number[], step: Step): void {
+  #castVote(instance: number, vote: Vote, recipients: readonly number[], step: Step): void {
     const before = this.voteIn(instance);
     this.#memory.vote(instance, vote);
     const { round, value } = vote;
-    const persist: Effect = { kind: 'persist', record: { kind: 'vote', instance, round, value } };
     const message: Message = { kind: 'phase2b', round, instance, value };
-    const told = tell.map((to): Effect => ({ kind: 'send', to, message }));
-    for (const effect of this.#rules.voteEffects(persist, told, before)) step.effects.push(effect);
+    const send = (): void => {
+      for (const to of recipients) step.send(to, message);
+    };
+    this.#rules.castVote({ kind: 'vote', instance, round, value }, send, step, before);
   }
 
   /** The votes to report from instance `from` on; `promised`: the highest promise before the 1a. */

@@ -272,6 +272,7 @@ export class Coordinator {
     isExecuted: (value: Value) => boolean,
     step: Step,
   ): void {
+    if (this.#mode === 'idle') return;
     this.#proposals.settle(instance);
     this.#fastStep.settle(instance);
     this.#classicStep.onChosen(instance, value);

@@ -25,7 +25,7 @@ export class HeartbeatAnswers {
   }
 
   /** The nodes that answered recently, this one included. */
-  latest(step: Step): NodeSet {
+  latest(step: Pick<Step, 'nowMs' | 'pace'>): NodeSet {
     let set: NodeSet = 1 << this.#self;
     for (let node = 0; node < this.#answeredAtMs.length; node += 1) {
       if (step.nowMs - (this.#answeredAtMs[node] ?? 0) < step.pace.silenceMs) set |= 1 << node;

@@ -33,7 +33,8 @@ export class Replica {
   #isRestarted = false;
   #votesInSnapshot = 0;
   #pace: Pace = paceOf(electionTimeoutMinMs);
-  #latestStep = new Step(this.#pace, 0);
+  /** The time of the latest step. */
+  #nowMs = 0;
 
   constructor(configuration: ReplicaConfiguration, rules: Rules, stateMachine: StateMachine) {
     const { self } = configuration;
@@ -41,7 +42,7 @@ export class Replica {
     this.#rules = rules;
     this.#heard = new HeartbeatAnswers(self, configuration.names.length);
     this.#rounds = new Rounds(configuration.quorums, rules, (quorums) =>
-      rules.quorums(quorums, () => this.#heard.latest(this.#latestStep)),
+      rules.quorums(quorums, () => this.#heard.latest({ nowMs: this.#nowMs, pace: this.#pace })),
     );
     this.#roles = makeRoles(configuration, rules, this.#rounds, stateMachine, this.#alarms);
     this.#messages = new MessageHandler(self, this.#roles, this.#rounds);
@@ -97,7 +98,7 @@ export class Replica {
    */
   step(event: ReplicaEvent, nowMs: number, wallMs: number = nowMs): Effects {
     const step = new Step(this.#pace, this.#rules.clockMs(nowMs, wallMs), wallMs);
-    this.#latestStep = step;
+    this.#nowMs = step.nowMs;
     const { learner, settled } = this.#roles;
     const notedThrough = learner.chosenThrough;
     this.#handle(event, step);
