@@ -2,11 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { medianInterval, textTable } from '#foundation';
-import type { Endpoint } from '#ports';
+import type { Cluster, Endpoint } from '#ports';
 import { paxosSystem } from '#systems';
 import { preparePaxosRun } from '../built-in/prepare-paxos-run.ts';
 import { environmentNamed } from './environment-named.ts';
-import { putLeaderInPlace } from './quorum/measure/led-cluster.ts';
+import { leaderAmong } from './quorum/measure/led-cluster.ts';
 
 // `npm run bench -- collisions`: how long colliding writes wait on processes, with quorums 10/8/3/7 and three followers down.
 // Single writes on the same cluster are the baseline: each takes one round trip and one sync.
@@ -14,11 +14,14 @@ import { putLeaderInPlace } from './quorum/measure/led-cluster.ts';
 const pairs = 100;
 /** Not measured: the leader notices the crashes, and connections and code warm up. */
 const warmUpPairs = 20;
+/** `followers`: the positions of the three that are killed, among the nine. */
 const cases = [
-  { linkDelayMs: 5, down: ['n8', 'n9', 'n10'] },
-  { linkDelayMs: 20, down: ['n2', 'n3', 'n4'] },
-  { linkDelayMs: 50, down: ['n3', 'n6', 'n9'] },
+  { linkDelayMs: 5, followers: [6, 7, 8] },
+  { linkDelayMs: 20, followers: [0, 1, 2] },
+  { linkDelayMs: 50, followers: [1, 4, 7] },
 ] as const;
+const electionMs = 30_000;
+const answerMs = 2_000;
 const interrupted = new AbortController();
 const { signal } = interrupted;
 for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => interrupted.abort());
@@ -29,27 +32,44 @@ type Timings = Readonly<{ waitedMs: readonly number[]; cpuMs: number }>;
 
 let writes = 0;
 
-async function measure({ linkDelayMs, down }: (typeof cases)[number]): Promise<readonly Row[]> {
+async function measure({ linkDelayMs, followers }: (typeof cases)[number]): Promise<readonly Row[]> {
   const sizes = { nodes: '10', phase1: '8', classic: '3', fast: '7' };
   const plan = preparePaxosRun('register', { ...sizes, seed: '1', nemesis: 'none' });
   const environment = await environmentNamed('process', []);
   const directory = await mkdtemp(join(tmpdir(), 'ballotproof-bench-'));
   try {
-    const place = { runId: 'bench', directory, seed: 1, steered: true, linkDelayMs };
-    await using cluster = await environment.start(paxosSystem(plan, { roundsBy: 'request' }), place, signal);
-    await putLeaderInPlace(cluster, 'n1', { kind: 'fast', signal });
+    const place = { runId: 'bench', directory, seed: 1, linkDelayMs };
+    await using cluster = await environment.start(paxosSystem(plan), place, signal);
+    const leader = await stableLeader(cluster);
+    const others = cluster.nodes.filter((node) => node !== leader);
+    const down = followers.flatMap((position) => others[position] ?? []);
     await cluster.faults.inject({ kind: 'kill', nodes: down }, signal);
     await using connections = new AsyncDisposableStack();
-    const homes = cluster.nodes
-      .filter((node) => !down.some((dead) => dead === node))
-      .map((node) => connections.use(cluster.connect(node)));
+    const up = cluster.nodes.filter((node) => !down.includes(node));
+    const homes = up.map((node) => connections.use(cluster.connect(node)));
     await writeInTurns(homes, { turns: warmUpPairs, writers: 2 });
     const colliding = await writeInTurns(homes, { turns: pairs, writers: 2 });
+    const syncMs = await slowSyncMs(cluster, up);
     const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
-    return [rowOf(linkDelayMs, 'colliding', colliding), rowOf(linkDelayMs, 'single', single)];
+    return [rowOf('colliding', colliding, { linkDelayMs, syncMs }), rowOf('single', single, { linkDelayMs, syncMs })];
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
+}
+
+/** Waits until a node has led one fast round for a second. Seven nodes could not finish an election that is still contested. */
+async function stableLeader(cluster: Cluster): Promise<string> {
+  const deadlineMs = performance.now() + electionMs;
+  let before: string | null = null;
+  while (performance.now() < deadlineMs) {
+    const leader = await leaderAmong(cluster, cluster.nodes);
+    const round = leader === null ? undefined : (await cluster.status(leader, answerMs))?.round;
+    const now = round?.kind === 'fast' ? `${leader} ${round.number}` : null;
+    if (leader !== null && now !== null && now === before) return leader;
+    before = now;
+    await cluster.clock.sleep(1_000, signal);
+  }
+  throw new Error(`no node leads a fast round after ${electionMs} ms`);
 }
 
 /** In each turn, `writers` nodes start a write simultaneously, as soon as the previous turn is answered. */
@@ -72,27 +92,55 @@ function busyMs(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
 }
 
-function rowOf(linkDelayMs: number, kind: string, { waitedMs, cpuMs }: Timings): Row {
-  const times = [medianInterval(waitedMs).median, Math.max(...waitedMs)];
-  const cells = times.map((ms) => `${ms.toFixed(0)} ms (${(ms / (2 * linkDelayMs)).toFixed(1)})`);
-  return [`${linkDelayMs} ms`, kind, ...cells, `${cpuMs.toFixed(0)} ms`];
+/** The 99th percentile of sync times on the slowest of `nodes`. It includes the time that a node waits for a core. */
+async function slowSyncMs(cluster: Cluster, nodes: readonly string[]): Promise<number> {
+  const reports = await Promise.all(nodes.map((node) => cluster.status(node, answerMs)));
+  return Math.max(
+    ...reports.map((report) => (report !== null && 'syncP99Ms' in report ? Number(report.syncP99Ms) : Number.NaN)),
+  );
 }
 
-/** Infinity: there was no answer. */
+function rowOf(
+  kind: string,
+  { waitedMs, cpuMs }: Timings,
+  { linkDelayMs, syncMs }: Readonly<{ linkDelayMs: number; syncMs: number }>,
+): Row {
+  // a recovered write waits for three syncs in a row: an acceptor's fast votes for both writes, and its vote in the recovery
+  const limitMs = 3 * 2 * linkDelayMs + 3 * syncMs;
+  const late = waitedMs.filter((ms) => ms > limitMs).length;
+  const times = [medianInterval(waitedMs).median, Math.max(...waitedMs)];
+  const cells = times.map((ms) => `${ms.toFixed(0)} ms (${(ms / (2 * linkDelayMs)).toFixed(1)})`);
+  return [
+    `${linkDelayMs} ms`,
+    kind,
+    ...cells,
+    `${syncMs.toFixed(1)} ms`,
+    `${late} of ${waitedMs.length}`,
+    `${cpuMs.toFixed(0)} ms`,
+  ];
+}
+
+/** @throws Error without an answer: seven nodes cannot elect a new leader, so the other writes would only time out as well */
 async function timedWrite(home: Endpoint): Promise<number> {
   writes += 1;
   const value = writes;
   const startMs = performance.now();
   const { kind } = await home.attempt(
     { client: `c${value}`, sequence: 1, acknowledged: 0, f: 'write', key: 'k', value },
-    2000,
+    answerMs,
   );
-  return kind === 'ok' ? performance.now() - startMs : Number.POSITIVE_INFINITY;
+  if (kind !== 'ok') throw new Error(`write ${value} did not succeed within ${answerMs} ms`);
+  return performance.now() - startMs;
 }
 
-const rows: Row[] = [['link delay', 'writes', 'median (round trips)', 'longest (round trips)', 'CPU per turn']];
+const rows: Row[] = [
+  ['link delay', 'writes', 'median (round trips)', 'longest (round trips)', 'slow sync', 'late', 'CPU per turn'],
+];
 for (const one of cases) rows.push(...(await measure(one)));
 console.log(
   `${pairs} pairs of colliding writes and ${pairs} single writes, quorums 10/8/3/7, three followers down. Times include syncs and processing.`,
 );
 console.log(textTable(rows).join('\n'));
+console.log(
+  'slow sync: the 99th percentile on the slowest node; late: longer than three round trips and three slow syncs.',
+);
