@@ -27,12 +27,13 @@ const library = [
 export const entryGroups = [
   [
     'harness/cli/main.ts',
-    'checker/check-worker.ts',
     'simulator/hunt/hunt-seed.ts',
     'simulator/mutants/mutant-task.ts',
     'harness/environments/watchdog/main.ts',
   ],
   library,
+  // Every check starts this thread, and one file loads faster than many chunks.
+  ['checker/check-worker.ts'],
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],

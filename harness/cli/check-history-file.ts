@@ -56,10 +56,10 @@ export async function checkHistoryFile(
 ): Promise<number> {
   const asked = { ...fileCheckOptions(options), explain: true, signal, onProgress: showProgress };
   assertWritable(path, options);
-  const check = await checkFile(path, asked);
+  // this thread is idle during the check, so it loads the explanations in the meantime
+  const [check, { explanationForms }] = await Promise.all([checkFile(path, asked), import('./explanation-forms.ts')]);
   const { kind, explanations = [] } = check.verdict;
-  const forms =
-    explanations.length === 0 ? null : (await import('./explanation-forms.ts')).explanationForms(explanations);
+  const forms = explanations.length === 0 ? null : explanationForms(explanations);
   // The verdict is printed first, so that a full disk cannot hide it.
   process.stdout.write(isJson ? `${JSON.stringify({ version: 2, path, ...check })}\n` : report(check, forms));
   const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);

@@ -1,7 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
-import { createGunzip } from 'node:zlib';
 import { HistoryError } from '../history-error.ts';
 import { cleanText } from './clean-text.ts';
 import { malformed } from './place.ts';
@@ -50,11 +49,12 @@ async function bytesOf(file: string): Promise<AsyncIterable<Uint8Array>> {
       `${file} is not a regular file. Write the history to a file and pass that file.`,
     );
   }
-  const isPacked = await isGzip(file); // before the stream opens, because an error here would leave it open
+  // Before the stream opens, because an error here would leave it open. Loading zlib would delay every other check.
+  const zlib = (await isGzip(file)) ? await import('node:zlib') : null;
   const bytes = createReadStream(file, { highWaterMark: chunkBytes });
-  if (!isPacked) return bytes;
+  if (zlib === null) return bytes;
   // The reader of the last stream gets all errors, so the callback ignores them.
-  return pipeline(bytes, createGunzip({ chunkSize: chunkBytes }), () => undefined);
+  return pipeline(bytes, zlib.createGunzip({ chunkSize: chunkBytes }), () => undefined);
 }
 
 async function isGzip(file: string): Promise<boolean> {
