@@ -17,7 +17,7 @@ export function parseCheckerBenchOptions(argv: readonly string[]): CheckerBenchO
 function wholeNumber(option: string, text: string, least: number): number {
   const value = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(value) && value >= least) return value;
-  throw new BenchUsageError(`--${option} ${text} is not a whole number from ${least}.`);
+  throw new BenchUsageError(`--${option} ${text} is not a whole number of at least ${least}.`);
 }
 
 function parsed(argv: readonly string[]) {

@@ -43,7 +43,7 @@ test('a line sets the check beside the plain search of this run, and beside what
 test('a search that gave up counts in no mean, and a verdict that differs is told', () => {
   const other: CheckerMeasurement = { ...measured, plain: { verdict: 'invalid', checkMs: 75 } };
   expect(checkerSummary([measured, gaveUp, other]).split('\n')[0]).toBe(
-    '3 histories, 0 undecided, 1 judged otherwise by the plain reference; where it decides (2), it takes 600 times as long (geometric mean).',
+    '3 histories, 0 undecided, 1 with a different verdict from the plain reference; on the 2 that it decided, it takes 600 times as long (geometric mean).',
   );
   expect(checkerSummary([gaveUp])).toContain('it decided none');
 });
@@ -67,10 +67,10 @@ test('the time is compared with what Porcupine needed elsewhere, if that is enou
     cell: { kind: 'recorded', file: 'jepsen/etcd_002.log', model: 'etcd-cas' },
   };
   expect(checkerSummary([measured, quick]).split('\n')[1]).toBe(
-    'Porcupine elsewhere, where it needed 50 ms or more (1): 2800 times as long (geometric mean), never less.',
+    'Porcupine elsewhere, where it needed 50 ms or more (1): 2800 times as long (geometric mean), never faster.',
   );
   expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('0.5 times');
-  expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('less for jepsen/etcd_002.log');
+  expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('faster for jepsen/etcd_002.log');
 });
 
 test('how the time for an operation grows is told', () => {

@@ -8,10 +8,10 @@ const widths = [52, 7, 13, 8, 7, 7, 9, 7, 19];
 
 /** The explanation of the columns, and their titles. */
 export const checkerHeading: readonly string[] = [
-  'Generated registers: half of the operations read, a quarter write, a quarter cas; C clients; percent crashed; stale: one',
-  'late read answers what had been overwritten. Transactions: 20 processes, 1 to 4 micro-operations, 10 live keys, 250 writes',
-  'a key; planted: every anomaly once. check: shortest time of checking alone; held: memory of deciders in typed arrays;',
-  'process: peak memory, including generation of the history. plain: Wing-Gong-Lowe without pruning, in this same run;',
+  'Generated registers: 50 % reads, 25 % writes, 25 % cas; C: clients; percent: crashed operations; stale: one late read',
+  'returns an overwritten value. Transactions: 20 processes, 1 to 4 micro-operations, 10 live keys, 250 writes per key;',
+  'planted: every anomaly once. check: best time for the check only; held: memory that deciders hold in typed arrays;',
+  'process: peak memory, including history generation. plain: Wing-Gong-Lowe without pruning, in the same run;',
   '>: not finished; times: its time relative to check. Porcupine elsewhere: measured on another machine and on',
   'other histories of the same kind, within 60 s and 8 GB; compare orders of magnitude.',
   '',
@@ -50,10 +50,10 @@ export function checkerSummary(measurements: readonly CheckerMeasurement[]): str
   ).length;
   const mean = geometricMean(ratios);
   const againstPlain = [
-    `${measurements.length} histories, ${undecided} undecided, ${differing} judged otherwise by the plain reference;`,
+    `${measurements.length} histories, ${undecided} undecided, ${differing} with a different verdict from the plain reference;`,
     ratios.length === 0
       ? 'it decided none.'
-      : `where it decides (${ratios.length}), it takes ${ratio(mean)} times as long (geometric mean).`,
+      : `on the ${ratios.length} that it decided, it takes ${ratio(mean)} times as long (geometric mean).`,
   ].join(' ');
   return [againstPlain, ...againstPorcupine(measurements), ...growth(measurements)].join('\n');
 }
@@ -71,7 +71,7 @@ function againstPorcupine(measurements: readonly CheckerMeasurement[]): readonly
   if (compared.length === 0) return [];
   const mean = ratio(geometricMean(compared.map(({ times }) => times)));
   const slower = compared.filter(({ times }) => times < 1).map(({ cell }) => cellName(cell));
-  const where = slower.length === 0 ? 'never less' : `less for ${slower.join(', ')}`;
+  const where = slower.length === 0 ? 'never faster' : `faster for ${slower.join(', ')}`;
   return [
     `Porcupine elsewhere, where it needed ${comparedMs} ms or more (${compared.length}): ${mean} times as long (geometric mean), ${where}.`,
   ];
@@ -93,7 +93,7 @@ function growth(measurements: readonly CheckerMeasurement[]): readonly string[] 
     const small = measurements.find((other) => isSmaller(other.cell, cell));
     if (!small) return [];
     const times = checkMs / cell.operations / (small.checkMs / 10_000);
-    return [`${cellName(cell)}: an operation takes ${ratio(times)} times as long as among 10k.`];
+    return [`${cellName(cell)}: an operation takes ${ratio(times)} times as long as in a 10k history.`];
   });
 }
 

@@ -37,7 +37,7 @@ export class Children implements AsyncDisposable {
         await ended;
         clearTimeout(lateKill);
       },
-      failure: () => (end === null ? null : `${file} ended with ${end}; its last words: ${lastLines(logPath)}`),
+      failure: () => (end === null ? null : `${file} ended with ${end}; last log lines: ${lastLines(logPath)}`),
     };
   }
 

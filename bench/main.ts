@@ -77,9 +77,9 @@ async function measureQuorums(args: readonly string[]): Promise<void> {
   const { seconds, clients } = options;
   console.log(
     [
-      `Messages between nodes, their bytes in frames, and processor time, per decision: ${seconds} s of ${clients} clients with one`,
-      'write of 64 bytes outstanding each, all at one home node that does not lead, from the counters of /status. An idle',
-      'cluster is watched before, and what it does is subtracted. quorums: phase 1 / phase 2 classic / phase 2 fast.',
+      `Messages between nodes, frame bytes and CPU time per decision, from the /status counters. Load: ${clients} clients for ${seconds} s,`,
+      'each with one 64-byte write outstanding, all at one home node that is not the leader. The cost of the idle cluster is',
+      'measured first and subtracted. quorums: phase 1 / phase 2 classic / phase 2 fast.',
       'Classic: forward, 2a to all, 2b to the leader, chosen to all. Fast: propose to all, 2b to leader and home, chosen to all.',
       '',
     ].join('\n'),
@@ -92,8 +92,8 @@ async function measureRecording(args: readonly string[]): Promise<number> {
   const { nodes, clients, secondsPerSlice } = options;
   console.log(
     [
-      `Two clusters of ${nodes} nodes beside each other, of which one keeps what its nodes are given, loaded by turns: ${secondsPerSlice} s each of`,
-      `${clients} clients with one write of 64 bytes outstanding. Costs are medians of the pairs of turns; a line for each two clusters.`,
+      `Two clusters of ${nodes} nodes run side by side; one records node inputs. They are loaded alternately, ${secondsPerSlice} s at a time, by`,
+      `${clients} clients with one 64-byte write outstanding each. Costs are medians over pairs of turns; one row per pair of clusters.`,
       '',
       recordHeading,
     ].join('\n'),
@@ -128,13 +128,13 @@ function measured(program: string, args: readonly string[], nodeOptions: readonl
 function preamble(seconds: number, version: string | null, isEtcdWanted: boolean): string[] {
   const etcd =
     version === null
-      ? `etcd: ${isEtcdWanted ? 'not installed (Debian: apt-get install etcd-server)' : 'left out as asked'}.`
-      : `etcd ${version}: 3 nodes with default settings, loaded in its own protocol (gRPC over HTTP/2).`;
+      ? `etcd: ${isEtcdWanted ? 'not installed (Debian: apt-get install etcd-server)' : 'skipped as requested'}.`
+      : `etcd ${version}: 3 nodes with default settings, loaded through its native protocol (gRPC over HTTP/2).`;
   return [
     `Committed writes of 64 bytes, ${seconds} s each, on ${availableParallelism()} cores shared by all nodes and the load generator.`,
     'Every node syncs its journal before it votes, writes its trace file, and talks over loopback.',
-    'Clients have one write outstanding each, a key of their own and home nodes in turn, and share at most',
-    `${connectionsPerNodeMax} connections per node, with every system alike. quorums: phase 1 / phase 2 classic / phase 2 fast.`,
+    'Each client has one write outstanding, its own key and a home node assigned round-robin. Clients share at most',
+    `${connectionsPerNodeMax} connections per node, in every system. quorums: phase 1 / phase 2 classic / phase 2 fast.`,
     etcd,
     'raw append and sync: one file, 256 bytes at a time; a node puts many writes into one append.',
     '',

@@ -4,7 +4,7 @@ import type { NodeStatus } from '#cluster-node';
 export async function nodeStatus(adminPort: number): Promise<NodeStatus> {
   const response = await fetch(`http://127.0.0.1:${adminPort}/status`);
   const status: unknown = await response.json();
-  if (!isNodeStatus(status)) throw new Error('the answer is not the status of a node');
+  if (!isNodeStatus(status)) throw new Error('the response is not a node status');
   return status;
 }
 

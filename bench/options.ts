@@ -43,8 +43,8 @@ export const benchUsage = `Usage: npm run bench [-- start]
   --clients N,N         clients, each with one write outstanding (default: 1,64,500)
   --profile DIR         write a CPU profile of each node to DIR; slows nodes slightly
   --record-inputs       nodes record their inputs, as in runs
-  --link-delay MS       additional delay between nodes, in milliseconds: shows where fast rounds pay (default: 0)
-  --no-etcd             do not compare with etcd, even where it is installed
+  --link-delay MS       additional delay between nodes, in milliseconds: shows when fast rounds help (default: 0)
+  --no-etcd             do not compare with etcd, even if it is installed
 Example: npm run bench -- node --protocols classic --clients 500`;
 
 /** Wrong usage: one line, exit status 254. */

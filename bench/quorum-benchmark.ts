@@ -131,7 +131,7 @@ function statuses({ adminPorts }: PaxosCluster): Promise<NodeStatus[]> {
 
 function leaderOf(of: readonly NodeStatus[]): number {
   const leader = of.findIndex(({ leads }) => leads);
-  if (leader === -1) throw new Error('no node leads; try again');
+  if (leader === -1) throw new Error('there is no leader; try again');
   return leader;
 }
 

@@ -17,7 +17,7 @@ const measured: QuorumMeasurement = {
 
 test('the report compares measured with predicted costs, and shows the share of the leader', () => {
   expect(quorumReport(measured)).toEqual([
-    'fast rounds, 3 nodes 2/2/3: 100 decisions, 95 % fast, 1 new rounds, 42 messages/s when idle are subtracted',
+    'fast rounds, 3 nodes 2/2/3: 100 decisions, 95 % fast, 1 new rounds, 42 idle messages/s subtracted',
     '                          sent  predicted  received  predicted   B sent  B received  cpu ms',
     '  all nodes              12.00          8      8.00          8      120          80   2.000',
     '  leader                  8.00          3      4.00          3       80          40   1.000',

@@ -33,7 +33,7 @@ function title({ kind, nodes, sizes, decisions, newRounds, idleMessagesPerSecond
     `${kind} rounds, ${nodes} nodes ${sizesText(sizes)}: ${total} decisions`,
     `${percent(decisions.fast / total)} fast`,
     `${newRounds} new rounds`,
-    `${idleMessagesPerSecond.toFixed(0)} messages/s when idle are subtracted`,
+    `${idleMessagesPerSecond.toFixed(0)} idle messages/s subtracted`,
   ].join(', ');
 }
 

@@ -22,7 +22,7 @@ test('a row has both medians and both costs, aligned with their columns', () => 
 test('a cost with a confidence interval below 10 % is under 10 %', () => {
   const { sentence, exitStatus } = recordVerdict(pairsThatCost([7, -3, 4, 9]));
   expect(sentence).toBe(
-    'Recording costs 5.5 % of throughput (95 %: -3.0 to 9.0) and 5.0 % more processor time (5.0 to 5.0), in the median of 4 pairs: under 10 %',
+    'Recording costs 5.5 % of throughput (95 %: -3.0 to 9.0) and 5.0 % more processor time (5.0 to 5.0), median of 4 pairs: under 10 %',
   );
   expect(exitStatus).toBe(0);
 });

@@ -35,7 +35,7 @@ export function recordVerdict(pairs: readonly SlicePair[]): Readonly<{ sentence:
   const processor = processorCost(pairs);
   const costs =
     `Recording costs ${throughput.median.toFixed(1)} % of throughput (95 %: ${interval(throughput)}) and ` +
-    `${processor.median.toFixed(1)} % more processor time (${interval(processor)}), in the median of ${pairs.length} pairs`;
+    `${processor.median.toFixed(1)} % more processor time (${interval(processor)}), median of ${pairs.length} pairs`;
   if (throughput.median > costPercentMax) return { sentence: `${costs}: over ${costPercentMax} %`, exitStatus: 1 };
   if (throughput.high <= costPercentMax) return { sentence: `${costs}: under ${costPercentMax} %`, exitStatus: 0 };
   return { sentence: `${costs}: too few pairs to tell whether it is under ${costPercentMax} %`, exitStatus: 2 };

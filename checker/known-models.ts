@@ -31,5 +31,5 @@ export function knownModel(name: string): string {
   const model = known.get(bare);
   if (model !== undefined) return model;
   const nearest = nearestWord(bare, [...known.keys()]) ?? '';
-  throw new ModelError(`unknown model "${name}"; did you mean "${nearest}"? There are ${historyModels.join(', ')}.`);
+  throw new ModelError(`unknown model "${name}"; did you mean "${nearest}"? Known: ${historyModels.join(', ')}.`);
 }

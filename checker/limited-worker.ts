@@ -65,7 +65,7 @@ export async function runInWorker<Answer, Progress>(
     if (isOutOfMemory(error)) stop('memory');
     else reject(error);
   });
-  worker.once('exit', (status) => reject(new Error(`the thread ended with status ${status} and without an answer`)));
+  worker.once('exit', (status) => reject(new Error(`the thread ended with status ${status} without a result`)));
   try {
     return await promise;
   } finally {

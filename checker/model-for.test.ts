@@ -79,8 +79,8 @@ test.each<[string, readonly Done[]]>([
 });
 
 test('sums and sets have the same functions, so one has to be named', () => {
-  expect(() => modelOf(['add', 1], ['read', null, 1])).toThrow('name one: set, set-full or jepsen-set');
-  expect(() => modelOf(['dance', 1])).toThrow('the functions dance do not show the model; name one');
+  expect(() => modelOf(['add', 1], ['read', null, 1])).toThrow('specify one: set, set-full or jepsen-set');
+  expect(() => modelOf(['dance', 1])).toThrow('cannot infer the model from the functions dance; specify one');
 });
 
 test('a model goes by its own name, by aliases, and by the tool that has it', () => {

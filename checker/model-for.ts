@@ -34,7 +34,7 @@ export function modelFor(table: OperationTable): string {
   const { functions } = table;
   const words = [...functions, ...microFunctions(table)];
   if (words.some((word) => kafkaFunctions.has(word)))
-    throw new ModelError('Kafka histories (send and poll) cannot be judged: there is no model of logs with offsets');
+    throw new ModelError('Kafka histories (send and poll) cannot be checked: there is no model for logs with offsets');
   const isTransactional = functions.length === 1 && functions[0] === 'txn';
   if (isTransactional) return spokenFor(microVocabularies, microFunctions(table));
   return modelOfReads(table) ?? spokenFor(vocabularies, functions);
@@ -54,10 +54,8 @@ function spokenFor(known: typeof vocabularies, words: readonly string[]): string
   const found = known.find(([, vocabulary]) => words.every((word) => vocabulary.includes(word)));
   if (found !== undefined) return found[0];
   const isSetOrCounter = words.every((word) => ['add', 'remove', 'read'].includes(word));
-  const meant = isSetOrCounter
-    ? ': set, set-full or jepsen-set for what is added, counter or jepsen-counter for sums'
-    : '';
-  throw new ModelError(`the functions ${words.join(', ')} do not show the model; name one${meant}`);
+  const meant = isSetOrCounter ? ': set, set-full or jepsen-set for elements, counter or jepsen-counter for sums' : '';
+  throw new ModelError(`cannot infer the model from the functions ${words.join(', ')}; specify one${meant}`);
 }
 
 /** The value shapes of models that read and write but are not registers. */

@@ -101,7 +101,7 @@ function wholeLines(bytes: Buffer): Readonly<{ lines: readonly string[]; goodByt
     const payload = bytes.subarray(offset + headerBytes, end);
     if (crc32(payload) !== bytes.readUInt32BE(offset + 4)) {
       if (end === bytes.length) break;
-      throw new InputsDamage(`bytes ${offset} to ${end - 1} are bad, and more follows`);
+      throw new InputsDamage(`bytes ${offset} to ${end - 1} are corrupt, and more data follows`);
     }
     for (const line of payload.toString().split(lineSeparator)) lines.push(line);
     offset = end;
@@ -118,7 +118,7 @@ function parsedHead(line: string): LifeName {
   }
   // versions before 3 had a line break between lines
   const [opening] = line.split('\n', 1);
-  throw new InputsDamage(`it opens with ${opening}, and this is version ${inputsVersion}`);
+  throw new InputsDamage(`the header is ${opening}; expected format version ${inputsVersion}`);
 }
 
 /** Null for invalid JSON; no valid line is null. */
@@ -140,7 +140,7 @@ function parsedBatch(line: string, number: number): InputBatch {
       if (isText && events.every((event) => event !== null)) return { nowMs, wallMs, checksum, events, failure };
     }
   }
-  throw new InputsDamage(`line ${number} holds what no node was given`);
+  throw new InputsDamage(`line ${number} is not a valid batch of node inputs`);
 }
 
 function parsedEvents(item: unknown): readonly (ReplicaEvent | 'own message' | null)[] {

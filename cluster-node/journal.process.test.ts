@@ -61,7 +61,7 @@ describe('the journal that a node finds', () => {
     const warning: unknown = JSON.parse(again.log.join('').split('\n')[0] ?? '');
     expect(warning).toMatchObject({
       level: 'warn',
-      message: 'cut a torn tail off the journal',
+      message: 'truncated the torn journal tail',
       tornBytes: torn.length,
     });
     const mended = journalOf(cluster, 'n1');

@@ -40,7 +40,7 @@ export const nodeUsage: string = `Usage: node cluster-node/main.ts [options]
   --nodes NAME,NAME,…     all nodes, in the same order everywhere
   --peer NAME=HOST:PORT   address of another node (once for each)
   --listen-host HOST      (default: 127.0.0.1)
-  --peer-port, --client-port, --admin-port NUMBER   0: any free one (default: 0)
+  --peer-port, --client-port, --admin-port NUMBER   0: any free port (default: 0)
   --data DIR              directory of the journal; created if missing
   --trace FILE            file for trace events, one JSON line each
   --record-inputs         record all events in DIR/inputs, so that the node can be replayed
@@ -52,10 +52,10 @@ export const nodeUsage: string = `Usage: node cluster-node/main.ts [options]
   --reads log|index|lease|local     local is not linearizable: a negative control (default: log)
   --unsafe-quorums        permit quorums that may lose acknowledged writes
   --rounds-by timeouts|request      request: begin rounds only on POST /rounds; needs --unsafe-quorums (default: timeouts)
-  --votes proposer|everybody        who hears of the votes in fast rounds, besides the leader (default: proposer)
-  --recovery HOW          of collisions: coordinated: by the leader, from the votes that it has heard; new-round: by the leader,
+  --votes proposer|everybody        recipients of the votes in fast rounds, besides the leader (default: proposer)
+  --recovery HOW          for collisions. coordinated: by the leader, from the votes it received; new-round: by the leader,
                           after asking all; uncoordinated: by the acceptors, without the leader (default: coordinated)
-  --first-leader elected|first-node first-node: it leads a new cluster at once (default: elected)
+  --first-leader elected|first-node first-node: the first node leads a new cluster at once (default: elected)
   --rules-version 1|2     1: the rules of Ballotproof 0.1, to replay its runs (default: ${currentRulesVersion})
   --mutant NAME           break one rule on purpose: ${mutantNames.join(', ')}
 Example: node cluster-node/main.ts --id n1 --nodes n1 --data /tmp/n1 --trace /tmp/n1/trace.jsonl --phase1 1 --classic 1 --fast 1`;

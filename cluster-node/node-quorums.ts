@@ -67,7 +67,7 @@ function assertFits(system: QuorumSystem, names: readonly string[], protocol: st
   }
   if (usesFastRounds(system) !== hasFastRounds(protocol)) {
     throw new NodeUsageError(
-      `--protocol ${protocol} does not fit --quorum-system, which has ${usesFastRounds(system) ? '' : 'no '}fast quorums.`,
+      `--protocol ${protocol} does not match --quorum-system, which has ${usesFastRounds(system) ? '' : 'no '}fast quorums.`,
     );
   }
 }

@@ -116,7 +116,7 @@ function drawPartition(choice: ChoiceOf<'partition'>, nodes: readonly string[], 
   if (!isAimed(variant)) {
     return { on: 'nodes', target: null, fault: { kind, variant, grudge: drawnGrudge(variant, nodes, rng) } };
   }
-  invariant(target !== null, 'a shape that is done to a target has one', { choice });
+  invariant(target !== null, 'a targeted partition shape has a target', { choice });
   const victims = drawVictims(target, nodes, rng);
   if (victims === 'leader') return { on: 'leader', kind, variant };
   const grudge = aimedGrudge(variant, nodes, victims);
@@ -176,7 +176,7 @@ export function overlapOnLeader(
 ): OverlapFault {
   const faults = parts.map((part) => {
     if (part.on === 'nodes') return part.fault;
-    invariant(leader !== null, 'a fault on the leader has one', { part });
+    invariant(leader !== null, 'a fault on the leader has a leader', { part });
     return faultOnLeader(part, nodes, leader);
   });
   return { kind: 'overlap', faults };

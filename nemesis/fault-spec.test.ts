@@ -51,7 +51,7 @@ describe('the list of faults on the command line', () => {
     ['kill@zone:a', 'the run has no zones; name them with --zones'],
     ['overlap', 'unknown kind of fault "overlap"'],
     ['kill+pause', 'kill and pause cannot hit the same node; name different nodes for them, such as kill@n1+pause@n2'],
-    ['quorum+kill', 'faults along quorums and changes of quorums cannot be joined to others'],
+    ['quorum+kill', 'quorum faults and quorum changes cannot be combined with other faults'],
     ['clock:bumb', 'unknown clock fault "bumb"; did you mean "bump"?'],
     ['partition:ring@leader', 'takes no target; leave out "@leader"'],
     ['quorum:tight', 'unknown quorum fault "tight"; did you mean'],

@@ -78,7 +78,7 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
     for (const other of parts.slice(place + 1)) {
       if (canOverlap(one, other)) continue;
       const reason = [one, other].some(({ kind }) => kind === 'quorum' || kind === 'quorums')
-        ? 'faults along quorums and changes of quorums cannot be joined to others'
+        ? 'quorum faults and quorum changes cannot be combined with other faults'
         : `name different nodes for them, such as ${one.kind}@n1+${other.kind}@n2`;
       throw new FaultPlanError(`"${text}": ${one.text} and ${other.text} cannot hit the same node; ${reason}.`);
     }

@@ -116,7 +116,7 @@ class Performer {
   async #findFaultOnQuorums(
     plan: Extract<FaultPlan, { on: 'quorums' }>,
   ): Promise<Readonly<{ fault: QuorumFault; target: string; leader: string }> | null> {
-    invariant(this.#quorums !== null, 'a schedule along quorums is performed with them', { plan });
+    invariant(this.#quorums !== null, 'a schedule with quorum faults is given the quorums', { plan });
     const inFastRound = plan.choice.variant === 'tight-fast' ? await this.#findLeaderInFastRound() : null;
     const leader = inFastRound ?? (await findLeader(this.#cluster, findLeaderTimeoutMs, this.#signal));
     if (leader === null) return null;

@@ -127,7 +127,7 @@ describe('a schedule', () => {
 
   test('is refused if there are fewer windows than faults', () => {
     expect(() => schedule('partition,kill,pause', 7, 29_000)).toThrow(
-      '29 s have room for 2 windows of 10 s, too few for 3 faults (partition, kill, pause); raise --time-limit to 30 s or lower --nemesis-interval.',
+      '29 s is enough for 2 windows of 10 s, too few for 3 faults (partition, kill, pause); raise --time-limit to 30 s or lower --nemesis-interval.',
     );
   });
 

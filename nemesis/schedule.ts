@@ -111,7 +111,7 @@ function countWindows({ specs, timeLimitMs, intervalMs }: ScheduleRequest): numb
   const windowCount = Math.floor(timeLimitMs / intervalMs);
   if (windowCount < specs.length) {
     throw new FaultPlanError(
-      `${timeLimitMs / 1000} s have room for ${windowCount} window${windowCount === 1 ? '' : 's'} of ${intervalMs / 1000} s, too few for ` +
+      `${timeLimitMs / 1000} s is enough for ${windowCount} window${windowCount === 1 ? '' : 's'} of ${intervalMs / 1000} s, too few for ` +
         `${specs.length} faults (${specs.map((spec) => spec.text).join(', ')}); raise --time-limit to ` +
         `${(specs.length * intervalMs) / 1000} s or lower --nemesis-interval.`,
     );

@@ -15,8 +15,8 @@ test('sizes from 1 to N are meaningful, unsafe ones too', () => {
 });
 
 test.each([
-  [{ ...sound, nodes: 0 }, 'the number of nodes must be a whole number from 1, not 0'],
-  [{ ...sound, nodes: 2.5 }, 'the number of nodes must be a whole number from 1, not 2.5'],
+  [{ ...sound, nodes: 0 }, 'the number of nodes must be a whole number >= 1, not 0'],
+  [{ ...sound, nodes: 2.5 }, 'the number of nodes must be a whole number >= 1, not 2.5'],
   [{ ...sound, phase1: 6 }, 'the phase-1 quorum must be a whole number from 1 to 5 (the number of nodes), not 6'],
   [{ ...sound, classic: 0 }, 'the classic quorum must be a whole number from 1 to 5 (the number of nodes), not 0'],
   [{ ...sound, fast: Number.NaN }, 'the fast quorum must be a whole number from 1 to 5 (the number of nodes), not NaN'],

@@ -13,7 +13,7 @@ export class QuorumSettingError extends Error {
 /** Refuses sizes that are not whole numbers from 1 to N. @throws QuorumSettingError */
 export function assertMeaningful(setting: CardinalitySetting): void {
   const { nodes, phase1, classic, fast } = setting;
-  if (!isCount(nodes)) throw new QuorumSettingError(`the number of nodes must be a whole number from 1, not ${nodes}`);
+  if (!isCount(nodes)) throw new QuorumSettingError(`the number of nodes must be a whole number >= 1, not ${nodes}`);
   for (const [name, size] of [
     ['phase-1', phase1],
     ['classic', classic],

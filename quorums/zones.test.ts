@@ -23,8 +23,8 @@ test.each([
   ['eu=n1,n2', 'n3 is in no zone'],
   ['eu=n1,n2,n3;us=n3', 'n3 is in two zones'],
   ['eu=n1,n2;eu=n3', 'two zones have the same name'],
-  ['2,2', 'these are 4 nodes, but there are 3'],
-  ['3,0', 'a zone has at least one node'],
+  ['2,2', 'the sizes add up to 4 nodes, but there are 3'],
+  ['3,0', 'a zone needs at least one node'],
 ])('zones that make no sense are refused in one line: %j', (text, why) => {
   expect(() => parseZoneList(text, nodes)).toThrow(why);
   expect(() => parseZoneList(text, nodes)).toThrow(/^[^\n]*$/);

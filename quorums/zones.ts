@@ -24,8 +24,8 @@ export function parseZoneList(text: string, nodes: readonly string[]): readonly 
 function countedZones(text: string, nodes: readonly string[]): readonly Zone[] {
   const sizes = text.split(',').map(Number);
   const sum = sizes.reduce((total, size) => total + size, 0);
-  if (sizes.includes(0)) refuse(text, 'a zone has at least one node');
-  if (sum !== nodes.length) refuse(text, `these are ${sum} nodes, but there are ${nodes.length}`);
+  if (sizes.includes(0)) refuse(text, 'a zone needs at least one node');
+  if (sum !== nodes.length) refuse(text, `the sizes add up to ${sum} nodes, but there are ${nodes.length}`);
   let first = 0;
   return sizes.map((size, place) => {
     const zone = { name: `z${place + 1}`, nodes: nodes.slice(first, first + size) };

@@ -104,7 +104,7 @@ test('examples are found in documents and in doc comments, with their lines', ()
   expect(examplesOf('a.md', ['# Title', ...block].join('\n'))).toEqual([{ file: 'a.md', line: 3, ...expected }]);
   const comment = ['/**', ' * Says.', ...block.map((line) => ` * ${line}`), ' */', 'const two = 2;'];
   expect(examplesOf('a.ts', comment.join('\n'))).toEqual([{ file: 'a.ts', line: 4, ...expected }]);
-  expect(() => examplesOf('a.md', '```ts\nconst one = 1;')).toThrow('a.md:1: the example has no end');
+  expect(() => examplesOf('a.md', '```ts\nconst one = 1;')).toThrow('a.md:1: the example is not closed');
 });
 
 test('functions are found with and without examples, and errors are none', () => {

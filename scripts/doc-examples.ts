@@ -17,7 +17,7 @@ export function examplesOf(file: string, text: string): Example[] {
   for (let at = 0; at < lines.length; at += 1) {
     if (lines[at] !== '```ts') continue;
     const end = lines.indexOf('```', at);
-    if (end < 0) throw new Error(`${file}:${at + 1}: the example has no end`);
+    if (end < 0) throw new Error(`${file}:${at + 1}: the example is not closed`);
     const code = lines.slice(at + 1, end).map((line) => line ?? '');
     const prints = code.flatMap((line) => /\/\/ → (.*)$/.exec(line)?.[1] ?? []);
     examples.push({ file, line: at + 2, code: code.join('\n'), prints });

@@ -14,7 +14,7 @@ export async function ensureInstalled() {
   const reason = whyNotInstalled();
   if (reason === null) return;
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
-    console.error(`Installing the packages of package-lock.json with npm ci, half a minute or so (${reason}) ...`);
+    console.error(`Installing the packages in package-lock.json with npm ci, about 30 seconds (${reason}) ...`);
     // npm must not run on a Node inside the directory that it replaces.
     const path = (process.env.PATH ?? '').split(delimiter).filter((directory) => directory !== binDirectory);
     const status = await runProgram(
@@ -31,7 +31,7 @@ export async function ensureInstalled() {
     if (attempt < attemptsMax) await sleep(pauseMs);
   }
   console.error(
-    'The packages could not be installed. Is the npm registry reachable? Read the lines of npm above, then try again.',
+    'The packages could not be installed. Is the npm registry reachable? Read the npm output above, then try again.',
   );
   process.exit(255);
 }

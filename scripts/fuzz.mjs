@@ -5,7 +5,7 @@ import { runProgram } from './run-program.mjs';
 
 const [name = 'checker', ...rest] = process.argv.slice(2);
 if (!/^[a-z-]+$/.test(name)) {
-  console.error(`"${name}" is no fuzzer; try "npm run fuzz -- checker"`);
+  console.error(`"${name}" is not a fuzzer; try "npm run fuzz -- checker"`);
   process.exit(254);
 }
 await ensureInstalled();

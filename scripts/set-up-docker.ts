@@ -31,7 +31,7 @@ async function setUp(): Promise<boolean> {
   const hindrance = await whyNotHere();
   if ((await engineVersion()) === null) {
     if (hindrance !== null) {
-      console.error(`${hindrance} Or install Docker as https://docs.docker.com/engine/install says, and start it.`);
+      console.error(`${hindrance} Or install Docker (see https://docs.docker.com/engine/install) and start it.`);
       return false;
     }
     await install(enginePackages);
@@ -43,7 +43,7 @@ async function setUp(): Promise<boolean> {
     await installCompose();
     await makeBase();
   } else {
-    say('The image of the nodes will be built on debian:bookworm-slim, which Docker pulls when it is first needed.');
+    say('The node image will be built on debian:bookworm-slim, which Docker pulls when it is first needed.');
   }
   say('Ready. "npx ballotproof doctor" shows what this machine can do.');
   return true;
@@ -106,7 +106,7 @@ async function startEngine(): Promise<void> {
   const told = existsSync(engineLog)
     ? await $`tail -n 5 ${engineLog}`
     : await $({ nothrow: true, quiet: true })`journalctl -u docker -n 5`;
-  throw new Error(`Docker does not answer after ${(engineWaitsMax * waitMs) / 1000} s. It says:\n${told.stdout}`);
+  throw new Error(`Docker did not respond within ${(engineWaitsMax * waitMs) / 1000} s. Output:\n${told.stdout}`);
 }
 
 /** A minimal Debian image with the programs for holders and clock faults. Root can build it without a registry. */
@@ -115,7 +115,7 @@ async function makeBase(): Promise<void> {
   if (ok) return say(`The base image ${baseImage} is there.`);
   const directory = await mkdtemp(join(tmpdir(), 'ballotproof-base-'));
   try {
-    say(`Making the base image ${baseImage} with debootstrap, a minute or so ...`);
+    say(`Building the base image ${baseImage} with debootstrap, about a minute ...`);
     const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
     await retry(3, '5s', async () => {
       await rm(directory, { recursive: true, force: true });

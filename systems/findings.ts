@@ -155,7 +155,7 @@ export const findings: readonly Finding[] = [
   },
   {
     name: 'postgres-long-fork',
-    sentence: 'Readers at the primary and at its synchronous standby see two commits in different order.',
+    sentence: 'Readers at the primary and at its synchronous standby see two commits in different orders.',
     published: jepsen('Amazon RDS for PostgreSQL 17.4', 'amazon-rds-for-postgresql-17.4'),
     kind: 'same mechanism',
     version: 'PostgreSQL 15',

@@ -87,7 +87,7 @@ test('counted votes of a missing journal are unknown, with node and instances', 
     kind: 'unknown',
     reasons: [
       'The quorum behind the value depends on unread journals in instances 1.',
-      'Votes of n3 were counted that its unread journal cannot confirm, in instances 1.',
+      'Votes of n3 were counted in instances 1, but its unread journal cannot confirm them.',
       'The journal of n3 is missing, so some of its votes are unknown.',
     ],
   });

@@ -50,7 +50,7 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
   for (const gap of traceGaps(run)) findings.gap(gap);
   for (const [node, instances] of unread) {
     findings.gap(
-      `Votes of ${node} were counted that its unread journal cannot confirm, in instances ${listed(instances)}.`,
+      `Votes of ${node} were counted in instances ${listed(instances)}, but its unread journal cannot confirm them.`,
     );
   }
   for (const gap of journalGaps(run)) findings.gap(gap);

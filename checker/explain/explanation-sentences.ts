@@ -48,13 +48,13 @@ function misfitSentence(
 
 function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: LinearizabilityExplanation): string {
   const blamed = operations.filter(({ role }) => role === 'blamed').length;
-  const these = `${count(operations.length)} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} illegal alone`;
+  const these = `${count(operations.length)} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} illegal in isolation`;
   switch (proof) {
     case 'core': {
       const origins = operations.length - blamed;
       const others =
         origins === 0 ? '' : ` (${blamed} that contradict each other, ${origins} that wrote the values read)`;
-      const least = isMinimal ? ', and each conflicting operation is needed' : '; there was no time to find fewer';
+      const least = isMinimal ? ', and each conflicting operation is needed' : '; there was no time to shrink the set';
       const open = isClosed ? '' : ' The writers of some values are omitted for brevity.';
       return `${these}${others}; no other operation can explain ${operations.length === 1 ? 'it' : 'them'}${least}.${open}`;
     }

@@ -42,7 +42,7 @@ export function explanationForms(explanations: readonly Explanation[]): Explanat
   if (first.kind === 'transactions') {
     const { transactions, transactionCount } = first;
     const those = transactions.length === 1 ? 'it' : 'them';
-    const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly; the page draws ${those}.`;
+    const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly; the page shows ${those}.`;
     return {
       words: { sentences: [size], operations: [] },
       html: anomalyPage(first),
@@ -52,7 +52,7 @@ export function explanationForms(explanations: readonly Explanation[]): Explanat
   }
   if (first.kind === 'plain') {
     const { operations, operationCount, isMinimal, sentences } = first;
-    const size = `${operations.length} of ${operationCount} operations are enough to show the violation${isMinimal ? '' : '; there was no time to leave out more'}.`;
+    const size = `${operations.length} of ${operationCount} operations are enough to show the violation${isMinimal ? '' : '; there was no time to shrink the set'}.`;
     return {
       words: { sentences: [size, ...sentences], operations: [] },
       html: plainPage(first),

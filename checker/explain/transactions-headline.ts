@@ -13,6 +13,6 @@ export function transactionsHeadline({ anomaly, transactions }: TransactionsExpl
       const content = JSON.stringify(transaction.output ?? transaction.input) ?? 'a transaction';
       return operationText(shortened(content, contentLengthMax), transaction);
     });
-  if (blamed.length === 1) return `${anomaly}: ${blamed.join('')} is wrong by itself.`;
+  if (blamed.length === 1) return `${anomaly}: ${blamed.join('')} is invalid on its own.`;
   return `${anomaly}: ${blamed.slice(0, -1).join(', ')} and ${blamed.at(-1)} contradict each other.`;
 }

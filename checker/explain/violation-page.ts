@@ -61,8 +61,8 @@ function section(explanation: LinearizabilityExplanation, id: string): string {
 
 const legend =
   '<p class="legend">Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
-  'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, and is legal at no ' +
-  'place of that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.</p>';
+  'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, but is not legal at ' +
+  'any point in that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.</p>';
 
 function orderName(
   { steps, misfit }: PartialOrder,

@@ -141,7 +141,7 @@ describe('operations with start and end', () => {
   });
 
   test('etcd: the file of one client is not the history', async () => {
-    await expect(check(porcupine(4, range, found('a'), [5, 6]))).rejects.toThrow('found those of client 4 alone');
+    await expect(check(porcupine(4, range, found('a'), [5, 6]))).rejects.toThrow('found only those of client 4');
   });
 
   test('operations by number, as in the labs of MIT 6.824', async () => {
@@ -309,7 +309,7 @@ test.each([
   ['functions', edn(0, 'invoke', 'poll', '[[:poll]]') + edn(0, 'ok', 'poll', '[[:poll {}]]')],
   ['micro-operations', edn(0, 'invoke', 'txn', '[[:send 1 2]]') + edn(0, 'ok', 'txn', '[[:send 1 [0 2]]]')],
 ])('Kafka is named by its %s', async (_what, text) => {
-  await expect(check(text)).rejects.toThrow('Kafka histories (send and poll) cannot be judged');
+  await expect(check(text)).rejects.toThrow('Kafka histories (send and poll) cannot be checked');
 });
 
 test.each([

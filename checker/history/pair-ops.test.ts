@@ -52,17 +52,17 @@ test.each([
   [
     'a second completion',
     '1 invoke read\n1 ok read 3\n1 fail read',
-    'op 2 (fail read): process 1 completed at 1 already',
+    'op 2 (fail read): process 1 already completed at 1',
   ],
   [
     'a completion after info',
     '1 invoke read\n1 info read\n1 ok read 3',
-    'op 2 (ok read): process 1 completed at 1 already',
+    'op 2 (ok read): process 1 already completed at 1',
   ],
   [
     'a process used again after info',
     '1 invoke read\n1 info read\n1 invoke read',
-    'op 2 (invoke read): process 1 ended in info at 1, and such a process is not used again',
+    'op 2 (invoke read): process 1 ended in info at 1, so it cannot be used again',
   ],
   [
     'a completion of another op',

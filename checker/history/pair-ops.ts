@@ -25,14 +25,13 @@ export function pairOps(ops: readonly Op[]): readonly Operation[] {
     const turn = processes.get(op.process) ?? { kind: 'idle', after: null };
     if (op.type === 'invoke') {
       if (turn.kind === 'busy') throw unpaired(op, `is still busy with the op that it invoked at ${turn.invoke.index}`);
-      if (turn.kind === 'retired')
-        throw unpaired(op, `ended in info at ${turn.at}, and such a process is not used again`);
+      if (turn.kind === 'retired') throw unpaired(op, `ended in info at ${turn.at}, so it cannot be used again`);
       processes.set(op.process, { kind: 'busy', invoke: op, place: operations.length });
       operations.push(paired(op, null));
     } else {
-      if (turn.kind === 'retired') throw unpaired(op, `completed at ${turn.at} already`);
+      if (turn.kind === 'retired') throw unpaired(op, `already completed at ${turn.at}`);
       if (turn.kind === 'idle') {
-        throw unpaired(op, turn.after === null ? 'has not invoked anything' : `completed at ${turn.after} already`);
+        throw unpaired(op, turn.after === null ? 'has not invoked anything' : `already completed at ${turn.after}`);
       }
       const { invoke } = turn;
       if (op.f !== invoke.f || op.key !== invoke.key) {

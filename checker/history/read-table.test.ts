@@ -300,7 +300,7 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'a completion without an invocation',
     '\n{"process":0,"type":"ok","f":"read"}',
-    '2:1: expected alternating invocations and completions, found that process 0 completes an operation and has not begun any',
+    '2:1: expected alternating invocations and completions, found that process 0 completes an operation that it never began',
     'auto',
   ],
   ['a list in JSON without a comma', `[${invocation}\n${invocation}]`, '2:1: expected "," or "]", found {', 'auto'],
@@ -358,7 +358,7 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   [
     'a transaction in pieces',
     'w(0,1,0,0)\nw(0,2,0,1)\nw(0,3,0,0)',
-    '3:1: expected the lines of a transaction together',
+    '3:1: expected consecutive lines for each transaction',
     'auto',
   ],
   [

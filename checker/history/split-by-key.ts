@@ -89,7 +89,7 @@ function withoutKey(
   const answered = JSON.stringify(values[output[row] ?? -1]);
   return new HistoryError(
     'HISTORY_MALFORMED',
-    `${file}: event ${ret[row]}, counted from 0: expected a pair of a key and a value as answer to ${functions[f[row] ?? -1]} ${asked}, with the same key, found ${answered}. Clients of jepsen.independent have to answer with a tuple`,
+    `${file}: event ${ret[row]}, counted from 0: expected a pair of a key and a value as answer to ${functions[f[row] ?? -1]} ${asked}, with the same key, found ${answered}. Clients of jepsen.independent must return a tuple`,
   );
 }
 

@@ -67,12 +67,12 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
   [
     'a second invocation of a busy process',
     (builder) => builder.invoke(read),
-    'process 1 begins an operation while its read of key "x" (event 0, counted from 0) is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each a process of its own',
+    'process 1 begins an operation while its read of key "x" (event 0, counted from 0) is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each its own process',
   ],
   [
     'a completion without an invocation',
     (builder) => builder.complete({ process: 2, type: 'ok', value: 3 }),
-    'process 2 completes an operation and has not begun any',
+    'process 2 completes an operation that it never began',
   ],
   [
     'a second completion',
@@ -103,7 +103,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
   [
     'a completion without a process where none such is running',
     (builder) => builder.complete({ process: null, type: 'ok', f: 'read', value: 3 }),
-    'a completion without a process, and no read without a process is running',
+    'a completion has no process, and no read without a process is running',
   ],
   [
     'a completion without a process that may be of two operations',
@@ -112,7 +112,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
       builder.invoke({ ...read, process: null });
       builder.complete({ process: null, type: 'ok', f: 'read', value: 3 });
     },
-    'a completion without a process, and 2 read without a process are running: name processes',
+    'a completion has no process, and 2 read without a process are running; record the processes',
   ],
 ])('%s is refused', (_what, go, fact) => {
   const builder = new TableBuilder();
@@ -178,7 +178,7 @@ describe('what is asked for is what is done', () => {
     const builder = new TableBuilder();
     builder.invoke({ process: 3, f, value });
     expect(() => builder.complete({ process: 3, type: 'ok', value: other })).toThrow(
-      `expected process 3 to complete its ${f} (event 0, counted from 0) with ${JSON.stringify(value)}, as it began, found ${JSON.stringify(other)}`,
+      `expected process 3 to complete its ${f} (event 0, counted from 0) with ${JSON.stringify(value)}, as invoked, found ${JSON.stringify(other)}`,
     );
   });
 

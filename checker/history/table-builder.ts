@@ -278,7 +278,7 @@ export class TableBuilder {
     const begun = printed(this.#values.values[this.#input.at(row)]);
     return new HistoryError(
       'HISTORY_MALFORMED',
-      `expected process ${process} to complete its ${this.#nameOf(row)} with ${begun}, as it began, found ${printed(found)}`,
+      `expected process ${process} to complete its ${this.#nameOf(row)} with ${begun}, as invoked, found ${printed(found)}`,
     );
   }
 
@@ -308,7 +308,7 @@ export class TableBuilder {
     const ending = this.#type.at(last);
     if (ending === running) {
       throw unpaired(
-        `process ${process} begins an operation while its ${this.#nameOf(last)} is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each a process of its own`,
+        `process ${process} begins an operation while its ${this.#nameOf(last)} is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each its own process`,
       );
     }
     return ending === info && !this.#hasCompletionsAlone ? this.#processes.renew(name, this.#position) : process;
@@ -318,7 +318,7 @@ export class TableBuilder {
     const last = this.#lastRow.get(process);
     if (last === undefined) {
       const remedy = '. Only transactions can be checked without invocations; record when each operation begins';
-      throw unpaired(`process ${process} completes an operation and has not begun any${this.size === 0 ? remedy : ''}`);
+      throw unpaired(`process ${process} completes an operation that it never began${this.size === 0 ? remedy : ''}`);
     }
     if (this.#type.at(last) === running) return last;
     throw unpaired(`process ${process} completes its ${this.#nameOf(last)} a second time`);
@@ -329,11 +329,10 @@ export class TableBuilder {
     const rows = f === undefined ? [...this.#unnamed.values()].flat() : (this.#unnamed.get(f) ?? []);
     const [row] = rows;
     const what = f ?? 'operation';
-    if (row === undefined)
-      throw unpaired(`a completion without a process, and no ${what} without a process is running`);
+    if (row === undefined) throw unpaired(`a completion has no process, and no ${what} without a process is running`);
     if (rows.length > 1) {
       throw unpaired(
-        `a completion without a process, and ${rows.length} ${what} without a process are running: name processes`,
+        `a completion has no process, and ${rows.length} ${what} without a process are running; record the processes`,
       );
     }
     for (const list of this.#unnamed.values()) if (list[0] === row) list.pop();
@@ -357,7 +356,7 @@ export class TableBuilder {
 }
 
 const lostBeginning =
-  'the first transactions have completions alone, and later ones have invocations too. The beginning of the history is missing';
+  'the first transactions have only completions, but later ones have invocations too. The beginning of the history is missing';
 
 function placeIn<Word>(places: Map<Word, number>, word: Word): number {
   let place = places.get(word);

@@ -114,7 +114,7 @@ test('past the memory limit the verdict is unknown, and says how far it came, wh
   expect(result.undecided[0]?.linearizedMax).toBeGreaterThan(0);
   expect(result.undecided[0]?.window.width).toBeGreaterThan(20);
   expect(result.kind === 'unknown' && result.reasons[0]).toMatch(
-    /4 MB of working memory were used up.*Raise the memory limit/,
+    /4 MB of working memory was reached.*Raise the memory limit/,
   );
 });
 
@@ -239,7 +239,7 @@ test.each([
 });
 
 test.each([
-  ['zones', 4, 'two values were both seen before and after each other', []],
+  ['zones', 4, 'each of two values was seen both before and after the other', []],
   [
     'just-in-time',
     1,

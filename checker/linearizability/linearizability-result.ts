@@ -164,7 +164,7 @@ function reasonOf({ key, limit, linearizedMax, operations, window }: UndecidedPa
   const megabytes = Math.round(limits.memoryLimitBytes / 2 ** 20);
   const spent = limit === 'memory' ? `${megabytes} MB of working memory` : `${limits.timeLimitMs} ms`;
   return (
-    `${partName(key)} is undecided: after ${linearizedMax} of its ${operations} operations ${spent} were used up. ` +
+    `${partName(key)} is undecided: the limit of ${spent} was reached after ${linearizedMax} of its ${operations} operations. ` +
     `At most ${window.width} operations run at once there, ${window.crashed} of them without an outcome (positions ${window.from} to ${window.to}). ` +
     `Raise the ${limit === 'memory' ? 'memory' : 'time'} limit, or record a history with fewer operations, clients or crashes per key, or with distinct values.`
   );

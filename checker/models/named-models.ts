@@ -60,5 +60,5 @@ export function modelNamed(name: string): AnyModel {
   for (const [ownName, { model, aliases }] of Object.entries(namedModels)) {
     if (ownName === name || aliases.some((alias) => alias === name)) return model;
   }
-  throw new ModelError(`there is no model "${name}"; there are ${modelNames.join(', ')}`);
+  throw new ModelError(`unknown model "${name}"; known: ${modelNames.join(', ')}`);
 }

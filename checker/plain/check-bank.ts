@@ -49,7 +49,7 @@ export function checkBank(table: OperationTable, options: BankOptions = {}): Ban
   const reads = operationsOf(table).flatMap((operation) => {
     const { f, type, output, invokeIndex: index } = operation;
     if (f !== 'read' || type !== 'ok' || output === null || output === undefined) return [];
-    if (typeof output !== 'object') throw refused('bank', operation, 'reads that answer a map from account to balance');
+    if (typeof output !== 'object') throw refused('bank', operation, 'reads that return a map from account to balance');
     return [{ balances: Object.fromEntries(Object.entries(output)), index }];
   });
   const [first] = reads;

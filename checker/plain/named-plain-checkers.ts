@@ -91,7 +91,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
       ({ stale: [first] }) =>
         first === undefined
           ? null
-          : `A read misses the element ${JSON.stringify(first)}, which was there before it began and is there later.`,
+          : `A read misses the element ${JSON.stringify(first)}, which was present both before and after the read.`,
     ),
   ],
   [

@@ -153,7 +153,7 @@ describe('a bank', () => {
   });
 
   test('is read as a map, and not as a register', () => {
-    expect(() => checkBank(history(['write', 3], read(3)))).toThrow('the bank model expects reads that answer a map');
+    expect(() => checkBank(history(['write', 3], read(3)))).toThrow('the bank model expects reads that return a map');
     expect(checkBank(history(read(null))).kind).toBe('unknown');
   });
 

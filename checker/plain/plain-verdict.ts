@@ -65,7 +65,7 @@ function factsOf(result: PlainResult<object>): readonly string[] {
   const others = facts
     .filter(([, value]) => typeof value === 'object' && value !== null && Object.keys(value).length > 0)
     .map(([name, value]) => `${name}: ${cut(JSON.stringify(value))}`);
-  const why = result.kind === 'unknown' ? [result.error ?? 'No operation was observed that can be checked.'] : [];
+  const why = result.kind === 'unknown' ? [result.error ?? 'No checkable operation was observed.'] : [];
   return [...why, ...lossIn(result), ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]), ...others];
 }
 

@@ -64,7 +64,7 @@ export function plantLostAppend(ops: readonly Op[], choose: Choice): Planting {
     const change = (elements: readonly unknown[]): readonly unknown[] => elements.filter((each) => each !== element);
     return planted(ops, list, { reads: showing, change, sentence });
   }
-  return { kind: 'no-place', reason: 'no longest read of a list began after an append that it shows was acknowledged' };
+  return { kind: 'no-place', reason: 'no longest read of a list shows an append acknowledged before the read began' };
 }
 
 /**

@@ -51,12 +51,12 @@ export function plantLostMessage(ops: readonly Op[], choose: Choice): Planting {
         if (!changedIndices.includes(op.index)) return op;
         return op.f === 'drain' ? without(op, enqueue.value) : { ...op, type: 'fail', value: null };
       }),
-      sentence: `The element ${JSON.stringify(enqueue.value)}, acknowledged at ${enqueue.index}, never comes out.`,
+      sentence: `The element ${JSON.stringify(enqueue.value)}, acknowledged at ${enqueue.index}, is never dequeued.`,
       key: enqueue.key ?? null,
       changedIndices,
     };
   }
-  return { kind: 'no-place', reason: 'no acknowledged element came out' };
+  return { kind: 'no-place', reason: 'no acknowledged element was dequeued' };
 }
 
 /** Like `plantLostMessage`, but drops the queues with a crashed `dequeue`, which may have taken any element. */

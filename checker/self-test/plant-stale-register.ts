@@ -31,12 +31,12 @@ export function plantStaleRegisterRead(ops: readonly Op[], choose: Choice): Plan
       ops: ops.map((op) =>
         op.index === completeIndex && Array.isArray(op.value) ? { ...op, value: op.value.map(change) } : op,
       ),
-      sentence: `Key ${JSON.stringify(key)}: the read at ${completeIndex} returns ${JSON.stringify(stale.value)}, which was overwritten before.`,
+      sentence: `Key ${JSON.stringify(key)}: the read at ${completeIndex} returns ${JSON.stringify(stale.value)}, which had already been overwritten.`,
       key: null,
       changedIndices: [completeIndex],
     };
   }
-  return { kind: 'no-place', reason: 'no register was read after two writes that came one after the other' };
+  return { kind: 'no-place', reason: 'no register was read after two sequential writes' };
 }
 
 /** The accesses of successful transactions, by register. `isAlone`: the transaction's only access to that register. */

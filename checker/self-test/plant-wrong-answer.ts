@@ -12,7 +12,7 @@ export function plantLostAdd(ops: readonly Op[], choose: Choice): Planting {
   return plantAnswer(ops, choose, 'no counter was read after an acknowledged add', (read, others) => {
     if (read.f !== 'read') return null;
     const surely = others.filter((add) => add.f === 'add' && add.type === 'ok' && precedes(add, read)).length;
-    return surely === 0 ? null : { answer: surely - 1, why: `after ${surely} acknowledged additions of one` };
+    return surely === 0 ? null : { answer: surely - 1, why: `after ${surely} acknowledged increments` };
   });
 }
 
@@ -21,7 +21,7 @@ export function plantRepeatedAdd(ops: readonly Op[], choose: Choice): Planting {
   return plantAnswer(ops, choose, 'no counter was read', (read, others) => {
     if (read.f !== 'read') return null;
     const possibly = others.filter((add) => add.f === 'add' && add.type !== 'fail' && !precedes(read, add)).length;
-    return { answer: possibly + 1, why: `after at most ${possibly} additions of one` };
+    return { answer: possibly + 1, why: `after at most ${possibly} increments` };
   });
 }
 
@@ -32,7 +32,7 @@ export function plantWrongTotal(ops: readonly Op[], choose: Choice): Planting {
     const [first] = Object.entries(output);
     if (first === undefined) return null;
     const [account, balance] = first;
-    return { answer: { ...output, [account]: Number(balance) + 1 }, why: `where account ${account} has one more` };
+    return { answer: { ...output, [account]: Number(balance) + 1 }, why: `where account ${account} is one too high` };
   });
 }
 

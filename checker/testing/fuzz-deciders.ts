@@ -91,7 +91,7 @@ function searched(table: OperationTable, model: AnyModel): Judged {
   );
   const budget = new Budget({ now: () => 0, timeLimitMs: 1, memoryLimitBytes: 2 ** 28, stepsMax: 20_000 });
   const decision = generalSearch(calls, model, actions, budget);
-  if (budget.freeBytes !== budget.memoryLimitBytes) throw new Disagreement('the search did not give back its memory');
+  if (budget.freeBytes !== budget.memoryLimitBytes) throw new Disagreement('the search did not release its memory');
   if (decision.kind === 'linearizable') {
     return { kind: 'valid', order: (decision.order ?? []).map((call) => calls.row[call] ?? 0) };
   }

@@ -176,5 +176,5 @@ function disagreement(seed: number, { size, kind, a, b, call, ret, initial }: Ca
     const returned = ret[i] === neverReturned ? 'crashed' : String(ret[i]);
     return `  ${i}: ${name} ${a[i]}${kind[i] === registerKind.cas ? ` to ${b[i]}` : ''} [${call[i]}, ${returned}]`;
   });
-  return new Error([`seed ${seed}: ${what}; the register holds ${initial} at first`, ...lines].join('\n'));
+  return new Error([`seed ${seed}: ${what}; the register initially holds ${initial}`, ...lines].join('\n'));
 }

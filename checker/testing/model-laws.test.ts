@@ -103,7 +103,7 @@ function alternating(): (state: Count) => Count {
 test('models are found by name and by alias, and a name that nobody has is refused', () => {
   expect(modelNamed('cas-register')).toBe(namedModels.register.model);
   expect(modelNamed('kv').name).toBe('key-value');
-  expect(() => modelNamed('tree')).toThrow(/there is no model "tree"; there are register, /);
+  expect(() => modelNamed('tree')).toThrow(/unknown model "tree"; known: register, /);
 });
 
 test.each(modelNames)('what no %s knows is refused, with its place', (name) => {

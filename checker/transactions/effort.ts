@@ -9,7 +9,7 @@ export class LimitReached extends Error {
   readonly limit: Limit;
 
   constructor(limit: Limit) {
-    super(`the limit of ${limit} was reached`);
+    super(`the ${limit} limit was reached`);
     this.limit = limit;
   }
 }

@@ -80,7 +80,7 @@ test('too many transactions times sessions are not checked in this way, and the 
   const many = Array.from({ length: 2100 }, (_, n) => done(n, w('x', n)));
   expect(judge(many)).toMatchObject({
     kind: 'valid',
-    evidence: expect.arrayContaining([expect.stringContaining('too many transactions times sessions')]),
+    evidence: expect.arrayContaining([expect.stringContaining('transactions and sessions is too large')]),
   });
 });
 
@@ -212,7 +212,7 @@ describe('the versions of registers follow real time', () => {
 
 describe('keys with an unknown order of versions are counted', () => {
   const rows = [done(0, w('x', 1), w('y', 1)), done(0, r('x', 1)), done(0, w('x', 2)), done(1, r('x', 2), r('y', 1))];
-  const isTold = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('Of 1 key the order of versions');
+  const isTold = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('The version order of 1 key');
 
   test.each([{}, { sequentialKeys: true }, { linearizableKeys: true }])('with %j', (asked) => {
     const verdict = judge(rows, { consistency: 'serializable', ...asked });

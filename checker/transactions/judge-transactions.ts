@@ -64,7 +64,7 @@ export function judgeTransactions(
     throw new ModelError('this history has no real-time order, and linearizable-keys cannot be used without it');
   const level = levelOf(model, hasRealTime);
   if (level === null && anomaliesForbiddenBy([model]).size === 0) {
-    const reason = `No anomaly of ${workload} is known to rule out ${model}, so that it cannot be decided. Ask for a model such as causal, read-committed or serializable.`;
+    const reason = `No anomaly of ${workload} is known to rule out ${model}, so it cannot be decided. Choose a model such as causal, read-committed or serializable.`;
     return { kind: 'unknown', reasons: [reason] };
   }
   const { now = monotonicMs, timeLimitMs = 60_000, memoryLimitBytes = 2 ** 30, onProgress } = limits;

@@ -209,7 +209,7 @@ function writersOf(
       const key = table.keys[versions.keyOf(written)];
       const value = JSON.stringify(versions.valueOf(written));
       const first = placeOf(operations, transaction[other] ?? 0);
-      const message = `${placeOf(operations, t)}: every write needs a value of its own, but ${value} is written to ${JSON.stringify(key)} twice, first by ${first}`;
+      const message = `${placeOf(operations, t)}: every write needs a unique value, but ${value} is written to ${JSON.stringify(key)} twice, first by ${first}`;
       throw new TransactionError('DUPLICATE_WRITE', message, t);
     }
     writer[written] = place;

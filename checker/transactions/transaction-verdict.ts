@@ -20,7 +20,7 @@ export function transactionVerdict(result: JudgedTransactions): Verdict {
       kind,
       evidence: [
         `${transactionCount} transactions show no anomaly that ${models} forbids.`,
-        ...(allowed.length === 0 ? [] : [`Seen, and not forbidden: ${allowed.join(', ')}.`]),
+        ...(allowed.length === 0 ? [] : [`Seen but allowed: ${allowed.join(', ')}.`]),
         ...independent(result),
         ...unorderedKeys(result),
         ...sessionsLookedAt(result),
@@ -43,7 +43,7 @@ function independent({ dependencyCount }: TransactionsResult): readonly string[]
 
 function unorderedKeys({ unorderedKeyCount: count, consistency }: TransactionsResult): readonly string[] {
   if (count === 0) return [];
-  const unknown = `Of ${count} ${count === 1 ? 'key' : 'keys'} the order of versions is not fully known, so cycles may be missed.`;
+  const unknown = `The version order of ${count} ${count === 1 ? 'key' : 'keys'} is not fully known, so cycles may be missed.`;
   if (consistency.some(ordersVersionsInRealTime)) return [unknown];
   const options =
     '--linearizable-keys, --sequential-keys or --wfr-keys (linearizableKeys, sequentialKeys, writesFollowReads)';
@@ -55,7 +55,7 @@ function sessionsLookedAt({ sessions }: JudgedTransactions): readonly string[] {
   if (sessions === undefined || (sessions !== null && sessions.stopped === null)) return [];
   const why =
     sessions === null
-      ? 'there are too many transactions times sessions. Check fewer transactions at a time'
+      ? 'the product of transactions and sessions is too large. Check fewer transactions at a time'
       : `the ${sessions.stopped} limit was reached. Raise it`;
   return [`The order of sessions was not fully checked, because ${why}.`];
 }

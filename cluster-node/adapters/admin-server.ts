@@ -48,7 +48,7 @@ export function adminServer(node: AdministeredNode): Server {
   const limit = new ConnectionLimit({ strangersMax, deadlineMs: connectionDeadlineMs });
   const onQuorums = async (request: IncomingMessage): Promise<Answer> => {
     const file = await bodyOf(request, quorumsBytesMax);
-    if (file === null) return { status: 400, body: { error: `a quorum file has at most ${quorumsBytesMax} bytes` } };
+    if (file === null) return { status: 400, body: { error: `the quorum file exceeds ${quorumsBytesMax} bytes` } };
     limit.introduced(request.socket); // the outcome may take longer than the deadline for unidentified connections
     const result = await node.changeQuorums(file);
     if (result.kind === 'changed') return { status: 200, body: { number: result.number } };

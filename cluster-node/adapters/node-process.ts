@@ -62,7 +62,7 @@ export class NodeProcess {
     const { records, frames, tornBytes } = this.#journal.found;
     this.#incarnation = 1 + (records.findLast((record) => record.kind === 'start')?.incarnation ?? 0);
     this.#logger = stderrLogger({ node: id, incarnation: this.#incarnation });
-    if (tornBytes > 0) this.#logger.warn('cut a torn tail off the journal', { tornBytes });
+    if (tornBytes > 0) this.#logger.warn('truncated the torn journal tail', { tornBytes });
     this.#store = new KeyValueStore(options.rules);
     this.#replica = new Replica(configurationOf(options), options.rules, this.#store);
     for (const record of options.rules.remembered(records)) this.#replica.restore(record);
@@ -173,7 +173,7 @@ export class NodeProcess {
   /** Passes a request for a round to the replica. Returns the reason if it is refused, else null. */
   #steer(event: RoundsEvent): string | null {
     const isFast = event.kind === 'begin-round' && event.roundKind === 'fast';
-    if (isFast && !usesFastRounds(this.#quorums)) return 'this node uses no fast rounds';
+    if (isFast && !usesFastRounds(this.#quorums)) return 'this node does not use fast rounds';
     this.#runtime.deliver(event);
     return null;
   }

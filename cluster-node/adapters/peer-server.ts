@@ -54,7 +54,7 @@ export function peerServer(
 function peerOf(hello: unknown, self: string, names: readonly string[]): number | string {
   if (typeof hello !== 'object' || hello === null) return 'the first frame is not a hello';
   const { kind, role, version, from, to } = hello as Record<string, unknown>;
-  if (kind !== 'hello' || role !== 'peer') return 'the first frame is not the hello of a peer';
+  if (kind !== 'hello' || role !== 'peer') return 'the first frame is not a peer hello';
   if (version !== peerProtocolVersion) return `this node speaks version ${peerProtocolVersion} of the peer protocol`;
   if (to !== self) return `this node is ${self}`;
   const index = names.findIndex((name) => name === from);

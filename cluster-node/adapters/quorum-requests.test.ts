@@ -36,7 +36,7 @@ test('equal requests are different commands', () => {
 
 test('without an outcome the result is unknown', async () => {
   const result = await requests({ deadlineMs: 5 }).requests.change(majorities);
-  expect(result).toEqual({ kind: 'unknown', reason: 'the log has not decided about the change within 5 ms' });
+  expect(result).toEqual({ kind: 'unknown', reason: 'the quorum change was not decided within 5 ms' });
 });
 
 test('unsafe quorums are refused without a command, unless they are allowed', async () => {

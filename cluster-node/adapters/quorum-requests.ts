@@ -38,7 +38,7 @@ export class QuorumRequests {
     const value = changeCommand({ id: randomUUID(), number: currentNumber() + 1, system });
     const { promise, resolve } = Promise.withResolvers<CommandOutcome>();
     this.#waiting.set(value, resolve);
-    const reason = `the log has not decided about the change within ${deadlineMs} ms`;
+    const reason = `the quorum change was not decided within ${deadlineMs} ms`;
     const timer = setTimeout(() => this.answer(value, { kind: 'unavailable', reason }), deadlineMs);
     command(value);
     const outcome = await promise;

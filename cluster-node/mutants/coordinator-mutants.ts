@@ -131,7 +131,7 @@ export const coordinatorMutants: readonly Mutant[] = [
   {
     name: 'free-round-again',
     number: 67,
-    wrongStep: 'the first node leads without asking the others also after a restart',
+    wrongStep: 'the first node leads without asking the others, even after a restart',
     system: sizes(3, 2, 2),
     rules: broken({
       leadsUnasked: (self) => self === 0,

@@ -19,7 +19,7 @@ export const diskMutants: readonly Mutant[] = [
   {
     name: 'memory-reported-as-disk',
     number: 75,
-    wrongStep: 'a node reports decisions as written that are only in its memory, so the others forget them',
+    wrongStep: 'a node reports in-memory decisions as written to disk, so the others forget them',
     system: sizes(4, 3, 2),
     rules: broken({ reportsRecorded: (_onDisk, known) => known, keptInstances: 0 }),
   },

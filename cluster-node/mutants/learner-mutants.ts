@@ -54,7 +54,7 @@ export const learnerMutants: readonly Mutant[] = [
   {
     name: 'commit-by-index',
     number: 38,
-    wrongStep: 'a node uses only the instance of a reported decision, and takes its own vote for the value',
+    wrongStep: 'a node uses only the instance of a reported decision, and treats its own vote as the value',
     system: sizes(3, 2, 2),
     rules: broken({ toldValue: (told, vote) => vote?.value ?? told }),
   },

@@ -45,7 +45,7 @@ export const readMutants: readonly Mutant[] = [
   {
     name: 'lease-replaced',
     number: 77,
-    wrongStep: 'an acceptor grants a lease while it keeps that of another node, which it forgets',
+    wrongStep: 'an acceptor grants a lease while another node still holds one, and forgets the earlier lease',
     system: sizes(2, 1, 2),
     reads: 'lease',
     rules: broken({ mayGrant: () => true }),
@@ -69,7 +69,7 @@ export const readMutants: readonly Mutant[] = [
   {
     name: 'open-instance-vouched',
     number: 79,
-    wrongStep: 'a node executes decisions up to a read index, also those that were open when it asked for the index',
+    wrongStep: 'a node executes decisions up to a read index, even those that were open when it asked for the index',
     system: sizes(3, 2, 2, 3),
     reads: 'index',
     rules: broken({ vouchesThrough: (instance) => instance }),

@@ -20,7 +20,7 @@ export const uncoordinatedMutants: readonly Mutant[] = [
   {
     name: 'step-1-vote-reported-for-step-3',
     number: 70,
-    wrongStep: 'a coordinator takes a vote in step 1 for a report, although its sender may still vote in step 2',
+    wrongStep: 'a coordinator treats a vote in step 1 as a report, although its sender may still vote in step 2',
     system: sizes(4, 3, 2, 3),
     rules: broken({ ...uncoordinatedRules, isReport: () => true }),
   },

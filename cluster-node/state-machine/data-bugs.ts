@@ -12,7 +12,7 @@ export const dataBugs: ReadonlyMap<string, DataBug> = new Map<string, DataBug>([
   [
     'repeated-add',
     {
-      wrongStep: 'an addition to a multiple of ten is made twice',
+      wrongStep: 'an addition to a multiple of ten is applied twice',
       rules: { sum: (before, added) => before + (before % 10 === 0 ? 2 * added : added) },
     },
   ],
@@ -26,14 +26,14 @@ export const dataBugs: ReadonlyMap<string, DataBug> = new Map<string, DataBug>([
   [
     'no-rollback',
     {
-      wrongStep: 'a rejected transaction keeps the changes before the condition that failed',
+      wrongStep: 'a rejected transaction keeps the changes made before the failed condition',
       rules: { kept: (changes) => changes },
     },
   ],
   [
     'half-commit',
     {
-      wrongStep: 'of a transaction that changes several keys, only the first change is kept',
+      wrongStep: 'a transaction that changes several keys keeps only its first change',
       rules: { kept: (changes, isRejected) => new Map([...dataRules.kept(changes, isRejected)].slice(0, 1)) },
     },
   ],
@@ -48,7 +48,7 @@ export const dataBugs: ReadonlyMap<string, DataBug> = new Map<string, DataBug>([
   [
     'torn-writes',
     {
-      wrongStep: `a write to a register replaces only the first ${blockLength} characters of a text`,
+      wrongStep: `a write to a register replaces only the first ${blockLength} characters of a string`,
       rules: {
         written: (before, value) =>
           typeof before === 'string' && typeof value === 'string'

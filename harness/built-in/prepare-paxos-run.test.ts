@@ -142,7 +142,7 @@ describe('what makes no sense is refused in one line', () => {
     ],
     [{ clock: 'rate' }, '--nemesis: a clock mode needs a clock fault'],
     [{ nemesis: 'clock', clock: 'fast' }, '--clock "fast" is unknown'],
-    [{ timeLimit: '20' }, '--nemesis: 20 s have room for 2 windows'],
+    [{ timeLimit: '20' }, '--nemesis: 20 s is enough for 2 windows'],
     [{ nemesisInterval: '0' }, '--nemesis-interval takes a number of seconds'],
     [{ linkDelay: '10001' }, '--link-delay takes a whole number from 0 to 10000, not "10001"'],
     [{ rate: '-1' }, '--rate takes a number of operations per second'],

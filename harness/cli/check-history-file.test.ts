@@ -44,7 +44,7 @@ describe('a history alone', () => {
   });
 
   test.each([
-    ['--model', ['stale-read.jsonl', '--model', 'long-fork'], 2, 'No operation was observed that can be checked.'],
+    ['--model', ['stale-read.jsonl', '--model', 'long-fork'], 2, 'No checkable operation was observed.'],
     [
       '--consistency',
       ['write-skew.edn', '--consistency', 'snapshot-isolation'],
@@ -115,7 +115,7 @@ describe('a history alone', () => {
     const path = fileOf('set.jsonl', addedAndRead);
     expect(await check(path)).toMatchObject({
       status: 254,
-      stderr: expect.stringContaining('name one: set, set-full'),
+      stderr: expect.stringContaining('specify one: set, set-full'),
     });
     for (const model of ['set', 'set-full', 'jepsen-set']) expect((await check(path, '--model', model)).status).toBe(1);
   });
@@ -128,7 +128,7 @@ describe('a history alone', () => {
 
 describe('wrong usage is one line on stderr and 254', () => {
   test.each([
-    [['stale-read.jsonl', '--model', 'stak'], 'unknown model "stak"; did you mean "stack"? There are list-append, '],
+    [['stale-read.jsonl', '--model', 'stak'], 'unknown model "stak"; did you mean "stack"? Known: list-append, '],
     [['stale-read.jsonl', '--format', 'jsno'], '--format "jsno" is unknown; did you mean "jsonl"? Known: auto, jsonl'],
     [['write-skew.edn', '--consistency', 'serialisable'], 'did you mean "serializable"?'],
     [['stale-read.jsonl', '--consistency', 'serializable'], 'a consistency model applies to transactions only'],

@@ -9,6 +9,6 @@ export async function cleanCommand({ store }: Readonly<{ store: string }>): Prom
   if (removed > 0) say(`${removed} leftovers removed`);
   else if (failures === 0) say('nothing to clean up');
   const left = await findLeftOvers(store);
-  for (const what of left) say(`still there after a killed run: ${what}`);
+  for (const what of left) say(`left over from a killed run: ${what}`);
   return failures === 0 && left.length === 0 ? 0 : exitStatus.failed;
 }

@@ -32,7 +32,7 @@ export async function compareCommand(
     isDifferent ? `${((right.median / left.median - 1) * 100).toFixed(0)} %` : 'no difference',
   ]);
   const table = textTable([['', one, other, 'change'], ['verdict', ...verdicts, ''], ...rows]);
-  const note = 'Medians over the seconds of each run, with their 95 % intervals.';
+  const note = 'Medians of the per-second values of each run, with their 95 % intervals.';
   process.stdout.write(visibleText(`${[...table, '', note].join('\n')}\n`));
   return 0;
 }

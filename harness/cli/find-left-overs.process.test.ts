@@ -33,7 +33,7 @@ test('a process of a run whose controller is gone is found, and clean says so', 
     const cleaned = await startBallotproof('clean', '--store', store).ended;
     expect([cleaned.status, cleaned.stdout]).toEqual([
       255,
-      expect.stringContaining(`still there after a killed run: process ${pid}`),
+      expect.stringContaining(`left over from a killed run: process ${pid}`),
     ]);
   } finally {
     process.kill(pid, 'SIGKILL');

@@ -19,7 +19,7 @@ export type FindingsOptions = Readonly<{ tries: string; store: string; json?: bo
 export function addFindings(command: Command, end: (status: number) => void): void {
   command
     .argument('[name]', 'a finding, or a system for all of its findings (default: list them)')
-    .option('--tries <n>', 'how often to run each finding and its control', '1')
+    .option('--tries <n>', 'number of runs of each finding and its control', '1')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', `${jsonHelp}, one line for each finding`)
     .addHelpText('after', help)

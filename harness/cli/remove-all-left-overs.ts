@@ -20,9 +20,9 @@ export async function removeAllLeftOvers({ store, environment, say }: CleanUpOpt
   const processes = await removeLeftOvers(store);
   if (processes.notice !== null) say(processes.notice);
   for (const { name, pid, runDirectory } of processes.removed) {
-    say(`removed after a killed run: process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);
+    say(`removed leftover process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);
   }
-  for (const failure of processes.failures) say(`not removed after a killed run: processes of ${failure}`);
+  for (const failure of processes.failures) say(`could not remove leftover processes of ${failure}`);
   const containers = environment === 'sim' ? { removed: 0, failures: 0 } : await removeContainers(say);
   return {
     removed: processes.removed.length + containers.removed,
@@ -34,10 +34,10 @@ async function removeContainers(say: (line: string) => void): Promise<CleanUpCou
   try {
     const { removed, failures } = await removeDockerLeftOvers();
     for (const { name, runDirectory } of removed) {
-      say(`removed after a killed run: containers and network ${name} of ${runDirectory}`);
+      say(`removed leftover containers and network ${name} of ${runDirectory}`);
     }
     for (const { cluster, error } of failures) {
-      say(`not removed after a killed run: containers and network ${cluster.name}: ${errorLine(error)}`);
+      say(`could not remove leftover containers and network ${cluster.name}: ${errorLine(error)}`);
     }
     return { removed: removed.length, failures: failures.length };
   } catch (error) {

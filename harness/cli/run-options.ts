@@ -109,7 +109,7 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
     ['--values <kind>', 'values written to registers: unique per key, or repeated', runDefaults.values],
     [
       '--keys <kind>',
-      'how often registers are used: even, or skewed: half of the operations use one, half of the rest the next one',
+      'distribution of operations over registers: even, or skewed (half go to one, a quarter to the next, ...)',
       runDefaults.keys,
     ],
     ['--value-size <bytes>', 'size of the values written to registers, such as 100 or 1k (default: a few digits)'],

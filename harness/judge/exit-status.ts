@@ -13,10 +13,10 @@ const strength: Readonly<Record<RunOutcome, number>> = { valid: 0, unknown: 1, f
 export function strongestOutcome(outcomes: readonly RunOutcome[]): RunOutcome {
   const [strongest = 'unknown'] = outcomes.toSorted((a, b) => strength[b] - strength[a]);
   // checked again without the table, so that a bug in the table cannot hide an invalid run
-  invariant(strongest === 'invalid' || !outcomes.includes('invalid'), 'an invalid run decides', { outcomes });
+  invariant(strongest === 'invalid' || !outcomes.includes('invalid'), 'an invalid run takes precedence', { outcomes });
   invariant(
     strongest !== 'valid' || outcomes.every((outcome) => outcome === 'valid'),
-    'only valid runs are valid together',
+    'the outcome is valid only if every run is valid',
     { outcomes },
   );
   return strongest;

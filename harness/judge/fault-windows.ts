@@ -93,7 +93,7 @@ export function faultTargets(fault: WindowFault): string {
         .map(([node, skew]) => `${node}${skewText(skew)}`)
         .join(' ');
     case 'quorums':
-      return fault.during === null ? 'all nodes' : `all nodes, at first with ${faultText(fault.during)}`;
+      return fault.during === null ? 'all nodes' : `all nodes, initially with ${faultText(fault.during)}`;
     case 'kill':
     case 'pause':
     case 'power':
@@ -120,9 +120,9 @@ function troubleText(trouble: LinkTrouble): string {
     ...(delayMs > 0 ? [`${delayMs} to ${delayMs + jitterMs} ms late`] : []),
     ...(lost === undefined ? [] : [percent(lost, 'lost')]),
     ...(repeated === undefined ? [] : [percent(repeated, 'repeated')]),
-    ...(reordered === undefined ? [] : [percent(reordered, 'overtaken')]),
+    ...(reordered === undefined ? [] : [percent(reordered, 'reordered')]),
     ...(bytesPerSecond === undefined ? [] : [`${bytesPerSecond} bytes/s`]),
-    ...(flapMs === undefined ? [] : [`silent for ${flapMs} ms and back`]),
+    ...(flapMs === undefined ? [] : [`flapping every ${flapMs} ms`]),
   ].join(', ');
 }
 

@@ -28,7 +28,7 @@ test('lines show the faults that begin, and their nodes', () => {
   expect(told('inject', { kind: 'clock', variant: 'bump', skews })).toEqual([
     'n1: clock is off by -50 ms',
     'n2: clock runs at 1.1',
-    'n3: clock is off by -5 ms and 7 ms in turn, every 60 ms',
+    'n3: clock offset alternates between -5 ms and 7 ms every 60 ms',
   ]);
 });
 

@@ -88,7 +88,7 @@ function skewText(skew: ClockSkew): string {
     case 'jump':
       return `is off by ${skew.offsetMs} ms`;
     case 'strobe':
-      return `is off by ${skew.offsetsMs.join(' ms and ')} ms in turn, every ${skew.everyMs} ms`;
+      return `offset alternates between ${skew.offsetsMs.join(' ms and ')} ms every ${skew.everyMs} ms`;
     case 'rate':
       return `runs at ${skew.rate}`;
     default:

@@ -82,7 +82,7 @@ export function summaryMarkdown(summary: NightSummary): string {
       ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
         `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(sentence)} (${fingerprint}) | ${times} | ${code(shrunk ?? first.reproduce)} |`,
     ),
-    ...(gone.length === 0 ? [] : ['', `Gone since the last night: ${gone.join(', ')}.`]),
+    ...(gone.length === 0 ? [] : ['', `Gone since the previous night: ${gone.join(', ')}.`]),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -106,7 +106,7 @@ function nightSection({
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
 ${list(reasons.map(escapedXml))}
 ${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
-${gone.length === 0 ? '' : `<p>Gone since the night before: ${escapedXml(gone.join(', '))}.</p>`}
+${gone.length === 0 ? '' : `<p>Gone since the previous night: ${escapedXml(gone.join(', '))}.</p>`}
 ${list(notes.map(escapedXml))}
 </section>`;
 }

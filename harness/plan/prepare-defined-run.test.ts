@@ -81,7 +81,7 @@ describe('nodes that are defined elsewhere', () => {
     [{}, ['a', 'clients'], 'a node cannot be called "clients"'],
     [{ linkDelay: '5' }, ['a', 'b'], 'its links cannot be delayed'],
     [{ nemesis: 'link' }, ['a', 'b', 'c'], 'its packets cannot be relayed'],
-    [{ nemesis: 'power' }, ['a'], 'without disks that could fail'],
+    [{ nemesis: 'power' }, ['a'], 'their disks cannot be made to fail'],
     [{ workload: 'append' }, ['a'], 'may contain data from earlier runs; remove it in "prepare"'],
   ])('%o with nodes %o is refused in one line', (asked, nodes, sentence) => {
     expect(() => plan(asked, [...nodes])).toThrow(UsageError);

@@ -121,7 +121,7 @@ function diskRefusals(
   foreign: string | null,
   name: string,
 ): Pick<NonNullable<PlannedSystem<unknown>['refusedFaults']>, 'power' | 'disk'> {
-  if (foreign !== null) return sameForDisks(`${foreign}, without disks that could fail`);
+  if (foreign !== null) return sameForDisks(`${foreign}, so their disks cannot be made to fail`);
   return data.length === 0 ? sameForDisks(`the definition of ${name} does not list its data directories`) : {};
 }
 
@@ -150,7 +150,7 @@ function refuseEnvironment(
   }
   if (environment === 'process' && definition.processes !== undefined) {
     throw new UsageError(
-      `--environment process: only containers start the "processes" of ${name}; use --environment docker.`,
+      `--environment process: the "processes" of ${name} run only in containers; use --environment docker.`,
     );
   }
   if (environment === 'docker' && !canRunInContainers(definition)) {

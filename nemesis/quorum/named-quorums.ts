@@ -10,7 +10,7 @@ export class NamedQuorums {
 
   /** `nodes`: in the order of the node indices in `family`. */
   constructor(nodes: readonly string[], family: QuorumFamily) {
-    invariant(nodes.length === family.nodes, 'quorums are of the nodes of the cluster', { nodes });
+    invariant(nodes.length === family.nodes, 'the quorums and the cluster have the same number of nodes', { nodes });
     this.nodes = nodes;
     this.#family = family;
   }

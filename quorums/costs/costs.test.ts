@@ -102,7 +102,7 @@ test('homes count as often as they are named', () => {
 });
 
 test('a matrix that does not fit the nodes is a programming error', () => {
-  expect(() => expectedLatencies(sizes(4, 3, 3), { delaysMs, leader: 0, homes: [0] })).toThrow('a delay from 0');
+  expect(() => expectedLatencies(sizes(4, 3, 3), { delaysMs, leader: 0, homes: [0] })).toThrow('a non-negative delay');
   expect(() => expectedLatencies(sizes(5, 3, 3), { delaysMs, leader: 5, homes: [0] })).toThrow('are nodes');
 });
 

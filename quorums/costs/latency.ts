@@ -86,7 +86,7 @@ function assertFits(system: QuorumSystem, { delaysMs, leader, homes }: Geography
   const isNode = (node: number): boolean => Number.isInteger(node) && node >= 0 && node < nodes;
   invariant(
     delaysMs.length === nodes && delaysMs.every((row) => row.length === nodes && row.every((delay) => delay >= 0)),
-    'there is a delay from 0 between any two nodes',
+    'every pair of nodes has a non-negative delay',
     { nodes },
   );
   invariant(isNode(leader) && homes.length > 0 && homes.every(isNode), 'the leader and the homes are nodes', {

@@ -28,7 +28,7 @@ export function counterexampleOf(system: QuorumSystem, onBrokenPick: 'stop' | 'c
   if (missed !== null) return maker.fastQuorumMissed(missed.phase1, missed.fast);
   const disjoint = disjointFastQuorums(system);
   if (disjoint !== null) return maker.disjointFastQuorums(disjoint.fast, disjoint.otherFast);
-  invariant(witness.kind === 'phase-1 misses two fast', 'only two fast quorums are left to be missed', { witness });
+  invariant(witness.kind === 'phase-1 misses two fast', 'the remaining witness has two fast quorums', { witness });
   return maker.twoFastQuorumsMissed(witness.phase1, witness.fast, witness.otherFast);
 }
 

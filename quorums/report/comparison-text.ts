@@ -29,7 +29,7 @@ export function comparisonText(a: QuorumSystem, b: QuorumSystem, comparison: Com
     '',
     `Enough nodes up: probability, if each node is down ${percent(failure)} of the time${zones}, independently.`,
     hasLatency
-      ? "Median ms: until the client's node knows the result, if only messages take time."
+      ? "Median ms: until the client's node knows the result, counting only message delays."
       : 'Waiting: average time until the quorum has answered, in mean reply times of a node.',
     'Messages: between different nodes, for one decision, if the node of the client is not the leader.',
     '',

@@ -22,7 +22,7 @@ export function delayTable(value: unknown, zones: readonly Zone[] = []): DelayTa
   if (!isNames(nodes)) throw new UsageError('"nodes" must be a list of names');
   if (new Set(nodes).size < nodes.length) throw new UsageError('"nodes" names a node twice');
   if (!isSquare(ms, nodes.length)) {
-    throw new UsageError(`"ms" must have ${nodes.length} rows of ${nodes.length} delays from 0, one for each node`);
+    throw new UsageError(`"ms" must have ${nodes.length} rows of ${nodes.length} delays >= 0, one for each node`);
   }
   const away = nodes.findIndex((_, index) => ms[index]?.[index] !== 0);
   if (away >= 0)
@@ -47,7 +47,7 @@ function betweenNodes(
     throw new UsageError(`"zones" must be a list with ${zones.map(({ name }) => name).join(', ')}`);
   }
   if (!isSquare(ms, names.length)) {
-    throw new UsageError(`"ms" must have ${names.length} rows of ${names.length} delays from 0, one for each zone`);
+    throw new UsageError(`"ms" must have ${names.length} rows of ${names.length} delays >= 0, one for each zone`);
   }
   const members = zones.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, row: names.indexOf(name) })));
   return {

@@ -43,7 +43,7 @@ export function listText({ nodes, settings, why }: SettingsList): string {
     'L, R, F: size of a quorum in phase 1, in a classic round and in a fast round.',
     `${paths.map((path) => columnNames[path]).join(', ')}: crashes that the path survives, whichever nodes crash.`,
     hasLatency
-      ? `${hasFast ? 'fast in, classic in' : 'classic in'}: median ms until the client's node knows the result, if only messages take time.`
+      ? `${hasFast ? 'fast in, classic in' : 'classic in'}: median ms until the client's node knows the result, counting only message delays.`
       : `${hasFast ? 'fast in, classic in' : 'classic in'}: average time until the quorum has answered, in mean reply times of a node.`,
     ...(hasFast ? ['collide: probability that two simultaneous proposals collide.'] : []),
     '',

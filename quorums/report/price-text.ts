@@ -73,7 +73,7 @@ function costNotes({ paths, circumstances, collisionProbability }: Price, hasLik
     'Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that',
     `node knows the result. Copies: votes on disk by then.${hasLikeNodes && !hasLatency ? '' : ` The leader is ${leader}.`}`,
     hasLatency
-      ? 'Median and mean: over the nodes that have clients, if only messages take time.'
+      ? 'Median and mean: over the nodes that have clients, counting only message delays.'
       : 'Waiting: average time until the quorum has answered, in mean reply times of a node.',
     ...(collisionProbability === null
       ? []

@@ -127,7 +127,7 @@ test('a system too large to decide says so, and what it tried', () => {
   const examination = examineQuorums(system, { steps: 1000 });
   expect(examination).toMatchObject({ safety: 'undecided', witness: null });
   expect(examination.reason).toBe(
-    'gave up after 1000 steps on whether every phase-1 quorum and any two fast quorums have a node in common; allow more steps',
+    'gave up after 1000 steps of checking whether every phase-1 quorum and any two fast quorums have a node in common; allow more steps',
   );
 });
 

@@ -68,7 +68,7 @@ function meetingText(name: ExaminedRequirement['name'], system: QuorumSystem, me
     case 'meet':
       return `${quorumsOf[name]} have ${atLeast(meeting.members)} in common`;
     case 'undecided':
-      return `gave up after ${meeting.steps} steps on whether ${quorumsOf[name]} have a node in common; allow more steps`;
+      return `gave up after ${meeting.steps} steps of checking whether ${quorumsOf[name]} have a node in common; allow more steps`;
   }
 }
 

@@ -60,11 +60,11 @@ function assertMeaningfulWeights({ nodes, weights, ...thresholds }: WeightedSyst
   }
   for (const [index, weight] of weights.entries()) {
     if (!(Number.isSafeInteger(weight) && weight >= 0)) {
-      throw new QuorumSettingError(`the weight of ${nodes[index] ?? ''} must be a whole number from 0, not ${weight}`);
+      throw new QuorumSettingError(`the weight of ${nodes[index] ?? ''} must be a whole number >= 0, not ${weight}`);
     }
   }
   const total = weights.reduce((sum, weight) => sum + weight, 0);
-  if (total === 0) throw new QuorumSettingError('all weights are 0; at least one node needs a weight from 1');
+  if (total === 0) throw new QuorumSettingError('all weights are 0; at least one node needs a positive weight');
   if (total > totalWeightMax) {
     throw new QuorumSettingError(
       `the sum of the weights is ${total}, but the maximum is ${totalWeightMax}; use smaller weights`,

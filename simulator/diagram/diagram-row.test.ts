@@ -38,14 +38,14 @@ describe('rows', () => {
 
   test('say of a message since when it was on its way only if that was long', () => {
     const [quick, late] = diagramRows([delivered(1, { sentAtMs: 6 }), delivered(2, { atMs: 12, sentAtMs: 6 })], names);
-    expect(quick?.words).toBe('asks what is chosen from instance 1 on');
-    expect(late?.words).toBe('asks what is chosen from instance 1 on, sent at 6.000 ms');
+    expect(quick?.words).toBe('asks for decisions from instance 1');
+    expect(late?.words).toBe('asks for decisions from instance 1, sent at 6.000 ms');
   });
 
   test('tell what became of what a node was writing when it crashed', () => {
     const crashed: RecordedEvent = { atMs: 1, eventNumber: 1, kind: 'crashed', node: 1, append: 'torn' };
     expect(diagramRows([crashed], names)).toMatchObject([
-      { words: 'n2 crashes; of what it was writing a part is left', at: [1], mark: 'crash' },
+      { words: 'n2 crashes; part of its current write is on disk', at: [1], mark: 'crash' },
     ]);
   });
 });

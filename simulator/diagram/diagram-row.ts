@@ -81,7 +81,7 @@ export function diagramRow(event: RecordedEvent, names: readonly string[]): Diag
     case 'crashed':
       return mark(event.node, 'crash', `crashes${appends[event.append]}`);
     case 'started':
-      return mark(event.node, 'start', `starts${event.tornBytes > 0 ? ', and cuts a torn record off' : ''}`);
+      return mark(event.node, 'start', `starts${event.tornBytes > 0 ? ' and truncates a half-written record' : ''}`);
     case 'halted':
       return mark(event.node, 'crash', `stops: ${event.reason}`);
     case 'damaged':
@@ -102,13 +102,13 @@ export function diagramRow(event: RecordedEvent, names: readonly string[]): Diag
   }
 }
 
-const lossWords = { cut: 'cut off', lost: 'lost', dropped: 'dropped', down: 'its receiver is down' } as const;
+const lossWords = { cut: 'cut off', lost: 'lost', dropped: 'dropped', down: 'the receiver is down' } as const;
 const appends = {
   idle: '',
-  lost: '; what it was writing is lost',
-  torn: '; of what it was writing a part is left',
-  garbled: '; what it was writing is on disk with a wrong byte',
-  whole: '; what it was writing is on disk',
+  lost: '; its current write is lost',
+  torn: '; part of its current write is on disk',
+  garbled: '; its current write is on disk with a wrong byte',
+  whole: '; its current write is on disk',
 } as const;
 
 /** Milliseconds, to the microsecond. */

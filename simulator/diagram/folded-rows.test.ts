@@ -25,7 +25,7 @@ const rowsOf = (events: readonly RecordedEvent[]): readonly string[] =>
   foldedRows(events, names).map((row) =>
     row.kind === 'arrow' ? `${row.atMs} ${row.from}→${row.to.join()} ${row.words}` : `${row.atMs} ${row.words}`,
   );
-const words = 'asks what is chosen from instance 1 on';
+const words = 'asks for decisions from instance 1';
 
 test('a message that arrives at several nodes is one row, and repeated ones are counted', () => {
   expect(rowsOf([arrives(1, 1), arrives(2, 2)])).toEqual([`1 0→1,2 ${words}`]);
@@ -38,7 +38,7 @@ test('the order of events at a node stays', () => {
   const other: Message = { kind: 'learn', from: 7 };
   expect(rowsOf([arrives(1, 1), arrives(2, 2, other, 1), arrives(3, 2)])).toEqual([
     `1 0→1 ${words}`,
-    '2 1→2 asks what is chosen from instance 7 on',
+    '2 1→2 asks for decisions from instance 7',
     `3 0→2 ${words}`,
   ]);
 });

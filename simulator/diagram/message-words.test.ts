@@ -35,24 +35,24 @@ describe('a message says', () => {
       '1b round 1 of n3; no votes',
       { kind: 'phase1b', round: higher, from: 1, part: 0, parts: 1, votes: [], chosen: [] },
     ],
-    ['1a round 1 of n1, instance 3 alone', { kind: 'phase1a-instance', round: first, instance: 3 }],
+    ['1a round 1 of n1, instance 3 only', { kind: 'phase1a-instance', round: first, instance: 3 }],
     [
       '1b round 1 of n3, instance 3: voted x=1 (c1.2) in round 1 of n1',
       { kind: 'phase1b-instance', round: higher, instance: 3, vote: { round: first, value: x } },
     ],
     ['1b round 1 of n3, instance 3: no vote', { kind: 'phase1b-instance', round: higher, instance: 3, vote: null }],
-    ['nack of round 1 of n1: promised round 1 of n3', { kind: 'nack', round: first, promised: higher }],
+    ['nack for round 1 of n1: promised round 1 of n3', { kind: 'nack', round: first, promised: higher }],
     ['2a round 1 of n1, instance 5: no-op', { kind: 'phase2a', round: first, instance: 5, value: noOp }],
     ['2a round 1 of n1, fast, from instance 2: ANY', { kind: 'any', round: fast, from: 2, next: 7 }],
     ['2b round 1 of n1, fast, instance 5: x=1 (c1.2)', { kind: 'phase2b', round: fast, instance: 5, value: x }],
     ['proposes x=1 (c1.2)', { kind: 'propose', value: x, next: 3 }],
     ['forwards x=1 (c1.2)', { kind: 'forward', value: x }],
-    ['tells 4: x=1 (c1.2) is chosen', { kind: 'chosen', entries: [[4, x]], next: 5 }],
-    ['tells of nothing chosen', { kind: 'chosen', entries: [], next: 5 }],
-    ['asks what is chosen from instance 6 on', { kind: 'learn', from: 6 }],
+    ['announces 4: x=1 (c1.2) is chosen', { kind: 'chosen', entries: [[4, x]], next: 5 }],
+    ['announces no decisions', { kind: 'chosen', entries: [], next: 5 }],
+    ['asks for decisions from instance 6', { kind: 'learn', from: 6 }],
     ['heartbeat, round 1 of n1, chosen through 3', { kind: 'heartbeat', round: first, next: 9, chosenThrough: 3 }],
     ['answers the heartbeat, chosen through 3', { kind: 'heartbeat-ack', round: first, chosenThrough: 3 }],
-    ['asks up to where to read', { kind: 'read-request', id: 1 }],
+    ['asks for a read index', { kind: 'read-request', id: 1 }],
     ['read at instance 8', { kind: 'read-index', id: 1, instance: 8 }],
     ['asks whether round 1 of n1 is still promised', { kind: 'confirm', round: first, sequence: 1 }],
     ['confirms round 1 of n1', { kind: 'confirmation', round: first, sequence: 1 }],
@@ -74,7 +74,9 @@ test('records say what a node may rely on, and nothing else', () => {
       ],
       names,
     ),
-  ).toBe('on disk: promise of round 1 of n3; vote in instance 2: x=1 (c1.2) in round 1 of n1, fast; its round 1 of n1');
+  ).toBe(
+    'on disk: promise of round 1 of n3; vote in instance 2: x=1 (c1.2) in round 1 of n1, fast; start of round 1 of n1',
+  );
 });
 
 test.each([
@@ -96,7 +98,7 @@ test.each([
 
 describe('a fault says', () => {
   test.each([
-    [{ atMs: 1, kind: 'isolate', node: 'n2', direction: 'in', forMs: 5 }, 'is cut off, inwards', ['n2']],
+    [{ atMs: 1, kind: 'isolate', node: 'n2', direction: 'in', forMs: 5 }, 'is cut off (inbound)', ['n2']],
     [{ atMs: 1, kind: 'isolate', node: '@leader', direction: 'both', forMs: 5 }, 'is cut off', ['n3']],
     [{ atMs: 1, kind: 'pause', node: 'n1', forMs: 5 }, 'is paused', ['n1']],
     [{ atMs: 1, kind: 'clock', nodes: ['@others'], rate: 1.1, forMs: 5 }, 'clock runs at 1.1', ['n1', 'n2']],

@@ -18,14 +18,14 @@ export function messageWords(message: Message, names: readonly string[]): string
       return `1b ${inRound(message.round)}${listed('; voted', votes)}${listed('; chosen', chosen)}${votes.length + chosen.length === 0 ? '; no votes' : ''}`;
     }
     case 'phase1a-instance':
-      return `1a ${inRound(message.round)}, instance ${message.instance} alone`;
+      return `1a ${inRound(message.round)}, instance ${message.instance} only`;
     case 'phase1b-instance': {
       const { vote, instance } = message;
       const voted = vote === null ? 'no vote' : `voted ${valueWords(vote.value)} in ${inRound(vote.round)}`;
       return `1b ${inRound(message.round)}, instance ${instance}: ${voted}`;
     }
     case 'nack':
-      return `nack of ${inRound(message.round)}: promised ${inRound(message.promised)}`;
+      return `nack for ${inRound(message.round)}: promised ${inRound(message.promised)}`;
     case 'phase2a':
       return `2a ${inRound(message.round)}, instance ${message.instance}: ${valueWords(message.value)}`;
     case 'any':
@@ -37,20 +37,20 @@ export function messageWords(message: Message, names: readonly string[]): string
     case 'forward':
       return `forwards ${valueWords(message.value)}`;
     case 'chosen':
-      return `tells${
+      return `announces${
         listed(
           '',
           message.entries.map(([instance, value]) => `${instance}: ${valueWords(value)} is chosen`),
-        ) || ' of nothing chosen'
+        ) || ' no decisions'
       }`;
     case 'learn':
-      return `asks what is chosen from instance ${message.from} on`;
+      return `asks for decisions from instance ${message.from}`;
     case 'heartbeat':
       return `heartbeat, ${inRound(message.round)}, chosen through ${message.chosenThrough}`;
     case 'heartbeat-ack':
       return `answers the heartbeat, chosen through ${message.chosenThrough}`;
     case 'read-request':
-      return 'asks up to where to read';
+      return 'asks for a read index';
     case 'read-index':
       return `read at instance ${message.instance}`;
     case 'confirm':
@@ -74,14 +74,14 @@ export function traceWords(trace: TraceEvent, names: readonly string[]): string 
       return `picks ${picked} for instance ${trace.instance} (${trace.case}: ${reportsWords(trace.reports, names)})`;
     }
     case 'collision':
-      return `sees a collision in instance ${trace.instance}${trace.certain ? '' : ', perhaps'}`;
+      return `${trace.certain ? 'sees' : 'suspects'} a collision in instance ${trace.instance}`;
     case 'recovery':
       return `recovers instance ${trace.instance} in ${roundWords(trace.round, names)}`;
     case 'decided':
       return `CHOSEN in instance ${trace.instance}: ${valueWords(trace.value)}, by ${trace.voters.join(', ')} in ${roundWords(trace.round, names)}`;
     case 'applied':
       return trace.duplicate
-        ? `leaves out ${valueWords(trace.value)} in instance ${trace.instance}: it was executed before`
+        ? `skips ${valueWords(trace.value)} in instance ${trace.instance}: already executed`
         : null;
     case 'quorums':
       return `changes the quorums to ${systemText(parseQuorumSystem(trace.system))}`;
@@ -116,7 +116,7 @@ export function recordsWords(records: readonly JournalRecord[], names: readonly 
       case 'chosen':
         return [];
       case 'began':
-        return [`its ${roundWords(record.round, names)}`];
+        return [`start of ${roundWords(record.round, names)}`];
       case 'promise':
         return [`promise of ${roundWords(record.round, names)}`];
       case 'promise-instance':

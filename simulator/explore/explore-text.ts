@@ -46,7 +46,7 @@ function exclusions({ delivered, homes, rounds }: ExploreScope): string[] {
       ? 'recovery by timer (a leader recovers its fast round on request, at any time)'
       : 'recovery of collisions within the fast round',
     `more than ${homes.length === 1 ? 'one client command' : `${homes.length} client commands`}`,
-    'passing time',
+    'the passage of time',
     'delays of messages from a node to itself',
   ];
 }

@@ -4,6 +4,14 @@ import type { SimJudge } from './sim-outcome.ts';
 const namedRounds =
   /\bround \d+ of (?:[a-z][a-z0-9-]*|\?)(?:, (?:fast|recovery|coordinated recovery)\b)?|\bno round\b/g;
 
+/** Fingerprints are stored and compared. A reworded message needs an entry here: its words, and those of its fingerprint. */
+const storedWords: readonly (readonly [RegExp, string])[] = [
+  [/^node considers (.+?) chosen in instance/, 'node takes $1 for chosen in instance'],
+  [/^node diverges from the other nodes/, 'node is in another state than others'],
+  [/^node restarts with (the promise of round #), but/, 'node starts again with $1, and'],
+  [/^node restarts with (the votes of # instances), but/, 'node starts again with $1 and'],
+];
+
 /**
  * Identifies the kind of a violation. It is equal for runs that fail in the same way with other commands, names,
  * numbers and times. Texts about stalls and histories are too specific, so only their kind counts.
@@ -18,7 +26,8 @@ export function fingerprintOf(judge: SimJudge, message: string, names: readonly 
     .replaceAll(/node \d+/g, 'node')
     .replaceAll(/\{.*\}/g, '…')
     .replaceAll(/\d+(?:\.\d+)?/g, '#');
-  return `${judge}: ${judge === 'picking' ? withoutSender(words) : words}`;
+  const stored = storedWords.reduce((text, [current, earlier]) => text.replace(current, earlier), words);
+  return `${judge}: ${judge === 'picking' ? withoutSender(stored) : stored}`;
 }
 
 /** Stored fingerprints of picking violations do not begin with the name of the sender. */

@@ -53,6 +53,6 @@ test.each([
   );
   expect(objection).toMatchObject({
     judge: 'transactions',
-    message: expect.stringMatching(/^an answer is none to what/),
+    message: expect.stringMatching(/^an answer does not match its request/),
   });
 });

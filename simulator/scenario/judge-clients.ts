@@ -36,6 +36,6 @@ function objectionToTransactions(transactions: OperationTable): ClientObjection 
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
     // the requests were valid, so the invalid part must be an answer
-    return { judge: 'transactions', message: `an answer is none to what was asked for: ${error.message}` };
+    return { judge: 'transactions', message: `an answer does not match its request: ${error.message}` };
   }
 }

@@ -65,7 +65,7 @@ export function parseFault(reader: JsonReader, names: readonly string[], roundsB
     case 'begin-round':
     case 'recover':
     case 'let-go':
-      if (roundsBy !== 'request') own('kind').refuse('another where rounds are not by request');
+      if (roundsBy !== 'request') own('kind').refuse('a different kind unless roundsBy is "request"');
       if (kind === 'let-go') return { atMs, kind, node: node() };
       if (kind === 'recover')
         return { atMs, kind, node: node(), instance: own('instance').wholeNumberFrom(1, 1_000_000) };
@@ -94,7 +94,7 @@ const keysOf: Readonly<Record<SimFault['kind'], readonly string[]>> = {
 function parseQuorums(reader: JsonReader, nodes: readonly string[]): Readonly<Record<string, unknown>> {
   try {
     const system = parseQuorumSystem(reader.value);
-    if (nodeNames(system).join() !== nodes.join()) reader.refuse(`quorums of the nodes ${nodes.join(', ')}`);
+    if (nodeNames(system).join() !== nodes.join()) reader.refuse(`quorums for the nodes ${nodes.join(', ')}`);
     return systemJson(system);
   } catch (error) {
     if (error instanceof QuorumSettingError) reader.refuse(`a quorum file: ${error.message}`);

@@ -13,8 +13,7 @@ export function parseOperations(reader: JsonReader, nodes: readonly string[]): r
     if (operation.f !== 'txn') return operation;
     for (const [f, key, value] of operation.value as readonly MicroOperation[]) {
       const append = JSON.stringify([key, value]);
-      if (f === 'append' && appended.has(append))
-        item.refuse('one that appends no value to a list for the second time');
+      if (f === 'append' && appended.has(append)) item.refuse('an operation that does not repeat an earlier append');
       if (f === 'append') appended.add(append);
     }
     return operation;
@@ -47,11 +46,11 @@ function parseValue(f: SimOperation['f'], reader: JsonReader): unknown {
     case 'read':
       return value === null ? null : reader.refuse('null for a read');
     case 'write':
-      return isScalar(value) ? value : reader.refuse('a text, a number, a boolean or null');
+      return isScalar(value) ? value : reader.refuse('a string, a number, a boolean or null');
     case 'cas':
       return Array.isArray(value) && value.length === 2 && value.every(isScalar)
         ? value
-        : reader.refuse('a pair of what is there and what is to be');
+        : reader.refuse('a pair [expected value, new value]');
     case 'txn': {
       const parsed = parseTransaction(value);
       return parsed.kind === 'transaction' ? parsed.micros : reader.refuse('a list of micro-operations');

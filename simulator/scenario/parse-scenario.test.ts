@@ -66,7 +66,7 @@ describe('refused with one line that says where and what is', () => {
     [
       'a round by request where they begin by timeouts',
       { faults: [{ atMs: 1, kind: 'let-go', node: 'n1' }] },
-      'the scenario: faults[0].kind must be another where rounds are not by request, not "let-go"',
+      'the scenario: faults[0].kind must be a different kind unless roundsBy is "request", not "let-go"',
     ],
     [
       'half an instance',
@@ -93,7 +93,7 @@ describe('refused with one line that says where and what is', () => {
           }))
           .concat({ ...operation, f: 'txn', key: '', value: [['append', 'a', 1]] }),
       },
-      'the scenario: operations[2] must be one that appends no value to a list for the second time',
+      'the scenario: operations[2] must be an operation that does not repeat an earlier append',
     ],
     [
       'a negative time',

@@ -25,7 +25,7 @@ const brokenRule = 'broken rule ';
  */
 export function parseOpening(command: string): StoryPlan {
   const words = pattern.exec(command)?.groups;
-  if (words === undefined) throw new StoryError(`a story begins with "${form}", not with "${command}"`);
+  if (words === undefined) throw new StoryError(`a story must begin with "${form}", not "${command}"`);
   const size = (name: string): number => Number(words[name]);
   const system: QuorumSystem = {
     kind: 'cardinality',
@@ -61,5 +61,5 @@ function settingOf(option: string): Partial<StorySetting> {
   const mutant = option.startsWith(brokenRule) ? option.slice(brokenRule.length) : '';
   if (mutants.has(mutant)) return { mutant };
   const all = [...Object.keys(options), `${brokenRule}NAME`].join(', ');
-  throw new StoryError(`unknown cluster option "${option}"; known are: ${all}`);
+  throw new StoryError(`unknown cluster option "${option}"; expected one of: ${all}`);
 }

@@ -22,7 +22,7 @@ export function parseCommands(commands: readonly string[]): Readonly<{ plan: Sto
     plan.wait(typeof durationMs === 'number' ? durationMs : durationMs(words));
   }
   const end = moments.findIndex(({ query }) => query === 'end');
-  if (end === -1 || end < moments.length - 1) throw new StoryError('a story ends with "how does it end?"');
+  if (end === -1 || end < moments.length - 1) throw new StoryError('a story must end with "how does it end?"');
   return { plan, moments };
 }
 

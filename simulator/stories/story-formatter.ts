@@ -18,8 +18,8 @@ const periodic: ReadonlySet<string> = new Set(['any', 'lease-request', 'lease-gr
 const losses = { cut: 'cut off', lost: 'lost', dropped: 'lost', down: 'down' } as const;
 const appends = {
   idle: '',
-  lost: '; nothing of its current write is on disk',
-  torn: '; a part of its current write is on disk',
+  lost: '; its current write is lost',
+  torn: '; part of its current write is on disk',
   garbled: '; its current write is on disk with a wrong byte',
   whole: '; its current write is on disk',
 } as const;

@@ -17,7 +17,7 @@ describe('a story', () => {
         'Prose,',
         '',
         '> n1 begins a classic round',
-        '    n1           on disk: its round 1 of n1',
+        '    n1           on disk: start of round 1 of n1',
         '    n1           begins round 1 of n1',
         '    n1 → n2, n3  1a round 1 of n1, from instance 1',
         '    n1, n2, n3   on disk: promise of round 1 of n1',
@@ -89,19 +89,19 @@ describe('a story', () => {
 
   test('ends at a violation', () => {
     const text = tellStory(told('> n1 begins a classic round', '> c1 asks n1 to write x = 1'), 'early-answer');
-    expect(text).toMatch(/VIOLATION +agreement: n1 takes x=1 for chosen in instance 1, but nothing is chosen there/);
+    expect(text).toMatch(/VIOLATION +agreement: n1 considers x=1 chosen in instance 1, but nothing is chosen there/);
     expect(text).toMatch(/> how does it end\?\n {4}the run has ended\n$/);
   });
 });
 
 describe('a story is refused', () => {
   test.each([
-    ['without a cluster', 'A title\n\n> how does it end?', 'begins with "a cluster of 3 with quorums 2/2/3"'],
-    ['without the last command', `A title\n\n${opening}`, 'ends with "how does it end?"'],
+    ['without a cluster', 'A title\n\n> how does it end?', 'must begin with "a cluster of 3 with quorums 2/2/3"'],
+    ['without the last command', `A title\n\n${opening}`, 'must end with "how does it end?"'],
     [
       'with commands after the last one',
       `A title\n\n${opening}\n${ending}\n> crash n1`,
-      'ends with "how does it end?"',
+      'must end with "how does it end?"',
     ],
   ])('%s', (_why, story, reason) => {
     expect(() => tellStory(story)).toThrow(StoryError);

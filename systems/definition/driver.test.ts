@@ -42,6 +42,6 @@ describe('a driver', () => {
 
   test('that lacks a package of its own is not called missing', async () => {
     install('driver-with-a-hole', {}, 'require("another-that-nobody-has");');
-    await expect(loadDriver('driver-with-a-hole', project)).rejects.toThrow('driver-with-a-hole does not load');
+    await expect(loadDriver('driver-with-a-hole', project)).rejects.toThrow('driver-with-a-hole failed to load');
   });
 });

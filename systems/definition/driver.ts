@@ -21,7 +21,7 @@ export async function loadDriver<Driver>(name: string, project: string = process
     // A CommonJS package's exports are the default export of its module.
     return ('default' in module ? module.default : module) as Driver;
   } catch (error) {
-    if (!isMissing(error, name)) throw new UsageError(`the npm package ${name} does not load`, { cause: error });
+    if (!isMissing(error, name)) throw new UsageError(`the npm package ${name} failed to load`, { cause: error });
     throw new UsageError(`the clients need the npm package ${name}. Run "${installCommand(name)}".`);
   }
 }

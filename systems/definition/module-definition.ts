@@ -118,7 +118,7 @@ function objectionTo(definition: unknown): string | null {
   if (isForeign && origins.length > 1)
     return '"compose" and "containers" cannot be combined with an image or with each other.';
   if (!isForeign && (!Number.isInteger(nodes) || Number(nodes) < 1))
-    return '"nodes" has to be a number from 1; write "nodes: 3".';
+    return '"nodes" has to be a number, at least 1; write "nodes: 3".';
   if (typeof ready !== 'function') return '"ready" has to be a function that says whether a node serves clients.';
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" must have a client for at least one workload, such as "register".';
@@ -136,7 +136,7 @@ const functionExamples: Readonly<Record<string, string>> = {
 
 function keyObjection(key: string, value: unknown): string | null {
   if (['port', 'register', 'client', 'tls'].includes(key)) {
-    return `"${key}" exists only in YAML; in a module, "ready" and the clients in "workloads" connect by themselves.`;
+    return `"${key}" exists only in YAML; in a module, "ready" and the clients in "workloads" open their own connections.`;
   }
   if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
   const example = functionExamples[key];

@@ -12,7 +12,7 @@ export function tlsFields(tls: YamlValue, folder: string): ClientTls {
   const texts = [...tls.fields(['ca', 'cert', 'key'])].map(([name, path]) => [name, fileText(path, folder)] as const);
   const { ca, ...client } = Object.fromEntries(texts);
   if (ca === undefined) throw tls.error('"ca" is missing: the certificate that signed the node certificates.');
-  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" belong together; specify both or neither.');
+  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" go together; specify both or neither.');
   try {
     createSecureContext({ ca: new X509Certificate(ca).toString(), ...client });
   } catch (error) {

@@ -75,7 +75,7 @@ export class ZooKeeperClient {
     const error = answer.readInt32BE(12);
     if (error === 0) return answer.subarray(16);
     if (expected.includes(error)) return null;
-    throw new Error(`ZooKeeper answers with error ${error}`);
+    throw new Error(`ZooKeeper returned error ${error}`);
   }
 }
 

@@ -63,7 +63,7 @@ function valueOf(found: FoundNode | null): unknown {
 /** Nodes are never deleted, so an existing node can always be updated. */
 async function write(client: ZooKeeperClient, path: string, data: string): Promise<void> {
   const isDone = (await client.set(path, data)) || (await client.create(path, data)) || (await client.set(path, data));
-  if (!isDone) throw new Error(`${path} neither exists nor can be created`);
+  if (!isDone) throw new Error(`${path} does not exist and cannot be created`);
 }
 
 /** False: the register had another value, or another client was faster. */

@@ -38,7 +38,7 @@ export function drive(generator: Generator, options: DriveOptions): PlannedOp[] 
       continue;
     }
     const wakeNs = Math.min(next.untilNs ?? Infinity, ...running.map(({ endNs }) => endNs));
-    if (wakeNs === Infinity) throw new Error('the generator waits for nothing');
+    if (wakeNs === Infinity) throw new Error('the generator is waiting, but nothing is pending');
     nowNs = wakeNs;
     const ended = running.filter(({ endNs }) => endNs <= nowNs);
     running = running.filter(({ endNs }) => endNs > nowNs);

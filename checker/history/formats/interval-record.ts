@@ -64,7 +64,7 @@ const renamed: Readonly<Record<string, string>> = { enq: 'enqueue', deq: 'dequeu
 export function plainOperation(outcome: Fields, request: Fields, place: Place): Told {
   const { key = null, value = null, version } = request;
   if (version !== undefined) {
-    throw malformed(place, 'operations {Op, Key, Value}; conditional writes by version cannot be judged', 'a version');
+    throw malformed(place, 'operations {Op, Key, Value}; conditional writes by version cannot be checked', 'a version');
   }
   const f = functionOf(request, place);
   if (key !== null && typeof key !== 'string' && !Number.isSafeInteger(key)) {

@@ -68,7 +68,7 @@ export async function readPlume(file: string, builder: TableBuilder, options?: T
       const [key, value, session] = [exact(keyText), exact(valueText), exact(sessionText)];
       const name = `${session},${id}`;
       if (name !== present.name || id === aborted) {
-        if (seen.has(name) && id !== aborted) throw malformed(place, 'the lines of a transaction together', line);
+        if (seen.has(name) && id !== aborted) throw malformed(place, 'consecutive lines for each transaction', line);
         seen.add(name);
         present = { name, session, isAborted: id === aborted, operations: [] };
         transactions.push(present);

@@ -86,6 +86,6 @@ function requestOf(record: unknown): Fields {
 function oneClient(client: string): HistoryError {
   return new HistoryError(
     'HISTORY_MALFORMED',
-    `expected the operations of all clients, found those of client ${client} alone; join the files: cat client-*/operations.json > all.json`,
+    `expected the operations of all clients, found only those of client ${client}; join the files: cat client-*/operations.json > all.json`,
   );
 }

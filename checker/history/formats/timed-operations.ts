@@ -85,7 +85,7 @@ export class TimedOperations {
       builder.complete({ process, type: 'ok', f: 'write', key, value: output });
       const subject = key === null ? 'The register' : `Register ${key}`;
       builder.note(
-        `${subject} is taken to hold ${printed(output)} at first, because that value was read but never written.`,
+        `${subject} is assumed to hold ${printed(output)} initially, because that value was read but never written.`,
       );
     }
   }

@@ -122,7 +122,7 @@ class Nesting {
     const takes = shown.flatMap((value) => ((takenBy[value] ?? -1) === -1 ? [] : [takenBy[value] ?? 0]));
     return {
       conflict: [...takes, ...shown.map((value) => putBy[value] ?? 0)],
-      why: 'values are taken in an order in which none of them can lie below the others',
+      why: 'given the order in which they are taken, none of these values can be below the others',
     };
   }
 }

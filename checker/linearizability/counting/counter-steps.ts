@@ -49,7 +49,7 @@ function decide(calls: Calls, budget: Budget): Decision {
   const delta = deltas[0] ?? 1;
   if (calls.kind.includes(beyond)) return { kind: 'declined', why: 'numbers do not fit into 32 bits' };
   if (delta === 0 || deltas.some((each) => each !== delta)) {
-    return { kind: 'declined', why: 'the counter is changed by different numbers' };
+    return { kind: 'declined', why: 'the counter is changed by different amounts' };
   }
   const bytes = 128 * calls.size;
   if (!budget.reserve(bytes)) return { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };

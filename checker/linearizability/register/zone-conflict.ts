@@ -46,7 +46,7 @@ type Explained = Readonly<{ why: string; conflict: readonly number[]; misfit?: n
 function explained(violation: ZoneViolation, { needed, uses }: ZoneContext): Explained {
   switch (violation.kind) {
     case 'unmade value':
-      return { why: 'a value is read that was never written', conflict: [violation.user], misfit: violation.user };
+      return { why: 'a value was read but never written', conflict: [violation.user], misfit: violation.user };
     case 'taken twice': {
       const takers = [violation.first, violation.second];
       return {
@@ -107,7 +107,7 @@ function crossed(
   const momentOf = (i: number): number => (calls.kind[i] === registerKind.write ? calls.call[i] : calls.ret[i]) ?? -1;
   const [one, other] = [bounds[0].late, bounds[1].late];
   return {
-    why: 'two values were both seen before and after each other',
+    why: 'each of two values was seen both before and after the other',
     conflict: [...bounds[0].conflict, ...bounds[1].conflict],
     misfit: momentOf(one) > momentOf(other) ? one : other,
   };

@@ -45,7 +45,7 @@ describe('the weakest level that is broken', () => {
   test('is causal consistency when an answer is seen without the question', () => {
     const result = check(done(0, w('x', 1)), done(1, r('x', 1), w('y', 1)), done(2, r('y', 1)), done(2, r('x', null)));
     expect(result.broken).toEqual(['causal-cerone']);
-    expect(explanationOf(result)).toContain('T4 comes, by way of T2, T3, after T1, which wrote "x" too');
+    expect(explanationOf(result)).toContain('T4 comes (via T2, T3) after T1, which wrote "x" too');
   });
 
   test('is none when two forget each other', () => {

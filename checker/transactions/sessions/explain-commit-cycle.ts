@@ -71,7 +71,7 @@ function acquaintance(history: SessionHistory, writer: number, reader: number, n
   const direct = readFrom(history, writer, reader);
   if (direct !== null) return `read ${JSON.stringify(direct)} from`;
   const between = wayBetween(history, writer, reader);
-  return between.length === 0 ? 'comes after' : `comes, by way of ${between.map(name).join(', ')}, after`;
+  return between.length === 0 ? 'comes after' : `comes (via ${between.map(name).join(', ')}) after`;
 }
 
 function readerOf({ table, readPlace }: SessionHistory, read: number): number {

@@ -21,7 +21,7 @@ export function sessionVerdict(result: SessionsResult): Verdict {
     return { kind: 'invalid', evidence: [...toldAnomalies(anomalyTypes, { counts, anomalies }), broke], details };
   }
   const unknown = [
-    ...(stopped === null ? [] : [`The limit of ${stopped} was reached. Raise it, or check a shorter history.`]),
+    ...(stopped === null ? [] : [`The ${stopped} limit was reached. Raise it, or check a shorter history.`]),
     ...(untracedReads === 0
       ? []
       : [

@@ -32,9 +32,9 @@ export class SimEnvironment implements Environment {
         restart: true,
         starve: { files: 'simulated nodes open no files' },
         clock: true,
-        power: `a simulated kill loses unsynced writes already; ${disksElsewhere}`,
-        disk: `"ballotproof hunt" has faults of simulated disks; ${disksElsewhere}`,
-        own: 'faults of a definition work in Docker only',
+        power: `a simulated kill already loses unsynced writes; ${disksElsewhere}`,
+        disk: `"ballotproof hunt" injects simulated disk faults; ${disksElsewhere}`,
+        own: 'custom faults work only in Docker',
         quorums: true,
       }),
     };

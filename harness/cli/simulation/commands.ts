@@ -58,7 +58,7 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
       shrinkDefaults.keep,
     )
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')
-    .option('--tries <n>', 'with --environment: how often to play it', shrinkDefaults.tries)
+    .option('--tries <n>', 'with --environment: number of attempts', shrinkDefaults.tries)
     .option('--svg <file>', 'write a diagram of the small scenario as SVG');
   withScenarioOptions(shrink)
     .option('--store <dir>', storeHelp, storeDefault)
@@ -67,7 +67,7 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
     .action(async (run: string, options: ShrinkOptions) => end(await shrinkCommand(run, options)));
 }
 
-const runHelp = 'directory of a run, scenario file, or seed (with the options that "hunt" had)';
+const runHelp = 'directory of a run, scenario file, or seed (with the options given to "hunt")';
 
 /** Adds the options for scenarios generated from seeds. */
 function withScenarioOptions(command: Command): Command {

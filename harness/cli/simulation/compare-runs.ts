@@ -27,7 +27,7 @@ function reproducibleFiles(nodes: readonly string[]): readonly string[] {
 function differenceIn(name: string, one: Buffer | null, other: Buffer | null): readonly string[] {
   if (one === null || other === null) return one === other ? [] : [`only one of the runs has ${name}`];
   if (one.equals(other)) return [];
-  return [name.endsWith('.jsonl') ? `${name} differs from line ${firstDifference(one, other)} on` : `${name} differs`];
+  return [name.endsWith('.jsonl') ? `${name} first differs at line ${firstDifference(one, other)}` : `${name} differs`];
 }
 
 function contentOf(path: string): Buffer | null {

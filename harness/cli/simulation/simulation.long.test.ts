@@ -62,7 +62,7 @@ describe('replay', () => {
     const other = await run('replay', stored);
     expect([other.status, other.stdout]).toEqual([
       2,
-      expect.stringContaining('This commit differs: history.jsonl differs from line 21 on'),
+      expect.stringContaining('This commit differs: history.jsonl first differs at line 21'),
     ]);
     const observations = join(stored, 'observations.json');
     const seen = JSON.parse(readFileSync(observations, 'utf8')) as object;
@@ -112,7 +112,7 @@ describe('replay', () => {
         version: 1,
         until: 300,
         objection: null,
-        difference: expect.stringContaining('history.jsonl differs from line '),
+        difference: expect.stringContaining('history.jsonl first differs at line '),
       },
     ]);
     const unknown = await run('replay', stored, '--around', 'n9');

@@ -57,10 +57,10 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal });
   if (verdict.kind === 'invalid') {
     const text =
-      'answers: they contradict each other, although the nodes were only killed one after the other. The system forgets data or returns old data, or the definition reads answers wrongly.';
+      'answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers.';
     tell({ kind: 'problem', text });
   } else {
-    tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations agree, also after the kills` });
+    tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
   }
   const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workload: plan.workload }));
   if (cut !== null) tell(cut);

@@ -170,10 +170,10 @@ function sentence(
     case 'jump':
     case 'strobe': {
       const asked = skew.kind === 'jump' ? [skew.offsetMs] : skew.offsetsMs;
-      return `${node}'s wall clock is ${aheadOrBehind(clock.wallMs)} (asked: ${asked.join(' and ')}), ${monotonic}`;
+      return `${node}'s wall clock is ${aheadOrBehind(clock.wallMs)} (requested: ${asked.join(' and ')}), ${monotonic}`;
     }
     case 'rate':
-      return `${node}'s clocks run at ${rate?.toFixed(3) ?? 'an unknown rate'} (asked: ${skew.rate}), ${monotonic}`;
+      return `${node}'s clocks run at ${rate?.toFixed(3) ?? 'an unknown rate'} (requested: ${skew.rate}), ${monotonic}`;
     default:
       return assertNever(skew);
   }

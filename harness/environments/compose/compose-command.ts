@@ -65,7 +65,7 @@ export async function runCompose(
   const status = await endedOrAborted(child, promise, signal);
   signal?.throwIfAborted();
   if (status === 0) return Buffer.concat(output).toString();
-  if (status === null) throw new ComposeFailure(`it did not end within ${timeoutMs / 1000} s`);
+  if (status === null) throw new ComposeFailure(`it did not finish within ${timeoutMs / 1000} s`);
   throw new ComposeFailure(complaintIn(Buffer.concat([...output, ...complaints]).toString()));
 }
 

@@ -27,7 +27,7 @@ export class FollowingEndpoint implements Endpoint {
     const address = this.#parts.address();
     const { host } = address.client;
     if (this.#current?.host !== host) await this[Symbol.asyncDispose]();
-    if (host === '') return { kind: 'indefinite', error: `${this.node} does not run`, sent: false };
+    if (host === '') return { kind: 'indefinite', error: `${this.node} is not running`, sent: false };
     this.#current ??= { host, endpoint: this.#parts.connect(address) };
     const { key } = attempt;
     const own = key === undefined ? attempt : { ...attempt, key: `${this.#parts.keyPrefix}${key}` };

@@ -61,7 +61,7 @@ describe.skipIf(isDockerAbsent)('containers that ran before', () => {
       expect(await kill.probe(never)).toMatchObject({ effective: true });
       expect(await cluster.connect(a).attempt(read, 1_000)).toEqual({
         kind: 'indefinite',
-        error: `${a} does not run`,
+        error: `${a} is not running`,
         sent: false,
       });
       await kill.heal(never);

@@ -102,7 +102,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     expect(await first.probe(never)).toMatchObject({
       effective: false,
       healed: false,
-      evidence: '1 of 2 links let nothing pass; pass: n3→n1',
+      evidence: '1 of 2 links are blocked; pass: n3→n1',
     });
     await second.heal(never);
     expect(await first.probe(never)).toMatchObject({ effective: false, healed: true });
@@ -119,7 +119,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
       expect(await fault.probe(never)).toEqual({
         effective: false,
         healed: false,
-        evidence: '1 of 2 links let nothing pass; pass: n1→n2',
+        evidence: '1 of 2 links are blocked; pass: n1→n2',
       });
     });
 
@@ -161,7 +161,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
       await eventually(async () => (await cluster.status('n1', 500)) !== null);
       const seen = await fault.probe(never);
       expect(seen).toMatchObject({ effective: false, healed: true });
-      expect(seen.evidence).toMatch(/^n1 runs again as pid \d+ and is ready$/);
+      expect(seen.evidence).toMatch(/^n1 restarted as pid \d+ and is ready$/);
     });
 
     test('a pause that ends early', async () => {

@@ -35,7 +35,7 @@ export class FilterAgent {
     docker.modem.demuxStream(stream, output, errors);
     createInterface({ input: output }).on('line', (line) => this.#take(line));
     const onEnd = (): void =>
-      this.#fail(`its agent has ended${complaints.length > 0 ? `: ${complaints.join('')}` : ''}`);
+      this.#fail(`its agent has exited${complaints.length > 0 ? `: ${complaints.join('')}` : ''}`);
     for (const event of ['end', 'close', 'error']) stream.on(event, onEnd);
   }
 

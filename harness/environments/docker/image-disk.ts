@@ -48,5 +48,5 @@ async function extract(archive: Readable, folder: string): Promise<void> {
   invariant(tar.stdin !== null, 'tar reads from a pipe');
   await pipeline(archive, tar.stdin);
   const status = await ended;
-  if (status !== 0) throw new OperatingError('DISK_NOT_FILLED', `tar ended with status ${status} in ${folder}.`);
+  if (status !== 0) throw new OperatingError('DISK_NOT_FILLED', `tar exited with status ${status} in ${folder}.`);
 }

@@ -50,7 +50,7 @@ async function tryPacketFilters(docker: Docker, image: string): Promise<PacketFi
     const output = String(await container.logs({ stdout: true, stderr: true })).replaceAll(/[^\x20-\x7E]+/g, ' ');
     throw new OperatingError(
       'PACKET_FILTER_MISSING',
-      `containers cannot filter packets, neither with nftables nor with legacy iptables (${output.trim()}). Load the kernel module nf_tables or iptable_filter, or use --environment process.`,
+      `containers cannot filter packets with either nftables or legacy iptables (${output.trim()}). Load the kernel module nf_tables or iptable_filter, or use --environment process.`,
     );
   } finally {
     await removeContainer(docker, name);

@@ -14,5 +14,5 @@ export async function runInContainer(container: Docker.Container, script: string
   const printed = hiddenSecrets(withoutHeaders(await buffer(stream)).toString(), secrets);
   const { ExitCode: status } = await execution.inspect();
   if (status === 0) return printed;
-  throw new OperatingError('SCRIPT_FAILED', `a script of the fault ended with status ${status}: ${printed.trim()}`);
+  throw new OperatingError('SCRIPT_FAILED', `a fault script exited with status ${status}: ${printed.trim()}`);
 }

@@ -22,7 +22,7 @@ export async function flipBit(directory: string): Promise<Damage | null> {
   const at = Math.floor(file.sizeBytes / 2);
   const bytes = await read(file.path, at, 1);
   await write(file.path, at, Buffer.from([(bytes[0] ?? 0) ^ 0x10]));
-  return { ...file, text: `a bit of byte ${at} was changed`, before: { at, bytes } };
+  return { ...file, text: `one bit of byte ${at} was flipped`, before: { at, bytes } };
 }
 
 /** Removes the last quarter of the data. A node cannot notice this if the cut falls on a record boundary. */
@@ -42,7 +42,7 @@ export async function tearLastWrite(directory: string): Promise<Damage | null> {
   const torn = await read(file.path, 0, tornBytes);
   torn.fill(0xa5, goodBytes);
   await write(file.path, file.sizeBytes, torn);
-  const text = `${tornBytes} bytes of a write that never ended were added`;
+  const text = `${tornBytes} bytes of a torn write were appended`;
   return { ...file, text, before: { at: file.sizeBytes, bytes: Buffer.alloc(0) } };
 }
 

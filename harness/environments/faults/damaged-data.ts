@@ -73,7 +73,7 @@ export class DamagedData implements PreparedFault {
     const damage = this.#damage.get(node);
     const runs = (await node.life()) !== null;
     const isReady = runs && (this.#isHealed ? await becomesHealthy(node) : await node.isHealthy());
-    const conduct = runs ? 'runs with it' : 'does not start';
+    const conduct = runs ? 'runs despite the damage' : 'does not start';
     return {
       inForce: damage !== undefined && !this.#isHealed,
       healed: this.#isHealed && isReady,

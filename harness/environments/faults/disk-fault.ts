@@ -44,7 +44,7 @@ export class DiskFault implements PreparedFault {
     this.#trouble = parts.trouble;
     this.#startTimeoutMs = parts.startTimeoutMs;
     this.#nodes = parts.nodes.map((node) => {
-      invariant(node.disk !== undefined && node.disk !== null, 'a fault of disks hits nodes that have one', {
+      invariant(node.disk !== undefined && node.disk !== null, 'a disk fault targets nodes with a disk', {
         node: node.node,
       });
       return { node, disk: node.disk };

@@ -71,11 +71,11 @@ export class FullFileTable implements PreparedFault {
     const pid = await pidOf(node);
     const table = pid === null ? null : await fileTable(pid);
     if (pid === null || table === null) {
-      return { inForce: this.#before.size > 0, healed: false, evidence: `${node.node} has ended` };
+      return { inForce: this.#before.size > 0, healed: false, evidence: `${node.node} has exited` };
     }
     const isFull = isFullTable(table);
     const isReady = !isFull && (await node.isHealthy());
-    const evidence = `${node.node} may open ${isFull ? 'no more files' : `files up to number ${table.limit}`}`;
+    const evidence = `${node.node} may open ${isFull ? 'no more files' : `up to ${table.limit} files`}`;
     return { inForce: isFull, healed: isReady, evidence };
   }
 }

@@ -45,10 +45,10 @@ export class KillFault implements ActiveFault {
     const life = await node.life();
     if (life === null) return { inForce: true, healed: false, evidence: `${node.node}, ${killed.process}, is gone` };
     if (life.key === killed.key) {
-      return { inForce: false, healed: false, evidence: `${node.node} still runs as ${killed.process}` };
+      return { inForce: false, healed: false, evidence: `${node.node} is still running as ${killed.process}` };
     }
     const isHealthy = await becomesHealthy(node);
     const health = isHealthy ? 'is ready' : 'is not ready';
-    return { inForce: false, healed: isHealthy, evidence: `${node.node} runs again as ${life.process} and ${health}` };
+    return { inForce: false, healed: isHealthy, evidence: `${node.node} restarted as ${life.process} and ${health}` };
   }
 }

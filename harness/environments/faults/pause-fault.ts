@@ -52,7 +52,7 @@ export class PauseFault implements ActiveFault {
 
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const life = await node.life();
-    if (life === null) return { inForce: false, healed: true, evidence: `${node.node} does not run` };
+    if (life === null) return { inForce: false, healed: true, evidence: `${node.node} is not running` };
     const isHealthy = life.state === stopped ? await node.isHealthy() : await becomesHealthy(node);
     const health = isHealthy ? 'is ready' : 'is not ready';
     return {

@@ -33,7 +33,7 @@ export class PowerFault implements ActiveFault {
     return {
       effective: effective && this.#nodes.every(({ node }) => this.#hasLost(node)),
       healed,
-      evidence: `${evidence}; of a file that was not synced: ${losses.join(', ')}`,
+      evidence: `${evidence}; unsynced test file: ${losses.join(', ')}`,
     };
   }
 

@@ -88,11 +88,11 @@ export class QuorumChangeFault implements PreparedFault {
           ? (seen.leader?.known.decisions ?? 0) - (before.leader?.known.decisions ?? 0)
           : 0;
       if (decided > 0) {
-        const evidence = `${seen.leader?.node.node} leads with the quorums ${this.fault.text} and decided ${decided} instances in a moment`;
+        const evidence = `${seen.leader?.node.node} leads with the quorums ${this.fault.text} and just decided ${decided} instances`;
         return { effective: true, healed: false, evidence };
       }
       if (clock.nowNs() >= untilNs) {
-        const missing = isNew ? 'nothing was decided with them' : 'they are not those of the cluster';
+        const missing = isNew ? 'nothing was decided with them' : 'the cluster uses different ones';
         return {
           effective: false,
           healed: !isNew,
@@ -107,7 +107,7 @@ export class QuorumChangeFault implements PreparedFault {
     const { changer } = this.#parts;
     changer.begin(this.fault.from);
     const healed = await changer.isDone(finalPatienceMs, signal);
-    const evidence = healed ? 'the quorums are those of the run' : 'the quorums were not changed back';
+    const evidence = healed ? 'the original quorums are restored' : 'the quorums were not changed back';
     return { effective: false, healed, evidence };
   }
 }

@@ -76,7 +76,7 @@ export class StarveFault implements PreparedFault {
     return {
       inForce: stands >= stoppedLooksMin,
       healed: stands === 0 && isReady,
-      evidence: `${node.node} stood still in ${stands} of ${looks} looks`,
+      evidence: `${node.node} was stopped in ${stands} of ${looks} samples`,
     };
   }
 }

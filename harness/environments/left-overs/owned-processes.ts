@@ -31,7 +31,7 @@ export class OwnedProcesses implements Disposable {
   /** Writes the first line. `runDirectory` has to exist. */
   constructor(runDirectory: string, runId: string) {
     const controller = identifyProcess(process.pid);
-    invariant(controller !== null, 'this process lives');
+    invariant(controller !== null, 'this process is alive');
     this.#path = join(runDirectory, ownedFileName);
     this.#mark = `${runId}/${randomUUID()}`;
     const claim: Claim = { runId, mark: this.#mark, controller };

@@ -54,8 +54,8 @@ export class LinkFault implements PreparedFault {
     );
     const isBad = links.countsOf(this).length > 0;
     const unit = packets === null ? 'messages' : 'relayed packets';
-    const evidence = `${seen.suffered - before.suffered} of ${seen.sent - before.sent} ${unit} suffered on ${this.#links.length} links`;
-    return { effective: isBad && hasSuffered, healed: !isBad, evidence: isBad ? evidence : 'the links are good again' };
+    const evidence = `${seen.suffered - before.suffered} of ${seen.sent - before.sent} ${unit} affected on ${this.#links.length} links`;
+    return { effective: isBad && hasSuffered, healed: !isBad, evidence: isBad ? evidence : 'the links are healed' };
   }
 
   async heal(): Promise<void> {

@@ -15,6 +15,6 @@ export function linkSteering({ name, steering: support }: System, { steered }: R
 /** The link quality for a run with link faults; null for other runs. @throws UsageError */
 export function linkQuality({ name, steering: support }: System, { hasBadLinks, seed }: RunPlace): LinkQuality | null {
   if (hasBadLinks !== true) return null;
-  if (support === undefined) throw new UsageError(`link faults of ${name} need containers; use --environment docker.`);
+  if (support === undefined) throw new UsageError(`link faults for ${name} need containers; use --environment docker.`);
   return { links: new BadLinks(seededRng(seed).fork('links')), support };
 }

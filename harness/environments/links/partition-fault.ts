@@ -26,7 +26,7 @@ export class PartitionFault implements ActiveFault {
       effective: states.length > 0 && states.every((state) => state === 'cut'),
       healed: states.every((state) => state === 'passes'),
       evidence: [
-        `${inState('cut').length} of ${states.length} links let nothing pass`,
+        `${inState('cut').length} of ${states.length} links are blocked`,
         ...listing('pass', inState('passes')),
         ...listing('undecided', inState('undecided')),
       ].join('; '),

@@ -77,7 +77,7 @@ export function parseSchedule(value: unknown): ScheduleVersion1 {
     system,
     nodes,
     onBrokenPick: oneOf(onBrokenPick, ['stop', 'choose'], 'onBrokenPick'),
-    because: typeof because === 'string' ? because : 'a file says so',
+    because: typeof because === 'string' ? because : 'read from a schedule file',
     steps: parsed,
     fingerprint: parseFingerprint(fingerprint, nodes),
   };

@@ -95,8 +95,8 @@ describe('the script of a scenario', () => {
     ],
     ['nodes do not come back', { ...directed('no-k2a'), lostForGood: ['n3'] }, 'loses nodes permanently'],
     ['leases are to outlast a start', directed('lease-forgotten'), 'restarts nodes during a lease'],
-    ['a crash tears what is written', directed('unsynced-vote'), 'a crash in it loses what was being written'],
-    ['a crash loses what was never synced', directed('never-synced'), 'a crash in it loses what was being written'],
+    ['a crash tears what is written', directed('unsynced-vote'), 'a crash in it loses a write in progress'],
+    ['a crash loses what was never synced', directed('never-synced'), 'a crash in it loses a write in progress'],
   ] as const)('is refused in one line where %s', (_what, scenario, objection) => {
     expect(playScript(scenario as SimScenario)).toMatchObject({
       steps: [],

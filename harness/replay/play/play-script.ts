@@ -102,7 +102,7 @@ function objectionTo(scenario: SimScenario, events: readonly RecordedEvent[]): s
     (one) => one.kind === 'crashed' && (!isSynced || ['lost', 'torn', 'garbled'].includes(one.append)),
   );
   return losesData
-    ? 'a crash in it loses what was being written, but a kill loses nothing that was handed to the OS'
+    ? 'a crash in it loses a write in progress, but a kill loses nothing that was handed to the OS'
     : null;
 }
 

@@ -20,15 +20,15 @@ export function stepWords(step: PlayStep): string {
     case 'change-quorums':
       return `${step.node} is asked to change the quorums to ${systemText(step.quorums)}`;
     case 'let-go':
-      return `${step.node} goes on by timeouts`;
+      return `${step.node} resumes normal timeouts`;
     case 'kill':
       return `${step.node} is killed`;
     case 'restart':
-      return `${step.node} is started again`;
+      return `${step.node} is restarted`;
     case 'turn-clock':
-      return `the clock of ${step.node} is turned: ${JSON.stringify(step.skew)}`;
+      return `the clock of ${step.node} is skewed: ${JSON.stringify(step.skew)}`;
     case 'right-clock':
-      return `the clock of ${step.node} is right again`;
+      return `the clock of ${step.node} is reset`;
     default:
       return assertNever(step);
   }

@@ -7,8 +7,8 @@ const windows = [goodWindow({ number: 1, text: 'kill n2', startMs: 1000, endMs: 
 test('an alarm is put after the last fault, and clients are said to be unharmed', () => {
   const facts = factsOfAGoodRun({ windows, alarms: [{ node: 'n2', message: 'forgot a vote (at 2.50 s)' }] });
   expect(violationContext(facts, { startMs: [], isBlamed: [] })).toEqual([
-    expect.stringContaining('no operation is impossible'),
-    'Fault: it happened at 2.50 s, after window 1 (kill n2, 1.00 s to 2.00 s).',
+    expect.stringContaining('no operation shows a violation'),
+    'Fault: the violation was at 2.50 s, after window 1 (kill n2, 1.00 s to 2.00 s).',
   ]);
 });
 

@@ -21,7 +21,7 @@ export function violationContext(
 
 const clientSentences = {
   invalid: 'Clients: some got answers that contradict each other. These operations are below.',
-  valid: 'Clients: no operation is impossible. The violation was detected inside the nodes.',
+  valid: 'Clients: no operation shows a violation. The violation was detected inside the nodes.',
   unknown: 'Clients: the checker could not decide whether their answers were right.',
 } as const;
 
@@ -40,9 +40,9 @@ function alarmSpan(alarms: RunFacts['alarms']): Span | null {
 function faultSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[]): string {
   const when = fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`;
   const around = windows.filter(({ startMs, endMs }) => startMs <= toMs && endMs >= fromMs);
-  if (around.length > 0) return `Fault: it happened ${when}, during ${around.map(windowText).join(' and ')}.`;
+  if (around.length > 0) return `Fault: the violation was ${when}, during ${around.map(windowText).join(' and ')}.`;
   const before = windows.findLast(({ endMs }) => endMs < fromMs);
-  return `Fault: it happened ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
+  return `Fault: the violation was ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
 }
 
 function windowText({ number, text, startMs, endMs }: WindowFacts): string {

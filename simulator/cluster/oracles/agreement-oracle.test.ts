@@ -63,7 +63,7 @@ test('a vote that is repeated counts once', () => {
 test('taking for chosen what no quorum of synced votes chose is a violation', () => {
   const oracle = new AgreementOracle(new ListedSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
-  expect(() => oracle.onLearned(2, 1, 'x')).toThrow('n3 takes x for chosen in instance 1, but nothing is chosen there');
+  expect(() => oracle.onLearned(2, 1, 'x')).toThrow('n3 considers x chosen in instance 1, but nothing is chosen there');
   oracle.onDurable(1, vote(classic, 'x'));
   expect(() => oracle.onLearned(2, 1, 'x')).not.toThrow();
   expect(() => oracle.onLearned(2, 1, 'y')).toThrow('x is chosen there');

@@ -22,13 +22,13 @@ test('nodes that execute the same in the same order agree, however late', () => 
 test('objects to another value', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   execute(oracle, 0, 1, 'x', null);
-  expect(() => execute(oracle, 1, 1, 'y', null)).toThrow('n2 is in another state');
+  expect(() => execute(oracle, 1, 1, 'y', null)).toThrow('n2 diverges from the other nodes');
 });
 
 test('objects to another outcome of the same value', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   execute(oracle, 0, 1, 'x', '1');
-  expect(() => execute(oracle, 1, 1, 'x', '2')).toThrow('another state');
+  expect(() => execute(oracle, 1, 1, 'x', '2')).toThrow('diverges');
 });
 
 test('objects to an instance that is left out', () => {
@@ -43,7 +43,7 @@ test('holds a restarted node, which executes everything again, against what it h
   oracle.onRestart(0);
   execute(oracle, 0, 1, 'x', null);
   oracle.onRestart(0);
-  expect(() => execute(oracle, 0, 1, 'y', null)).toThrow('n1 is in another state');
+  expect(() => execute(oracle, 0, 1, 'y', null)).toThrow('n1 diverges from the other nodes');
 });
 
 test('distinguishes outcomes if several commands are executed before the first is reported', () => {
@@ -60,5 +60,5 @@ test('distinguishes outcomes if several commands are executed before the first i
   oracle.onExecuted(0, { kind: 'ok', value: 2 });
   oracle.onExecuted(1, { kind: 'rejected', reason: 'cas-mismatch', value: 2 });
   oracle.onApplied(0, 4, 'z');
-  expect(() => oracle.onApplied(1, 4, 'z')).toThrow('another state');
+  expect(() => oracle.onApplied(1, 4, 'z')).toThrow('diverges');
 });

@@ -70,7 +70,7 @@ export class DivergenceOracle {
     if (this.#states[instance] === state) return;
     throw new OracleViolation(
       'divergence',
-      `${this.#names[node] ?? node} is in another state than others after instance ${instance}, in which it executed ${valueText(value)}`,
+      `${this.#names[node] ?? node} diverges from the other nodes after instance ${instance}, in which it executed ${valueText(value)}`,
     );
   }
 

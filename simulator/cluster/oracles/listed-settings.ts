@@ -61,7 +61,7 @@ export class ListedSettings {
       const listed = listedQuorums(parseQuorumSystem(system));
       this.#settings.push({ listed, masks: new QuorumMasks(listed), text });
     } else if (known?.text !== text) {
-      throw new OracleViolation('agreement', `${node} takes ${text} for the quorums of setting ${number}`);
+      throw new OracleViolation('agreement', `${node} uses the wrong quorums for setting ${number}: ${text}`);
     }
   }
 
@@ -85,7 +85,7 @@ export class ListedSettings {
 
   #settingOf(round: number): Setting {
     const setting = this.#settings[this.numberOf(round)];
-    if (setting === undefined) throw new OracleViolation('agreement', `nobody has agreed on the quorums of ${round}`);
+    if (setting === undefined) throw new OracleViolation('agreement', `no quorums were chosen for round ${round}`);
     return setting;
   }
 }

@@ -124,7 +124,7 @@ export class Oracles {
     if (settled === null || own >= settled) return;
     throw new OracleViolation(
       'picking',
-      `${this.#name(node)} says that quorums ${settled} are settled, and leads with quorums ${own}`,
+      `${this.#name(node)} says that quorums ${settled} are settled, but leads with quorums ${own}`,
     );
   }
 
@@ -134,7 +134,7 @@ export class Oracles {
     if (lacking === -1) return;
     throw new OracleViolation(
       'durability',
-      `${this.#name(node)} says that all nodes have the chosen values up to instance ${settled} on disk, and ${this.#name(lacking)} has not`,
+      `${this.#name(node)} says that all nodes have the chosen values up to instance ${settled} on disk, but ${this.#name(lacking)} does not`,
     );
   }
 

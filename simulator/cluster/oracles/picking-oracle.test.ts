@@ -140,7 +140,7 @@ describe('the picking oracle', () => {
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });
     reported(oracle, second, 1);
     expect(() => oracle.onLed(second, 0)).toThrow(
-      'n1 leads in round 2 of n1, though the reports of n2 are no phase-1 quorum for round 1 of n1',
+      'n1 leads in round 2 of n1, though the reports of n2 are not a phase-1 quorum for round 1 of n1',
     );
     reported(oracle, second, 2);
     expect(() => oracle.onLed(second, 0)).not.toThrow();

@@ -114,7 +114,7 @@ export class PickingOracle {
       const names = this.#names.filter((_, node) => (reporters & (1 << node)) !== 0);
       throw new OracleViolation(
         'picking',
-        `${this.#names[roundOwner(checked(round))] ?? '?'} leads in ${this.#named(round)}, though the reports of ${names.join(', ') || 'nobody'} are no phase-1 quorum for ${this.#named(lower)}`,
+        `${this.#names[roundOwner(checked(round))] ?? '?'} leads in ${this.#named(round)}, though the reports of ${names.join(', ') || 'nobody'} are not a phase-1 quorum for ${this.#named(lower)}`,
       );
     }
   }

@@ -60,7 +60,7 @@ test('a leader may trust its lease while its acceptors keep their word', () => {
   expect(() => cluster.step(0, 2, asks, answers)).not.toThrow();
   cluster.clocksMs[2] = 1_000;
   expect(() => cluster.step(0, 2, asks, answers)).toThrow(
-    'n1 answers a read by its lease in round 1 of n1, which has ended for n2, n3',
+    'n1 answers a read under its lease in round 1 of n1, which has ended for n2, n3',
   );
 });
 
@@ -105,7 +105,7 @@ test('a node that shows an instance to clients before a leader knows it is convi
   expect(() => cluster.execute(2, 5)).not.toThrow();
   cluster.promise(1);
   expect(() => cluster.execute(2, 6)).toThrow(
-    'n3 shows instance 6 to its clients, while n1, leader of round 1 of n1, tells reads to end at instance 5',
+    'n3 exposes instance 6 to its clients, while n1, leader of round 1 of n1, serves reads at instance 5',
   );
   cluster.promise(2);
   expect(() => cluster.execute(2, 6)).not.toThrow();

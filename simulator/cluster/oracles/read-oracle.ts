@@ -81,7 +81,7 @@ export class ReadOracle {
       const deserters = memories.flatMap(({ promised }, other) => (isAbove(promised, basis.round) ? [other] : []));
       if (quorums.masksOf(basis.round).isHeldBy('phase1', bitsOf(deserters))) continue;
       this.#fail(
-        `${this.#name(node)} shows instance ${instance} to its clients, while ${this.#name(leader)}, leader of ${this.#round(basis.round)}, tells reads to end at instance ${basis.instance}`,
+        `${this.#name(node)} exposes instance ${instance} to its clients, while ${this.#name(leader)}, leader of ${this.#round(basis.round)}, serves reads at instance ${basis.instance}`,
       );
     }
   }
@@ -145,7 +145,7 @@ export class ReadOracle {
     const free = this.#words.flatMap((word, other) => (this.#isKept(other, node, word) ? [] : [other]));
     if (masks.isHeldBy('phase1', bitsOf(free))) {
       this.#fail(
-        `${this.#name(node)} answers a read by its lease in ${this.#round(round)}, which has ended for ${this.#list(free)}`,
+        `${this.#name(node)} answers a read under its lease in ${this.#round(round)}, which has ended for ${this.#list(free)}`,
       );
     }
   }

@@ -54,14 +54,14 @@ const cases: readonly (readonly [string, JournalRecord, JournalRecord, string, J
     'a start that has forgotten the promise',
     { kind: 'promise', round: 256 },
     { kind: 'start', node: 'n1', incarnation: 2, promised: 0, votes: 0 },
-    'n1 starts again with the promise of no round, and had promised round 2 of n1',
+    'n1 restarts with the promise of no round, but had promised round 2 of n1',
     { kind: 'start', node: 'n1', incarnation: 2, promised: 256, votes: 0 },
   ],
   [
     'a start that has forgotten a vote',
     { kind: 'vote', instance: 1, round: 129, value: 'x' },
     { kind: 'start', node: 'n1', incarnation: 2, promised: 0, votes: 0 },
-    'n1 starts again with the votes of 0 instances and had voted in 1',
+    'n1 restarts with the votes of 0 instances, but had voted in 1',
     { kind: 'start', node: 'n1', incarnation: 2, promised: 0, votes: 1 },
   ],
 ];

@@ -37,10 +37,10 @@ function objectionTo(record: JournalRecord, memory: DurableMemory, names: readon
       return memory.isForgotten(record.instance) ? null : objectionToVote(record, memory, names);
     case 'start':
       if (record.promised !== memory.promised) {
-        return `starts again with the promise of ${roundWords(record.promised, names)}, and had promised ${roundWords(memory.promised, names)}`;
+        return `restarts with the promise of ${roundWords(record.promised, names)}, but had promised ${roundWords(memory.promised, names)}`;
       }
       if (record.votes >= memory.votedInstances) return null;
-      return `starts again with the votes of ${record.votes} instances and had voted in ${memory.votedInstances}`;
+      return `restarts with the votes of ${record.votes} instances, but had voted in ${memory.votedInstances}`;
     case 'snapshot':
     case 'chosen':
       return null;

@@ -11,7 +11,7 @@ export type OracleName =
   | 'reads'
   | 'progress-without-quorum';
 
-/** Stops a simulated run at the event that broke a rule. */
+/** Stops a simulated run at the event that broke a rule. Stored fingerprints depend on its message; see `fingerprintOf`. */
 export class OracleViolation extends Error {
   override readonly name = 'OracleViolation';
   readonly code = 'ORACLE_VIOLATION';

@@ -22,7 +22,7 @@ describe('a run of the built-in node', () => {
     [
       'no fast decision although fast rounds are on',
       { protocol: nothingFast },
-      'fast rounds are on (N=3 L=2 R=2 F=3), but nothing was decided in one',
+      'fast rounds are on (N=3 L=2 R=2 F=3), but nothing was decided in a fast round',
     ],
     [
       'no tight event although quorum faults were asked for',

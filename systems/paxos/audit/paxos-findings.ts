@@ -17,7 +17,7 @@ const rows: readonly Row[] = [
     name: 'no fast decision although fast rounds are on',
     find: ({ setting, protocol }) =>
       usesFastRounds(setting) && protocol.fast === 0
-        ? [`fast rounds are on (${systemText(setting)}), but nothing was decided in one`]
+        ? [`fast rounds are on (${systemText(setting)}), but nothing was decided in a fast round`]
         : [],
   },
   {

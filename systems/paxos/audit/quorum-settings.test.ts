@@ -40,7 +40,7 @@ describe('the quorums of a round', () => {
     const settings = new QuorumSettings(majorities, [...changed, { node: 'n3', number: 1, system: majorities }]);
     expect(settings.verdict(files(2))?.verdict).toMatchObject({
       kind: 'invalid',
-      evidence: ['Change 1 of the quorums: n1 changed to N=3 L=3 R=1 F=2, n3 to N=3 L=2 R=2 F=3.'],
+      evidence: ['Quorum change 1: n1 changed to N=3 L=3 R=1 F=2, n3 to N=3 L=2 R=2 F=3.'],
     });
   });
 

@@ -22,7 +22,7 @@ export class QuorumSettings {
       const known = first.get(number);
       if (known === undefined) first.set(number, claim);
       else if (!isSameSystem(known.system, system)) {
-        const sentence = `Change ${number} of the quorums: ${known.node} changed to ${systemText(known.system)}, ${node} to ${systemText(system)}.`;
+        const sentence = `Quorum change ${number}: ${known.node} changed to ${systemText(known.system)}, ${node} to ${systemText(system)}.`;
         contradictions.set(`${number} ${node}`, sentence);
       }
     }
@@ -71,7 +71,7 @@ export class QuorumSettings {
       for (const event of events) if (event.kind === 'decided') highest = Math.max(highest, event.round);
     const needed = numberOf(highest);
     if (needed > this.changes) {
-      const reason = `Nodes voted after change ${needed} of the quorums, but no trace records change ${this.changes + 1}.`;
+      const reason = `Nodes voted after quorum change ${needed}, but no trace records change ${this.changes + 1}.`;
       return { checker, verdict: { kind: 'unknown', reasons: [reason] } };
     }
     if (this.changes === 0) return null;

@@ -15,7 +15,7 @@ export type FaultMark = Readonly<{ atMs: number; nodes: readonly string[]; words
 
 const rowsMax = 80;
 const legend =
-  'Time goes down, and each arrow ends when the message arrives. ■ written to disk, ★ known to be chosen, ✗ crashed or lost, ▲ started, ! a fault. A message that was sent several times is one row. 1a and 1b: a new leader asks, and nodes promise and report their votes. 2a and 2b: it proposes, and nodes vote. ANY: clients may propose directly. N: all nodes; a new leader needs L of them, a classic round R votes, and a fast round F.';
+  'Time runs downward, and each arrow ends when the message arrives. ■ written to disk, ★ known to be chosen, ✗ crashed or lost, ▲ started, ! a fault. A message that was sent several times is one row. 1a and 1b: a new leader asks, and nodes promise and report their votes. 2a and 2b: it proposes, and nodes vote. ANY: clients may propose directly. N: all nodes; a new leader needs L of them, a classic round R votes, and a fast round F.';
 
 /** The messages of the faulty instance, from its first command to the violation. */
 export function drawPaxosViolation(

@@ -39,12 +39,12 @@ test.each([
   [
     'what an answer takes without delays explains the difference',
     { withoutDelaysMs: 25 },
-    'Without delays, an answer took 25.0 ms here. With the delays, that makes 105.0 ms, which agrees.',
+    'Without delays, an answer took 25.0 ms here. Adding the delays gives 105.0 ms, which agrees.',
   ],
   [
     'it does not, and the machine was busy',
     { withoutDelaysMs: 2, tasksPerProcessor: 4 },
-    'Without delays, an answer took 2.0 ms here. With the delays, that makes 82.0 ms, which does not agree either. ' +
+    'Without delays, an answer took 2.0 ms here. Adding the delays gives 82.0 ms, which does not agree either. ' +
       'This machine was busy: 4.0 runnable tasks per CPU.',
   ],
   ['it does not, and the machine was idle', { withoutDelaysMs: 2 }, expect.stringContaining('The cause is unknown.')],

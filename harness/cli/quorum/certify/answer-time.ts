@@ -76,7 +76,7 @@ function reasonFor(
   if (medianMs < predictedMs) return 'The answers came faster than the delays allow: the cause is unknown.';
   if (withoutDelaysMs === null) return busy ?? 'The cause is unknown: there was no time to measure without delays.';
   const expectedMs = predictedMs + withoutDelaysMs;
-  const sum = `Without delays, an answer took ${ms(withoutDelaysMs)} here. With the delays, that makes ${ms(expectedMs)}`;
+  const sum = `Without delays, an answer took ${ms(withoutDelaysMs)} here. Adding the delays gives ${ms(expectedMs)}`;
   if (isNear(medianMs, expectedMs)) return [`${sum}, which agrees.`, busy].filter((one) => one !== null).join(' ');
   return `${sum}, which does not agree either. ${busy ?? 'The cause is unknown.'}`;
 }

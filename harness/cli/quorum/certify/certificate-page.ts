@@ -21,20 +21,20 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
 ${counterexample.length === 0 ? '' : `<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${comparisonSection(certificate)}
 ${zonesSection(certificate)}
-<h2>Changing over</h2>
+<h2>Making the change</h2>
 <p>${escapedXml(changeOver)}</p>
 ${measuredSection(certificate)}
 ${throughputSection(certificate)}
 <h2>Proof and margins</h2>
 <p>New: ${escapedXml(candidate)}</p>${preformatted(proof.candidate)}
 <p>Today: ${escapedXml(today)}</p>${preformatted(proof.today)}
-<h2>What was tried</h2>
+<h2>Tests performed</h2>
 <p>${escapedXml(nodes)}</p>
 ${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'Nothing: only safe quorums are tested.')}
 ${tightEvents(certificate)}
-<h2>Would these tests notice a mistake?</h2>
-<p>The same random clusters with something broken on purpose:</p>
-${table([['Broken on purpose', 'Noticed in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests would help' : ''}`])], 'Not tried.')}
+<h2>Would these tests detect a bug?</h2>
+<p>The same random clusters with a deliberate bug:</p>
+${table([['Deliberate bug', 'Detected in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests would help' : ''}`])], 'Not tried.')}
 <h2>Not covered</h2>
 <ul>${notCovered.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 <h2>Repeat it</h2>
@@ -70,8 +70,8 @@ function pathNotes({
 }: Certificate['comparison']['b']['price']): readonly string[] {
   const delays = (path: 'fast' | 'classic' | 'collisionRecovery'): number => paths[path]?.costs.delays.elsewhere ?? 0;
   return [
-    'N: all nodes. L: nodes that a new leader needs. R: nodes that a decision through the leader needs. F: nodes that a decision without it needs.',
-    `The classic path answers after ${delays('classic')} messages in a row${paths.fast === null ? '' : `, the fast path after ${delays('fast')}`}.`,
+    'N: all nodes. L: nodes needed by a new leader. R: nodes needed to decide through the leader. F: nodes needed to decide without the leader.',
+    `The classic path answers after ${delays('classic')} message delays${paths.fast === null ? '' : `, the fast path after ${delays('fast')}`}.`,
     ...(collisionProbability === null || paths.collisionRecovery === null
       ? []
       : [
@@ -80,7 +80,7 @@ function pathNotes({
     `Enough nodes up: if each node is down ${circumstances.failure * 100} % of the time, independently of the others.`,
     paths.classic?.latency === null
       ? 'Waiting: average time until enough nodes have answered once, in mean reply times of a node.'
-      : "Median ms: until the client's node knows the result, if only messages take time.",
+      : "Median ms: until the client's node knows the result, counting only message delays.",
   ];
 }
 
@@ -107,7 +107,7 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): st
     time.reason ?? '',
   ]);
   return `<h2>Answer times</h2>
-<p>One client at a time on ${environment === 'sim' ? 'simulated nodes, in their time' : 'this machine'}, alternating between the settings, with all nodes up: the median.
+<p>Median answer time of one client at a time on ${environment === 'sim' ? 'simulated nodes, in virtual time' : 'this machine'}, alternating between the settings, with all nodes up.
 ${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
 ${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
 }

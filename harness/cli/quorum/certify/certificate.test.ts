@@ -41,8 +41,8 @@ test.each([
     'the tests did not detect no-k2a in 100 random clusters; a longer --time-limit tries more',
   ],
   [
-    { trials: [trial, { ...trial, what: 'containers', verdict: 'unknown', sentence: 'there was no time for it' }] },
-    'containers: there was no time for it',
+    { trials: [trial, { ...trial, what: 'containers', verdict: 'unknown', sentence: 'there was no time to run it' }] },
+    'containers: there was no time to run it',
   ],
   [{ trials: [] }, 'there was not enough time for all tests; give a longer --time-limit'],
 ] as const)('%o is not enough evidence', (changes, reason) => {

@@ -27,7 +27,7 @@ test('fast rounds are faster between equal nodes, and survive fewer crashes', ()
 
 test('without delays only the messages are counted, and a weaker change of leader is named', () => {
   expect(sentences({ ...today, phase1: 5, classic: 3, fast: 5 })).toEqual([
-    "Probably faster: a write waits for 2 messages in a row on the fast path, and for 4 on today's classic path. Use --latency to get times.",
+    "Probably faster: a write waits for 2 message delays on the fast path, and for 4 on today's classic path. Use --latency to get times.",
     "The fast path survives 2 crashes, today's classic path 3 crashes.",
     "The classic path, which is the fallback, survives 4 crashes, today's classic path 3 crashes.",
     "A leader change survives 2 crashes, today's 3 crashes.",

@@ -42,7 +42,7 @@ function speedSentence(old: PathPrice, next: PathPrice, names: Names): string {
   }
   const [before, after] = [old.costs.delays.elsewhere, next.costs.delays.elsewhere];
   const word = after < before ? 'Probably faster' : after > before ? 'Probably slower' : 'Probably as fast as today';
-  return `${word}: a write waits for ${after} messages in a row on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
+  return `${word}: a write waits for ${after} message delays on ${names.next}, and for ${before} on ${names.old}. Use --latency to get times.`;
 }
 
 /** Empty if the paths are equally robust. */

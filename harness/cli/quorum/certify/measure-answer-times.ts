@@ -37,7 +37,7 @@ export async function measureAnswerTimes(request: AnswerTimesRequest): Promise<r
   for (let turn = 1; turn <= turns; turn += 1) {
     for (const one of measured) {
       if (!hasTime()) break;
-      say(`answer times of the ${one.path} path with ${systemText(one.setting)}`);
+      say(`measuring answer times of the ${one.path} path with ${systemText(one.setting)}`);
       const run = await measuredOnce(request, one, { delays, seed: turn });
       if (run === null) continue;
       one.mediansMs.push(run.medianMs);
@@ -61,7 +61,7 @@ async function compared(request: AnswerTimesRequest, measured: Measured): Promis
   };
   const time = answerTime(facts);
   if (time.agrees !== false || !hasTime()) return time;
-  say(`the same without delays between the nodes: the ${measured.path} path with ${facts.setting}`);
+  say(`measuring again without network delays: the ${measured.path} path with ${facts.setting}`);
   const run = await measuredOnce(request, measured, { delays: null, seed: turns + 1 });
   return answerTime({ ...facts, withoutDelaysMs: run?.medianMs ?? null });
 }

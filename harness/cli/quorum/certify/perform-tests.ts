@@ -69,7 +69,7 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
     const eachMs = (simulatedMs * shares.controls) / planned.length;
     for (const { what, flags } of planned) {
       if (leftMs() <= realNodesMs) break;
-      say(`broken on purpose: ${what}`);
+      say(`deliberate bug: ${what}`);
       controls.push(await control(request, what, flags, eachMs));
     }
     if (leftMs() > realNodesMs) {
@@ -78,7 +78,7 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
     }
   }
   const run = (forSeconds: number): Promise<Trial> => {
-    say('nodes with faults along the quorums');
+    say('nodes under quorum faults');
     return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare);
   };
   // The certificate needs the verdict of a run, so the first run and its retry come before the answer times.
@@ -180,7 +180,7 @@ async function ran(request: CertifiedTests, forSeconds: number, withinMs: number
 
 function notRun(request: CertifiedTests): Trial {
   const command = commandOf(runArgs(request, runSeconds.most));
-  return { what: nodesOf(request), command, verdict: 'unknown', sentence: 'there was no time for it' };
+  return { what: nodesOf(request), command, verdict: 'unknown', sentence: 'there was no time to run it' };
 }
 
 /** Omits the delays between nodes: with long delays most proposals collide, so hardly any fast-round decision is tested. */
@@ -199,9 +199,9 @@ function runArgs({ candidate, system, environment }: CertifiedTests, forSeconds:
 }
 
 function nodesOf(request: CertifiedTests): string {
-  if (request.system !== null) return `real nodes of ${request.system}`;
-  const where = { simulated: 'simulated nodes', processes: 'nodes as processes', containers: 'nodes in containers' };
-  return `${where[whereNodesRun(request)]}, with faults along the quorums`;
+  if (request.system !== null) return `real ${request.system} nodes`;
+  const where = { simulated: 'simulated nodes', processes: 'node processes', containers: 'nodes in containers' };
+  return `${where[whereNodesRun(request)]}, under quorum faults`;
 }
 
 /** The options of `run` and `hunt` that select these quorums. */

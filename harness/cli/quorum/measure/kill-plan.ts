@@ -33,7 +33,7 @@ export function killPlan(system: QuorumSystem, path: QuorumPath, { blockedBy }: 
   const dying = order.map((index) => names[index] ?? '');
   const [first] = dying;
   const last = dying.at(-1);
-  invariant(first !== undefined && last !== undefined, 'some crashes end a path', { path, blockedBy });
+  invariant(first !== undefined && last !== undefined, 'blocking a path takes a crash', { path, blockedBy });
   return {
     path,
     leader: path === 'leaderChange' ? first : (spared ?? last),

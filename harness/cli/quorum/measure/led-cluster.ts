@@ -72,6 +72,6 @@ export async function leaderAmong(cluster: Cluster, nodes: readonly string[]): P
 
 /** @throws InvariantViolation when the cluster is not steered */
 export function steeringOf({ steering }: Cluster): Steering {
-  invariant(steering !== undefined && steering !== null, 'who leads is decided on a steered cluster');
+  invariant(steering !== undefined && steering !== null, 'choosing the leader needs a steered cluster');
   return steering;
 }

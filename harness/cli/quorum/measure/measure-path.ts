@@ -92,7 +92,7 @@ async function measureDecisions(measurement: PathMeasurement, path: DecisionPath
       decided,
       invoked: invoked[window],
       sentence:
-        invoked[window] === 0 ? 'no node is left' : `${decided} of ${invoked[window]} operations decided ${kind.words}`,
+        invoked[window] === 0 ? 'no nodes remain' : `${decided} of ${invoked[window]} operations decided ${kind.words}`,
     };
   };
   return { survived: sighting('survived', plan.killed), beyond: sighting('beyond', [...plan.killed, plan.oneMore]) };

@@ -51,7 +51,7 @@ function run(file: string, args: readonly string[], input: string): Promise<stri
     child.on('error', reject);
     child.on('close', (status) => {
       if (status === 0) resolve(Buffer.concat(output).toString());
-      else reject(new Error(`${file} ended with status ${status}: ${Buffer.concat(complaints).toString().trim()}`));
+      else reject(new Error(`${file} exited with status ${status}: ${Buffer.concat(complaints).toString().trim()}`));
     });
     child.stdin.end(input);
   });

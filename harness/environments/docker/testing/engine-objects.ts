@@ -41,7 +41,7 @@ export async function meddleWithFilter(runId: string, node: string, args: readon
   const stream = await exec.start({});
   for await (const _chunk of stream);
   const { ExitCode } = await exec.inspect();
-  if (ExitCode !== 0) throw new Error(`iptables ${args.join(' ')} ended with status ${ExitCode}`);
+  if (ExitCode !== 0) throw new Error(`iptables ${args.join(' ')} exited with status ${ExitCode}`);
 }
 
 async function nameEnding(runId: string, suffix: string): Promise<string> {
