@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { auditRun } from '#systems';
 import { preparePaxosRun } from './prepare-paxos-run.ts';
 
-test('the alarm of a node names commands in words, once for all places that have it', async () => {
+test('a node alarm describes commands in readable form', async () => {
   const plan = preparePaxosRun('register', { environment: 'sim', seed: '1' });
   const command = JSON.stringify('["run-1/5",1,1,"write","r2",3]');
   const alarms = [{ node: 'n2', message: `two values may have been chosen in instance 12: ${command} and a no-op` }];

@@ -26,7 +26,7 @@ const mutants = [
   'any-learner-answers',
 ];
 
-test(`summary, page and minimal history of ${runsMin} convicted runs name the same contradiction`, () => {
+test(`summary, page and minimal history of ${runsMin} invalid runs name the same contradiction`, () => {
   let runs = 0;
   for (const mutant of mutants) {
     for (const run of convictedRuns(mutant, { count: 40, seedsMax: 150 })) {

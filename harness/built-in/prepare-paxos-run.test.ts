@@ -4,7 +4,7 @@ import { type AskedPaxosRun, preparePaxosRun } from './prepare-paxos-run.ts';
 
 const plan = (asked: Partial<AskedPaxosRun> = {}) => preparePaxosRun('register', { seed: '7', ...asked });
 
-describe('a run that is asked for without options', () => {
+describe('a run without options', () => {
   test('has the documented defaults', () => {
     const { schedule, ...rest } = plan();
     expect(rest).toMatchObject({
@@ -24,13 +24,13 @@ describe('a run that is asked for without options', () => {
     expect(schedule).toHaveLength(6);
   });
 
-  test('is the same plan for the same seed and another for another', () => {
+  test('gets the same plan for the same seed, and a different plan for a different seed', () => {
     expect(plan()).toEqual(plan());
     expect(plan({ seed: '8' }).schedule).not.toEqual(plan().schedule);
   });
 });
 
-describe('quorum sizes that are not given follow from the protocol', () => {
+describe('omitted quorum sizes are derived from the protocol', () => {
   test.each([
     ['classic', '5', { phase1: 3, classic: 3, fast: null }],
     ['flexible', '4', { phase1: 3, classic: 2, fast: null }],
@@ -42,19 +42,19 @@ describe('quorum sizes that are not given follow from the protocol', () => {
     expect(plan({ protocol, nodes }).quorums).toEqual({ kind: 'cardinality', nodes: Number(nodes), ...sizes });
   });
 
-  test('and from those that are given', () => {
+  test('and from the given sizes', () => {
     expect(plan({ nodes: '10', phase1: '8' }).quorums).toMatchObject({ nodes: 10, phase1: 8, classic: 3, fast: 7 });
     expect(plan({ protocol: 'flexible', classic: '2' }).quorums).toMatchObject({ phase1: 4, classic: 2 });
   });
 });
 
-test('faults along quorums alone have a pace of their own, unless one is asked for', () => {
+test('a run with only quorum faults has its own default interval and rate', () => {
   expect(plan({ nemesis: 'quorum' })).toMatchObject({ nemesisIntervalMs: 6_000, ratePerSecond: 50 });
   expect(plan({ nemesis: 'quorum', rate: '70' })).toMatchObject({ nemesisIntervalMs: 6_000, ratePerSecond: 70 });
   expect(plan({ nemesis: 'quorum,kill' })).toMatchObject({ nemesisIntervalMs: 10_000, ratePerSecond: 200 });
 });
 
-test('the mode of the clocks follows from the faults, unless it is asked for', () => {
+test('the clock mode is derived from the faults unless it is set explicitly', () => {
   expect(plan().clock).toBeNull();
   expect(plan({ nemesis: 'kill,clock' }).clock).toBe('wall');
   expect(plan({ nemesis: 'clock:rate' }).clock).toBe('rate');
@@ -67,7 +67,7 @@ describe('a quorum system', () => {
   const classic = { kind: 'weighted', nodes: ['a', 'b'], weights: [2, 1], phase1: 2, classic: 2, fast: null } as const;
   const fast = { ...classic, fast: 3 };
 
-  test('names the nodes, and says whether there are fast rounds', () => {
+  test('determines the node names and whether there are fast rounds', () => {
     expect(plan({ quorums: classic })).toMatchObject({ nodes: ['a', 'b'], protocol: 'flexible', quorums: classic });
     expect(plan({ quorums: fast })).toMatchObject({ nodes: ['a', 'b'], protocol: 'fast-flexible', quorums: fast });
     expect(plan({ quorums: fast, protocol: 'fast' })).toMatchObject({ protocol: 'fast', quorums: fast });
@@ -87,19 +87,19 @@ describe('a quorum system', () => {
     [{ quorums: { ...classic, phase1: 1 } }, 'the quorums weights 2,1 L=1 R=2 are unsafe: '],
     [{ quorums: { ...fast, phase1: 1 } }, 'For a negative control, add --unsafe-quorums.'],
     [{ quorums: classic, nemesis: 'kill@n1' }, '--nemesis: '],
-  ])('is refused in one line where it fits nothing: %o', (asked, message) => {
+  ])('is rejected with a one-line error if it does not fit: %o', (asked, message) => {
     expect(() => plan(asked)).toThrow(UsageError);
     expect(() => plan(asked)).toThrow(message);
     expect(() => plan(asked)).toThrow(/^[^\n]*$/);
   });
 
-  test('that is unsafe is permitted when asked for', () => {
+  test('may be unsafe if explicitly allowed', () => {
     expect(plan({ quorums: { ...fast, phase1: 1 }, unsafeQuorums: true }).quorums).toMatchObject({ phase1: 1 });
   });
 });
 
 describe('unsafe quorums', () => {
-  test('are refused with the inequality, its numbers and the nearest safe sizes', () => {
+  test('are rejected with the inequality, its numbers and the nearest safe sizes', () => {
     expect(() => plan({ nodes: '10', phase1: '7', classic: '3', fast: '8' })).toThrow(
       'the quorums N=10 L=7 R=3 F=8 are unsafe: L + R > N: 7 + 3 = 10 is not > 10. Nearest safe: ',
     );
@@ -108,13 +108,13 @@ describe('unsafe quorums', () => {
     );
   });
 
-  test('are permitted when asked for', () => {
+  test('are accepted if explicitly allowed', () => {
     const asked = { nodes: '10', phase1: '7', classic: '3', fast: '8', unsafeQuorums: true };
     expect(plan(asked).quorums).toMatchObject({ nodes: 10, phase1: 7, classic: 3, fast: 8 });
   });
 });
 
-describe('what makes no sense is refused in one line', () => {
+describe('invalid options are rejected with a one-line error', () => {
   const refusals: readonly (readonly [Partial<AskedPaxosRun>, string])[] = [
     [{ nodes: '0' }, '--nodes takes a whole number from 1 to 31, not "0"'],
     [{ nodes: 'five' }, '--nodes takes a whole number from 1 to 31, not "five"'],

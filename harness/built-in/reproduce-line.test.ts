@@ -30,12 +30,12 @@ test.each<Partial<AskedPaxosRun>>([
   { quorums: { kind: 'weighted', nodes: ['a', 'b'], weights: [2, 1], phase1: 2, classic: 2, fast: null } },
   { rate: 'max', keys: 'skewed', valueSize: '1k', concurrency: '3', pipeline: '4' },
   { rate: '0.5', concurrency: '3', opTimeout: '1', timeLimit: '30', resend: '0' },
-])('the line makes the same plan again: %o', (options) => {
+])('the reproduce command recreates the same plan: %o', (options) => {
   const plan = preparePaxosRun('register', { seed: '7', ...options });
   expect(preparePaxosRun('register', asked(reproduceLine(plan, '3f2c1aa')))).toEqual(plan);
 });
 
-test('a zone named with a quotation mark or a command stays one word of the shell', () => {
+test('a name that contains a quote or a command stays a single shell word', () => {
   const nodes = ["it's", '$(touch x)', 'c'];
   const quorums = { kind: 'weighted', nodes, weights: [1, 1, 1], phase1: 2, classic: 2, fast: null } as const;
   const plan = { ...preparePaxosRun('register', { seed: '7' }), quorums };
@@ -45,13 +45,13 @@ test('a zone named with a quotation mark or a command stays one word of the shel
   expect(JSON.parse(read)).toMatchObject({ weights: { "it's": 1, '$(touch x)': 1, c: 1 } });
 });
 
-test('names the commit where it is known', () => {
+test('includes the commit if it is known', () => {
   const plan = preparePaxosRun('register', { seed: '7' });
   expect(reproduceLine(plan, '3f2c1aa')).toMatch(/^npx ballotproof run register .* --seed 7 {3}# at 3f2c1aa$/);
   expect(reproduceLine(plan, null)).toMatch(/--seed 7$/);
 });
 
-test('a run of a counterexample is repeated by breaking the same quorums, not those of its control', () => {
+test('a counterexample run is reproduced with the broken quorums, not those of its control', () => {
   const system = { kind: 'cardinality', nodes: 4, phase1: 2, classic: 2, fast: null } as const;
   const counterexample = counterexampleOf(system, 'stop');
   if (counterexample === null) throw new Error('there is no counterexample');

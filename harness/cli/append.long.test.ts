@@ -12,7 +12,7 @@ afterEach(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-test('transactions on real nodes are strict-serializable under kills, and their history is one of lists', async () => {
+test('transactions on real nodes are strict-serializable under kills, and record a list-append history', async () => {
   const asked = ['--workload', 'append', '--environment', 'process', '--nodes', '3', '--seed', '7', '--store', store];
   const times = ['--nemesis', 'kill', '--time-limit', '12', '--nemesis-interval', '8', '--json'];
   const { status, stdout, stderr } = await startBallotproof('run', ...asked, ...times).ended;

@@ -31,14 +31,14 @@ const addedAndRead = `${added}${event(1, 'invoke', 'read', null)}${event(1, 'ok'
 const transactions = (...values: readonly unknown[]): string =>
   values.map((value, process) => event(process, 'invoke', 'txn', value) + event(process, 'ok', 'txn', value)).join('');
 
-describe('a history alone', () => {
+describe('a standalone history file', () => {
   test.each([
     ['stale-read.jsonl', 1, 'INVALID as register\n'],
     ['write-skew.edn', 1, 'INVALID as list-append\n  - G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
     ['bank.edn', 1, 'INVALID as bank\n'],
     ['sessions.txt', 1, 'break causal-cerone and serializable. Satisfied: read-committed, read-atomic.\n'],
     ['queues-by-key.json', 0, 'VALID as fifo-queue\n  - 3 operations in 2 parts'],
-  ])('%s is judged as what its functions tell', async (name, status, words) => {
+  ])('%s is checked with the model inferred from its operations', async (name, status, words) => {
     const { stdout, stderr, ...ended } = await check(example(name));
     expect([ended.status, stderr, stdout]).toEqual([status, '', expect.stringContaining(words)]);
   });
@@ -57,18 +57,18 @@ describe('a history alone', () => {
     ['--format', ['stale-read.jsonl', '--format', 'json'], 1, 'read as json'],
     ['--by-key', ['queues-by-key.json', '--by-key'], 0, 'in 2 parts'],
     ['limits that suffice', ['bank.edn', '--time-limit', '30', '--memory', '256'], 1, 'INVALID as bank'],
-  ])('%s is heeded', async (_what, [name = '', ...flags], status, words) => {
+  ])('honors %s', async (_what, [name = '', ...flags], status, words) => {
     const { stdout, ...ended } = await check(example(name), ...flags);
     expect([ended.status, stdout]).toEqual([status, expect.stringContaining(words)]);
   });
 
-  test('--initial says what registers hold before anybody writes', async () => {
+  test('--initial sets the initial values of registers', async () => {
     const path = fileOf('registers.jsonl', transactions([['read', 'x', 5]]));
     expect((await check(path, '--model', 'multi-register')).status).toBe(1);
     expect((await check(path, '--model', 'multi-register', '--initial', '{"x": 5}')).status).toBe(0);
   });
 
-  test('--unwritten-reads says whether what nobody wrote may be read', async () => {
+  test('--unwritten-reads controls whether reads of unwritten values are allowed', async () => {
     const path = fileOf('rubbish.jsonl', transactions([['w', 'x', 1]], [['r', 'x', 7]]));
     expect(await check(path)).toMatchObject({ status: 0, stdout: expect.stringContaining('possible-initial-read') });
     const strict = await check(path, '--unwritten-reads', 'garbage-read');
@@ -80,7 +80,7 @@ describe('a history alone', () => {
     ['--linearizable-keys', []],
     ['--sequential-keys', []],
     ['--wfr-keys', [['r', 'x', 1]]],
-  ])('%s orders the versions of registers, and other models do not take it', async (flag, reads) => {
+  ])('%s orders register versions, and other models reject it', async (flag, reads) => {
     const done = (process: number, value: unknown): string =>
       event(process, 'invoke', 'txn', value) + event(process, 'ok', 'txn', value);
     const r = (key: string, value: number): unknown => ['r', key, value];
@@ -98,7 +98,7 @@ describe('a history alone', () => {
     });
   });
 
-  test('--json has the verdict, and details under the names of the checker that it is after', async () => {
+  test('--json prints the verdict, with details under the keys that Jepsen uses', async () => {
     const { status, stdout } = await check(example('bank.edn'), '--json');
     expect([status, JSON.parse(stdout)]).toMatchObject([
       1,
@@ -120,13 +120,13 @@ describe('a history alone', () => {
     for (const model of ['set', 'set-full', 'jepsen-set']) expect((await check(path, '--model', model)).status).toBe(1);
   });
 
-  test('may be packed, and may have no events', async () => {
+  test('may be compressed, and may have no events', async () => {
     expect((await check(fileOf('set.jsonl.gz', gzipSync(addedAndRead)), '--model', 'set')).status).toBe(1);
     expect((await check(fileOf('none.edn', '[]'))).stdout).toContain('UNKNOWN');
   });
 });
 
-describe('wrong usage is one line on stderr and 254', () => {
+describe('a usage error prints one line to stderr and exits with 254', () => {
   test.each([
     [['stale-read.jsonl', '--model', 'stak'], 'unknown model "stak"; did you mean "stack"? Known: list-append, '],
     [['stale-read.jsonl', '--format', 'jsno'], '--format "jsno" is unknown; did you mean "jsonl"? Known: auto, jsonl'],
@@ -151,7 +151,7 @@ describe('wrong usage is one line on stderr and 254', () => {
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
   });
 
-  test('a directory is a run, whose plan sets the model', async () => {
+  test('a directory is treated as a run, and its plan sets the model', async () => {
     expect(await check(directory, '--model', 'set')).toMatchObject({
       status: 254,
       stderr: expect.stringContaining('--model applies only to history files'),
@@ -159,7 +159,7 @@ describe('wrong usage is one line on stderr and 254', () => {
     expect((await check(directory)).status).toBe(254);
   });
 
-  test('an empty file, and one that is no text, hold no history', async () => {
+  test('empty and binary files are rejected', async () => {
     expect(await check(fileOf('empty.edn', ''))).toMatchObject({
       status: 254,
       stderr: expect.stringContaining('expected events, found an empty file'),
@@ -171,7 +171,7 @@ describe('wrong usage is one line on stderr and 254', () => {
   });
 });
 
-test('help names every model and form, and ends with an example that can be pasted', async () => {
+test('help lists every model and format, and ends with an example that can be pasted', async () => {
   const { status, stdout } = await check('--help');
   expect(status).toBe(0);
   for (const word of ['list-append', 'set-full', 'priority-queue', 'jepsen-log', 'read-atomic']) {

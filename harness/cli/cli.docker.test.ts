@@ -39,7 +39,7 @@ async function untilOpsAre(count: number): Promise<void> {
 }
 
 describe.skipIf(isDockerAbsent)('a run in docker', () => {
-  test('of a sound cluster is valid, with evidence, and leaves nothing in the engine', async () => {
+  test('of a correct cluster is valid, has evidence, and leaves nothing in the engine', async () => {
     const { status, stdout } = await start(...run, '--time-limit', '18', '--nemesis-interval', '6', '--json').ended;
     const results = JSON.parse(stdout) as { verdict: string; evidence: string[]; findings: unknown };
     expect([status, results.verdict], JSON.stringify(results.findings)).toEqual([0, 'valid']);
@@ -50,7 +50,7 @@ describe.skipIf(isDockerAbsent)('a run in docker', () => {
     expect([replay.status, replay.stdout]).toEqual([0, expect.stringContaining('every node behaved identically')]);
   });
 
-  test('that is interrupted is healed, judged and cleaned up', async () => {
+  test('that is interrupted is healed, checked and cleaned up', async () => {
     const { child, ended } = start(...run);
     await untilOpsAre(300);
     expect(await owned()).toHaveLength(7);
@@ -60,7 +60,7 @@ describe.skipIf(isDockerAbsent)('a run in docker', () => {
     expect(await owned()).toEqual([]);
   });
 
-  test('whose controller is killed leaves a history that can be judged, and containers that clean removes', async () => {
+  test('whose controller is killed leaves a checkable history, and containers that clean removes', async () => {
     const { child, ended } = start(...run);
     await untilOpsAre(300);
     child.kill('SIGKILL');

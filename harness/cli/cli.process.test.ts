@@ -41,7 +41,7 @@ async function untilOpsAre(count: number): Promise<void> {
 describe('a run', () => {
   const asked = ['--nodes', '3', '--seed', '7', '--time-limit', '12', '--nemesis-interval', '4'];
 
-  test('of a sound cluster is valid, with evidence on file, and can be judged again', async () => {
+  test('of a correct cluster is valid, stores its evidence, and can be checked again', async () => {
     const { status, stdout, stderr } = await run(...asked, '--json');
     expect(stderr).toContain('seed 7');
     const results = JSON.parse(stdout) as { verdict: string; evidence: string[]; directory: string; findings: unknown };
@@ -69,7 +69,7 @@ describe('a run', () => {
     expect([bare.status, bare.stdout]).toEqual([0, expect.stringContaining('Not checked')]);
   });
 
-  test('without operations is unknown, and one without faults says so', async () => {
+  test('without operations is unknown, and a run without faults reports that it had none', async () => {
     const idle = await run(
       '--nodes',
       '3',
@@ -90,7 +90,7 @@ describe('a run', () => {
     ]);
   });
 
-  test('that is interrupted is healed, judged and cleaned up', async () => {
+  test('that is interrupted is healed, checked and cleaned up', async () => {
     const { child, ended } = startRun('--nodes', '3', '--seed', '7');
     await untilOpsAre(300);
     const nodes = owned();
@@ -102,7 +102,7 @@ describe('a run', () => {
     expect(nodes.filter(isAlive)).toEqual([]);
   });
 
-  test('whose controller is killed leaves a history that can be judged, and nodes that clean removes', async () => {
+  test('whose controller is killed leaves a checkable history, and nodes that clean removes', async () => {
     const { child, ended } = startRun('--nodes', '3', '--seed', '7');
     await untilOpsAre(300);
     const nodes = owned();
@@ -120,7 +120,7 @@ describe('a run', () => {
   });
 });
 
-describe('wrong usage is one line on stderr and 254', () => {
+describe('a usage error prints one line to stderr and exits with 254', () => {
   test.each([
     [['run', '--nodes', '10', '--phase1', '7', '--classic', '3', '--fast', '8'], 'L + R > N: 7 + 3 = 10 is not > 10'],
     [

@@ -73,7 +73,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     rmSync(store, { recursive: true, force: true });
   });
 
-  test('are tortured without a change to the file, to other containers or to folders, and nothing is left', async () => {
+  test('are tested without changing the file, other containers or folders, and leave nothing behind', async () => {
     const before = await stateOf(bystander);
     const time = ['--time-limit', '15', '--nemesis-interval', '5'];
     const { status, stdout } = await startRun('--system', definition, ...time, '--json').ended;
@@ -85,7 +85,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     expect(await stateOf(bystander)).toEqual(before);
   });
 
-  test('that never get ready are told in one line, and leave nothing', async () => {
+  test('that never become ready are reported in one line, and leave nothing behind', async () => {
     const file = join(store, 'idle.yaml');
     const lines = [`compose: ${join(folder, 'docker-compose.yml')}`, 'services: [idle]', 'port: 80', 'startSeconds: 2'];
     const register = /^register:[^]*/m.exec(readFileSync(definition, 'utf8'))?.[0];
@@ -98,7 +98,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     expect(await owned()).toEqual([]);
   });
 
-  test('leave nothing after an interrupt', async () => {
+  test('leave nothing behind after an interrupt', async () => {
     const { child, ended } = startRun('--system', definition);
     await untilOpsAre(50);
     child.kill('SIGINT');
@@ -106,7 +106,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     expect(await owned()).toEqual([]);
   });
 
-  test('leave nothing after "clean" if the controller was killed', async () => {
+  test('leave nothing behind after "clean" if the controller was killed', async () => {
     const { child, ended } = startRun('--system', definition);
     await untilOpsAre(50);
     child.kill('SIGKILL');

@@ -122,7 +122,7 @@ const commands = [
   ...(await helpCommands([])),
 ];
 
-describe('a documented command line is accepted, or refused where its comment says so', () => {
+describe('a documented command line is accepted, or rejected if its comment says so', () => {
   test.each(commands.map((command) => [`${command.file}:${command.line}`, command.argv.join(' '), command] as const))(
     '%s: ballotproof %s',
     async (_place, _text, { argv, isRefused }) => {
@@ -132,7 +132,7 @@ describe('a documented command line is accepted, or refused where its comment sa
     },
   );
 
-  test('and its files in this repository exist', () => {
+  test('and the repository files it names exist', () => {
     const files = commands.flatMap(({ file, line, argv }) =>
       argv.filter((word) => /^(?:examples|testdata)\//.test(word)).map((path) => ({ place: `${file}:${line}`, path })),
     );
@@ -161,7 +161,7 @@ test('command lines are found in code blocks and in sentences', () => {
   ]);
 });
 
-test('what "ballotproof" refuses is found: an unknown command or option, a wrong value, quorums that are unsafe', async () => {
+test('detects commands that "ballotproof" rejects: unknown command or option, invalid value, unsafe quorums', async () => {
   expect(await refusal(['rnu'])).toContain('unknown command');
   expect(await refusal(['quorum', 'chek'])).toContain('unknown command');
   expect(await refusal(['run', '--sed', '7'])).toContain('unknown option');

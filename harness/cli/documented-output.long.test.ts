@@ -46,7 +46,7 @@ function partsOf(output: string): readonly string[] {
   return output.split(/^…\n/m).filter((part) => part !== '');
 }
 
-describe('the output in the documentation is what the command prints', () => {
+describe('the documented output matches what the command prints', () => {
   test.each(shown.map((one) => [one.place, one.argv.join(' '), one] as const))(
     '%s: ballotproof %s',
     async (_place, _text, { argv, output }) => {
@@ -60,5 +60,5 @@ describe('the output in the documentation is what the command prints', () => {
     },
   );
 
-  test('and there is some', () => expect(shown.length).toBeGreaterThan(2));
+  test('and the docs contain sample output', () => expect(shown.length).toBeGreaterThan(2));
 });

@@ -28,7 +28,7 @@ test.each<readonly [Capabilities, readonly string[], string]>([
     'environment "process" does not support "starve:files" faults on this machine: it takes root.',
   ],
   [{ ...withoutClocks, available: false }, [], 'environment "process" cannot be used here: Run on Linux.'],
-])('a missing capability is refused in one line, with the remedy', (capabilities, faultKinds, message) => {
+])('a missing capability causes a one-line error with a remedy', (capabilities, faultKinds, message) => {
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(UsageError);
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(message);
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(/^[^\n]*$/);

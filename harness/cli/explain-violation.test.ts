@@ -44,31 +44,31 @@ describe('a violation', () => {
     expect((await check(minimal)).stdout.split('\n')[0]).toBe(stdout.split('\n')[0]);
   });
 
-  test('without a real-time order gets no minimal history in EDN, which is said', async () => {
+  test('without a real-time order gets no minimal history in EDN, and the output says why', async () => {
     const minimal = inside('sessions.edn');
     const { stdout } = await check(join(examples, 'sessions.txt'), '--minimal', minimal);
     expect(stdout).toContain('--minimal: nothing was written, because a history without a real-time order');
     expect(existsSync(minimal)).toBe(false);
   });
 
-  test('is drawn as a picture alone where the file is named so', async () => {
+  test('is drawn as a standalone image if the file ends in .svg', async () => {
     const svg = inside('picture.svg');
     await check(join(examples, 'stale-read.jsonl'), '--html', svg);
     expect(readFileSync(svg, 'utf8')).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"/);
   });
 
-  test('has no picture where there is a page alone, which is said', async () => {
+  test('that only has an HTML page gets no image, and the output says so', async () => {
     const { status, stdout } = await check(join(examples, 'bank.edn'), '--html', inside('bank.svg'));
     expect([status, stdout]).toEqual([1, expect.stringContaining('this kind of violation has a page but no picture')]);
   });
 
-  test('is explained as data by --json', async () => {
+  test('is explained as structured data with --json', async () => {
     const { stdout } = await check(join(examples, 'stale-read.jsonl'), '--json');
     const { verdict } = JSON.parse(stdout) as { verdict: { explanations: unknown[] } };
     expect(verdict.explanations).toEqual([expect.objectContaining({ kind: 'linearizability', proof: 'core' })]);
   });
 
-  test('among 100 000 operations is shown by ten at most', async () => {
+  test('among 100 000 operations is reduced to at most ten', async () => {
     const table = generateRegisters({
       seed: 3,
       operations: 100_000,
@@ -88,11 +88,11 @@ describe('a violation', () => {
   });
 });
 
-describe('a file for what is wrong', () => {
+describe('an output file for a violation', () => {
   test.each([
     ['none is written', [join(examples, 'queues-by-key.json')], 0],
     ['none is written where nothing is known', [join(examples, 'stale-read.jsonl'), '--model', 'long-fork'], 2],
-  ])('%s without a violation, which is said', async (_what, args, status) => {
+  ])('%s if no violation is found, and the output says so', async (_what, args, status) => {
     const html = inside('none.html');
     const ended = await check(...args, '--html', html);
     expect([ended.status, ended.stdout]).toEqual([
@@ -102,7 +102,7 @@ describe('a file for what is wrong', () => {
     expect(existsSync(html)).toBe(false);
   });
 
-  test('that is older is said to be older', async () => {
+  test('left by an earlier check is reported as stale', async () => {
     const minimal = inside('old.jsonl');
     writeFileSync(minimal, 'old');
     const { stdout } = await check(join(examples, 'queues-by-key.json'), '--minimal', minimal);
@@ -122,7 +122,7 @@ describe('a file for what is wrong', () => {
     expect([stdout.trimEnd().split('\n').length, stderr]).toEqual([1, expect.stringContaining('nothing was written')]);
   });
 
-  test('that cannot be written is refused before the check', async () => {
+  test('that cannot be written is rejected before the check', async () => {
     mkdirSync(inside('directory'));
     for (const place of [inside(join('no', 'such', 'place.html')), inside('directory')])
       for (const flag of ['--html', '--minimal']) {
@@ -131,7 +131,7 @@ describe('a file for what is wrong', () => {
       }
   });
 
-  test('that turns out to be full does not keep the verdict back', async () => {
+  test('on a full disk does not suppress the verdict', async () => {
     const { status, stdout, stderr } = await check(join(examples, 'stale-read.jsonl'), '--html', '/dev/full');
     expect([status, stdout, stderr]).toEqual([
       254,
@@ -140,7 +140,7 @@ describe('a file for what is wrong', () => {
     ]);
   });
 
-  test('is never the history itself, by whatever name, and two files are two', async () => {
+  test('never overwrites the history, even through a link, or the other output file', async () => {
     const [history, link] = [inside('precious.jsonl'), inside('link.jsonl')];
     const content = readFileSync(join(examples, 'stale-read.jsonl'), 'utf8');
     writeFileSync(history, content);

@@ -25,7 +25,7 @@ test.each([
     ['--mutant', 'no-k2a', '--out', '/nowhere/way.json'],
     '--out /nowhere/way.json: there is no folder /nowhere.',
   ],
-])('refused before anything is explored: %s', async (_what, options, line) => {
+])('rejected before the exploration starts: %s', async (_what, options, line) => {
   const { status, stdout, stderr } = await callBallotproof('explore', ...options);
   expect([status, stdout, stderr.trimEnd()]).toEqual([254, '', expect.stringContaining(line)]);
 });

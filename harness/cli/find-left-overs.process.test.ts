@@ -26,7 +26,7 @@ async function plantOrphan(): Promise<number> {
   return Number(Buffer.concat(output).toString());
 }
 
-test('a process of a run whose controller is gone is found, and clean says so', async () => {
+test('an orphaned process of a killed run is found, and clean reports it', async () => {
   const pid = await plantOrphan();
   try {
     expect(await findLeftOvers(store)).toContain(`process ${pid}`);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Interrupts } from './interrupts.ts';
 
-test('the first signal stops the run, the second abandons it, and afterwards signals are not ours', () => {
+test('the first signal stops the run, the second abandons it, and the handlers are removed afterwards', () => {
   const said: string[] = [];
   const clock = { timeMs: 0, nowNs: () => clock.timeMs * 1e6 };
   const before = process.listenerCount('SIGTERM');
@@ -18,7 +18,7 @@ test('the first signal stops the run, the second abandons it, and afterwards sig
   expect(process.listenerCount('SIGTERM')).toBe(before);
 });
 
-test('a signal that arrives again at once, because somebody passed it on, is still the first', () => {
+test('a forwarded signal that arrives right after the first does not count as a second', () => {
   const said: string[] = [];
   const clock = { timeMs: 5, nowNs: () => clock.timeMs * 1e6 };
   using interrupts = new Interrupts((line) => said.push(line), { clock });

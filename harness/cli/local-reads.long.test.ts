@@ -22,7 +22,7 @@ async function expectConviction(environment: string): Promise<void> {
   expect(status).toBe(1);
 }
 
-describe('nodes that answer reads from their own state are convicted, with key and nodes named', () => {
+describe('nodes that serve reads from local state are caught, and the key and nodes are named', () => {
   test('on processes', () => expectConviction('process'));
 
   test.skipIf(isDockerAbsent)('in containers', () => expectConviction('docker'));

@@ -22,7 +22,7 @@ async function playOn(
   return { status, report: JSON.parse(stdout) as PlayedReport };
 }
 
-test('the schedule of a mutant, played to processes, convicts it by what clients saw and by the journals, and acquits the correct node', async () => {
+test('the schedule of a mutant, played on processes, exposes it in the history and the journals, and the correct node is not flagged', async () => {
   const { status, report } = await playOn('process', 'no-k2a');
   expect(report).toMatchObject({ verdict: 'valid', survived: [], accused: [] });
   const [mutant] = report.mutants;
@@ -31,7 +31,7 @@ test('the schedule of a mutant, played to processes, convicts it by what clients
   expect(status).toBe(0);
 });
 
-test('the schedules of mutants, played in virtual time, convict them at once, whether messages come twice, nodes crash or clocks lie', async () => {
+test('mutant schedules in virtual time catch duplicate-message, crash and clock bugs on the first try', async () => {
   const { status, report } = await playOn(
     'sim',
     'duplicate-vote,recovery-too-small,apply-reads-clock,lease-on-wall-clock',

@@ -13,7 +13,7 @@ test.each([
   ['a swarm of real nodes', { environment: 'process', swarm: true }, '--swarm works only in the simulator'],
   ['no tries', { environment: 'process', tries: '0' }, '--tries takes a whole number from 1'],
   ['no workers', { workers: '0' }, '--workers takes a whole number from 1'],
-])('%s is refused in one line', async (_what, wrong, line) => {
+])('%s is rejected with a one-line error', async (_what, wrong, line) => {
   const refused = mutantsCommand({ ...given, ...wrong });
   await expect(refused).rejects.toThrow(UsageError);
   await expect(refused).rejects.toThrow(line);

@@ -36,14 +36,14 @@ function merge(...stores: readonly string[]): ReturnType<typeof callBallotproof>
   return callBallotproof('nightly', 'merge', ...stores, '--json', '--store', join(folder, 'merged'));
 }
 
-test('two merged shards equal one night, and the log says what broke although stdout has JSON', async () => {
+test('two merged shards equal one nightly run, and failures are logged even if stdout is JSON', async () => {
   const { status, stdout, stderr } = await merge(storeWith('1/2', passed), storeWith('2/2', failed));
   const whole = NightFiles.last(storeWith('1/1', passed, failed))?.summary;
   expect({ ...(JSON.parse(stdout) as NightSummary), startedAt: '' }).toEqual(whole);
   expect([status, stderr]).toEqual([1, expect.stringMatching(/^RED: .*new \(f\): lost.*run set.*page: /s)]);
 });
 
-test('a missing or unfinished shard does not make a green night', async () => {
+test('a missing or unfinished shard fails the merge', async () => {
   const first = storeWith('1/2', passed);
   expect(await merge(first)).toMatchObject({ status: 254, stderr: expect.stringContaining('shard 2/2 is missing') });
   expect(await merge(first, storeWith('2/2'))).toMatchObject({
@@ -52,7 +52,7 @@ test('a missing or unfinished shard does not make a green night', async () => {
   });
 });
 
-test('no shard is empty, even if there are fewer tests', () => {
+test('no shard is empty, even with fewer tests than shards', () => {
   const tests = ['a', 'b'].map((command) => ({ command, weight: 1 }));
   expect([1, 2, 3].map((part) => testsOfShard(tests, { part, parts: 3 }))).toEqual([
     [tests[0]],
@@ -61,7 +61,7 @@ test('no shard is empty, even if there are fewer tests', () => {
   ]);
 });
 
-test('two nights are shown side by side', async () => {
+test('two nightly runs are shown side by side', async () => {
   const nights = [storeWith('1/1', passed), storeWith('1/1', passed, failed)];
   const { stdout } = await callBallotproof(
     'compare',

@@ -30,7 +30,7 @@ function storeWithAgent(command: string): string {
 const kept = (name: string): string => readFileSync(join(store, 'latest', name), 'utf8');
 
 describe.skipIf(isDockerAbsent)('a named process', () => {
-  test('is killed, started again and paused, while its node goes on', async () => {
+  test('is killed, restarted and paused while its node keeps running', async () => {
     const system = storeWithAgent('echo agent begins; exec sleep 1000');
     const { status, stdout, stderr } = await run(system, '--nemesis kill@agent:n1,pause@agent:all --time-limit 16');
     expect(status, `${stdout}${stderr}`).toBe(0);
@@ -41,7 +41,7 @@ describe.skipIf(isDockerAbsent)('a named process', () => {
     expect(kept('images.json')).toContain('"n3": "sha256:');
   });
 
-  test('that ends by itself convicts its system', async () => {
+  test('that exits unexpectedly makes the run invalid', async () => {
     const { status, stdout } = await run(storeWithAgent('exit 3'), '--nemesis none --time-limit 2');
     expect([status, stdout]).toEqual([1, expect.stringContaining('ended by itself: agent, with status 3')]);
   });
@@ -58,7 +58,7 @@ describe.skipIf(isDockerAbsent)('an upgrade of etcd', () => {
       announce: () => {},
     });
 
-  test('restarts a member with its data, and so does the way back', async () => {
+  test('restarts a member with its data, and so does the rollback', async () => {
     const { docker } = await engineOrThrow();
     const tag = `ballotproof-test-upgrade:${process.pid}`;
     const content = Buffer.from(`FROM ${await firstImage()}\nENV RELEASE=next\n`);
@@ -69,12 +69,12 @@ describe.skipIf(isDockerAbsent)('an upgrade of etcd', () => {
     expect(kept('nodes/n2/node.log').match(/restarting member/g)).toHaveLength(2);
   });
 
-  test('to the same image proves nothing', async () => {
+  test('to the same image is inconclusive', async () => {
     const { status, stdout } = await upgrade(await firstImage());
     expect([status, stdout]).toEqual([2, expect.stringContaining('no fault took effect')]);
   });
 
-  test('is refused without an image', async () => {
+  test('is rejected without an image', async () => {
     const { status, stderr } = await upgrade('');
     expect([status, stderr]).toEqual([254, expect.stringContaining('--set upgrade=IMAGE')]);
   });

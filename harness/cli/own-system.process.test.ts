@@ -28,7 +28,7 @@ function run(command: string, ...options: readonly string[]): ReturnType<typeof 
 const faults = ['--time-limit', '9', '--nemesis-interval', '3', '--nemesis', 'partition:isolate,kill@n1,pause@n2'];
 const command = `exec ${shellQuoted(process.execPath)} ${shellQuoted(store)} {node} {port} {nodes} {data}/log`;
 
-describe('a system of processes', () => {
+describe('a process-based system', () => {
   test('is tested without containers, and keeps its data when it is killed', async () => {
     const { status, stdout, stderr } = await run(command, ...faults, '--json');
     const { verdict, evidence } = JSON.parse(stdout) as RunResults;
@@ -38,18 +38,18 @@ describe('a system of processes', () => {
     }
   });
 
-  test('is convicted of a stale read', async () => {
+  test('is invalid after a stale read', async () => {
     const { status, stdout } = await run(`${command} lazy`, '--nemesis', 'none', '--time-limit', '3');
     expect([status, stdout]).toEqual([1, expect.stringMatching(/^INVALID: linearizability: .*is not linearizable/)]);
   });
 
-  test('is refused with the end of its log if it does not start', async () => {
+  test('is reported with the tail of its log if it does not start', async () => {
     const { status, stderr } = await run('echo no disk; exit 3', '--nemesis', 'none', '--time-limit', '3');
     expect(stderr).toMatch(/\nsmall: n\d exited with status 3\. The end of its log: no disk\n$/);
     expect(status).toBe(254);
   });
 
-  test('is refused with the end of a log if its client fails', async () => {
+  test('is reported with the tail of a log if its client fails', async () => {
     const path = join(folder, 'client.yaml');
     const start = ': {address} {port}; until [ -e n1.up ]; do sleep 0.1; done';
     const client = `${start}; while read -r line; do echo '{"type":"ok","value":null}'; done`; // never reads what it wrote
@@ -80,13 +80,13 @@ describe('a system of processes', () => {
   test.each([
     ['docker', 'specifies no image, such as "dockerfile: ./small"; use --environment process.'],
     ['sim', 'sim runs only the built-in node'],
-  ])('is not run in the environment %s', async (environment, sentence) => {
+  ])('cannot run in the %s environment', async (environment, sentence) => {
     const { status, stderr } = await run(command, '--environment', environment);
     expect([status, stderr]).toEqual([254, expect.stringContaining(sentence)]);
   });
 });
 
-test('a system of containers is not run as processes', async () => {
+test('a container-based system cannot run as processes', async () => {
   const { status, stderr } = await callBallotproof('run', '--system', 'etcd', '--environment', 'process');
   expect([status, stderr]).toEqual([254, expect.stringContaining('etcd runs in containers only')]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { PaxosFacts } from '#systems';
 import { objections, simulatedRun } from './testing/simulated-run.ts';
 
-test('quorums that change under other faults lose nothing, and each change is proved', async () => {
+test('quorum changes during other faults lose no data, and each change is confirmed', async () => {
   const nemesis = 'quorums,partition,kill,pause';
   const { judgement } = await simulatedRun('register', { nemesis, nemesisInterval: '2', timeLimit: '16' });
   expect(objections(judgement)).toEqual([]);

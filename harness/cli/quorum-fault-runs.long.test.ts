@@ -10,6 +10,6 @@ const systems: readonly QuorumSystem[] = [
 ];
 
 test.each(systems.map((system) => [systemText(system), system] as const))(
-  'a minute of quorum faults on %s finds nothing wrong and has tight events of both kinds',
+  'a minute of quorum faults on %s finds no violation and has both kinds of tight events',
   (_, quorums) => expectTightEvents(quorums),
 );

@@ -13,7 +13,7 @@ afterEach(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-test('an engine that fails is reported, and the next run can start', async () => {
+test('an engine failure is reported, and the next run can start', async () => {
   await using _engine = await StandInEngine.start({
     'GET /containers/json': () => ({ status: 500, body: { message: 'the disk is full' } }),
   });
@@ -23,7 +23,7 @@ test('an engine that fails is reported, and the next run can start', async () =>
   expect(said).toEqual([expect.stringMatching(/^containers of killed runs were not removed: .*the disk is full/)]);
 });
 
-test('a run in the simulator does not ask the engine', async () => {
+test('a simulated run does not contact the engine', async () => {
   await using engine = await StandInEngine.start();
   await removeAllLeftOvers({ store, environment: 'sim', say: () => {} });
   expect(engine.requests).toEqual([]);

@@ -13,7 +13,7 @@ async function written(seed: string): Promise<ReadonlyMap<string, string>> {
   return new Map(files.map((file) => [relative(directory, file), readFileSync(file, 'latin1')]));
 }
 
-test('a simulated run leaves the same history, journals and traces each time, to the byte', async () => {
+test('a simulated run writes byte-identical history, journals and traces each time', async () => {
   const first = await written('5');
   const second = await written('5');
   expect([...first.keys()].sort()).toEqual([
@@ -23,7 +23,7 @@ test('a simulated run leaves the same history, journals and traces each time, to
   for (const [name, bytes] of first) expect(second.get(name) === bytes, name).toBe(true);
 });
 
-test('another seed leaves another history', async () => {
+test('a different seed produces a different history', async () => {
   const first = await written('5');
   const second = await written('6');
   expect(second.get('history.jsonl')).not.toBe(first.get('history.jsonl'));

@@ -5,7 +5,7 @@ function ended(verdict: Try['verdict'], sentence: string = verdict): Try {
   return { verdict, sentence, seconds: 1, directory: null };
 }
 
-test('a finding and its control run by turns, and what ends unknown is repeated once', async () => {
+test('a finding and its control run alternately, and an unknown result is retried once', async () => {
   const outcomes = [ended('invalid'), ended('unknown', 'no fault'), ended('valid'), ended('unknown'), ended('unknown')];
   const said: string[] = [];
   const report = await reproduceFinding('lost-writes', {
@@ -26,7 +26,7 @@ test('a finding and its control run by turns, and what ends unknown is repeated 
   ]);
 });
 
-test('an interrupted finding ends after the run that was interrupted', async () => {
+test('reproducing a finding stops after the interrupted run', async () => {
   const stop = new AbortController();
   const report = await reproduceFinding('lost-writes', {
     count: 5,

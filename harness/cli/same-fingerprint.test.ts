@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sentenceWords } from '#simulator';
 import { fingerprintOfRun, fingerprintOfSentence } from '../command-runner/fingerprint.ts';
 
-test('violations of one kind have the same fingerprint, whatever command, node and time they name', () => {
+test('violations of one kind have the same fingerprint, regardless of command, node and time', () => {
   const objection = (node: string, command: readonly unknown[], atS: string): string =>
     `${sentenceWords(`${node} sends a no-op, instance 4, though ${JSON.stringify(command)} may have been chosen below`)} (at ${atS} s)`;
   const read = objection('n4', ['sim-3/1', 2, 2, 'read', 'r0'], '0.42');
@@ -12,7 +12,7 @@ test('violations of one kind have the same fingerprint, whatever command, node a
   expect(fingerprintOfSentence(read)).not.toBe(fingerprintOfSentence('n4 executes something twice'));
 });
 
-test('runs have the same fingerprint if the same check objects to the same system', () => {
+test('runs have the same fingerprint if the same check fails on the same system', () => {
   const stale = fingerprintOfRun('linearizability: read 4 contradicts write 7', 'etcd');
   expect(fingerprintOfRun('linearizability: cas 1 to 2 contradicts read 3 and write 5', 'etcd')).toBe(stale);
   expect(fingerprintOfRun('linearizability: read 4 contradicts write 7', 'redis')).not.toBe(stale);

@@ -6,7 +6,7 @@ import { withShippedFiles } from './shipped-files.ts';
 
 const root = join(fileURLToPath(packageRoot), '.');
 
-test('examples are named as seen from the working directory', () => {
+test('example paths are relative to the working directory', () => {
   const help = 'Example: ballotproof check examples/histories/stale-read.jsonl, such as testdata/directed.';
   expect(withShippedFiles(help, root)).toBe(help);
   expect(withShippedFiles(help, join(root, 'bench'))).toBe(

@@ -5,7 +5,7 @@ import { transactionRun as run } from './testing/transaction-run.ts';
 
 const never = new AbortController().signal;
 
-test('a run of transactions is judged the same again, and its history alone as what it is', {
+test('a transaction run gets the same verdict when rechecked, and its history file can be checked alone', {
   timeout: 120_000,
 }, async () => {
   const { judgement, files } = await run({ nemesis: 'kill', timeLimit: '5', nemesisInterval: '4' });
@@ -15,7 +15,7 @@ test('a run of transactions is judged the same again, and its history alone as w
   expect([alone.verdict.kind, alone.verdict.model]).toEqual(['valid', 'list-append']);
 });
 
-test('nodes that answer reading transactions from their own state are convicted by the transactions alone', {
+test('nodes that serve read-only transactions from local state are caught by the transaction checker alone', {
   timeout: 120_000,
 }, async () => {
   const { judgement, files } = await run({ reads: 'local', nemesis: 'partition' });

@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { withVisibleText } from './visible-output.ts';
 
-test('text that is written cannot control the terminal until the output is disposed', () => {
+test('terminal control characters are escaped until the output is disposed', () => {
   const output = new PassThrough({ encoding: 'utf8' });
   {
     using _ = withVisibleText(output);

@@ -40,14 +40,14 @@ async function rulesOf(directory: string): Promise<string> {
   return (await Promise.all(holders.map(({ Id }) => runInContainer(docker.getContainer(Id), script, {})))).join('');
 }
 
-test('a paused process continues after the controller is killed', async () => {
+test('a paused process resumes after the controller is killed', async () => {
   const run = await faultyRun('process');
   expect(readProcessStat(run.pid)?.state).toBe('T');
   run.kill();
   await expect.poll(() => readProcessStat(run.pid)?.state, patience).toMatch(/[RS]/);
 });
 
-test.skipIf(isDockerAbsent)('pauses and partitions of containers end after the controller is killed', async () => {
+test.skipIf(isDockerAbsent)('container pauses and partitions are healed after the controller is killed', async () => {
   const run = await faultyRun('docker');
   expect([readProcessStat(run.pid)?.state, await rulesOf(run.directory)]).toEqual([
     'T',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from './testing/simulated-run.ts';
 
-test('a run with faults on zones is judged', async () => {
+test('a run with zone faults is valid', async () => {
   const nemesis = 'kill@zone:a,partition:isolate@zone';
   const { judgement } = await simulatedRun('register', {
     zones: 'a=n1,n2;b=n3,n4;c=n5',

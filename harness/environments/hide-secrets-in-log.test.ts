@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('a log keeps its lines and loses its secrets', async () => {
+test('secrets are redacted from a log, and its lines are kept', async () => {
   const log = join(folder, 'node.log');
   writeFileSync(log, 'started with hunter2\nready\n');
   await hideSecretsInLog(log, { PASSWORD: 'hunter2' });
@@ -18,7 +18,7 @@ test('a log keeps its lines and loses its secrets', async () => {
   expect(readdirSync(folder)).toEqual(['node.log']);
 });
 
-test('a log that is not there is no error', async () => {
+test('a missing log is not an error', async () => {
   await hideSecretsInLog(join(folder, 'node.log'), { PASSWORD: 'hunter2' });
   expect(readdirSync(folder)).toEqual([]);
 });

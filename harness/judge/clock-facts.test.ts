@@ -23,11 +23,11 @@ const window = (clocks: FaultWindow['clocks'], changes: Partial<FaultWindow> = {
   ...changes,
 });
 
-test('a run without clock faults has no facts of clocks', () => {
+test('a run without clock faults has no clock facts', () => {
   expect(clockFacts([window([], { kind: 'kill' })], { countsLeaseReads: true })).toBeNull();
 });
 
-test('of each node the greatest skew is told, ahead or behind', () => {
+test('the greatest skew of each node is reported, whether ahead or behind', () => {
   const windows = [window([[clock('n2', 500), clock('n10', 1)], [clock('n2', 480)]]), window([[clock('n2', -900)]])];
   expect(clockFacts(windows, { countsLeaseReads: false })).toEqual({
     greatestSkews: [
@@ -38,7 +38,7 @@ test('of each node the greatest skew is told, ahead or behind', () => {
   });
 });
 
-test('lease reads are counted on all nodes, within the windows that were proved', () => {
+test('lease reads are counted on all nodes, within effective windows only', () => {
   const windows = [
     window([
       [clock('n1', 0, 100), clock('n2', 500, 7)],
@@ -50,7 +50,7 @@ test('lease reads are counted on all nodes, within the windows that were proved'
   expect(clockFacts(windows, { countsLeaseReads: true })?.leaseReads).toBe(67);
 });
 
-test('a node that began anew in the window counts from nothing, and one that did not answer counts nothing', () => {
+test('a node that restarted in the window counts from zero, and an unresponsive node is not counted', () => {
   const windows = [window([[clock('n1', 0, 100), clock('n2', 0, 5)], [clock('n1', 0, 3)]])];
   expect(clockFacts(windows, { countsLeaseReads: true })?.leaseReads).toBe(3);
 });

@@ -29,7 +29,7 @@ const probe = (seconds: number, effective: boolean) =>
 const healing = line(6, { phase: 'healing', window: 0, fault: kill });
 const heal = line(7, { phase: 'heal', window: 0, fault: kill });
 
-test('a window lasts from the first proof to the beginning of its healing', () => {
+test('a window lasts from the first successful probe until healing starts', () => {
   expect(faultWindows([inject, probe(2, true), probe(5, true), healing, heal])).toEqual([
     {
       number: 1,
@@ -46,7 +46,7 @@ test('a window lasts from the first proof to the beginning of its healing', () =
   ]);
 });
 
-test('a fault in stages is told stage by stage, and its last stage is what is proved', () => {
+test('a staged fault is described stage by stage, and the probe applies to its last stage', () => {
   const cut = { kind: 'partition', variant: 'tight-fast', grudge: { n2: ['n1'] } } as const;
   const asleep = { kind: 'pause', nodes: ['n3'] } as const;
   const fault: WindowFault = {
@@ -78,12 +78,12 @@ test('a fault in stages is told stage by stage, and its last stage is what is pr
   expect(faultTargets(fault)).toBe('n2<-n1, then n2<-n1 and n3');
 });
 
-test('one probe that did not see the fault is enough to doubt it', () => {
+test('a single probe that misses the fault marks the window as not effective', () => {
   const [window] = faultWindows([inject, probe(2, true), probe(5, false), healing, heal]);
   expect(window).toMatchObject({ outcome: 'not-effective', evidence: 'process 7 runs' });
 });
 
-test('a window without a probe proves nothing, and one that was never healed ends with the history', () => {
+test('an unprobed window is not effective, and an unhealed window ends with the history', () => {
   const [window] = faultWindows([inject, { ...heal, process: 3, value: null, timeNs: 9e9 }]);
   expect(window).toMatchObject({
     outcome: 'not-effective',
@@ -93,22 +93,22 @@ test('a window without a probe proves nothing, and one that was never healed end
   });
 });
 
-test('a step that failed is told with its error', () => {
+test('a failed step is reported with its error', () => {
   const failed = line(2, { phase: 'failed', window: 0, step: 'inject', fault: kill, error: 'no such process' });
   expect(faultWindows([inject, failed])[0]).toMatchObject({ outcome: 'failed', evidence: 'no such process' });
 });
 
-test('nobody led: the window has no target and no length', () => {
+test('without a leader, the window has no target and zero length', () => {
   const none = line(3, { phase: 'no-target', window: 4, plan: { on: 'leader', kind: 'kill' } });
   expect(faultWindows([none])[0]).toMatchObject({ number: 5, outcome: 'no-target', startNs: 3e9, endNs: 3e9 });
 });
 
-test('the leader is named as such', () => {
+test('the leader is labeled in the description', () => {
   const leader = line(1, { phase: 'inject', window: 0, fault: kill, target: 'leader', leader: 'n2' });
   expect(faultWindows([leader])[0]?.text).toBe('kill n2, n4 (the leader)');
 });
 
-test('a sound end has no healing problems; an audit that fails and an error of healing are told', () => {
+test('a clean end has no healing problems; failed audits and healing errors are reported', () => {
   const audit = (healed: boolean) =>
     line(9, { phase: 'audit', window: 0, fault: kill, healed, evidence: 'n2 is gone' });
   expect(healingProblems([heal, line(8, { phase: 'heal-all' }), audit(true)])).toEqual([]);
@@ -118,7 +118,7 @@ test('a sound end has no healing problems; an audit that fails and an error of h
   ]);
 });
 
-test('a window of clocks tells what they showed at its probes', () => {
+test('a clock fault window includes the clock readings from its probes', () => {
   const clock: Fault = { kind: 'clock', variant: 'bump', skews: { n2: { kind: 'jump', offsetMs: 500 } } };
   const seen = [{ node: 'n2', wallMs: 501, monotonicMs: 0, leaseReads: 7 }];
   const looked = { window: 0, fault: clock, effective: true, evidence: 'ahead' };
@@ -130,7 +130,7 @@ test('a window of clocks tells what they showed at its probes', () => {
   expect(window).toMatchObject({ kind: 'clock', text: 'clock bump n2', outcome: 'effective', clocks: [seen, []] });
 });
 
-test('clock faults are told with what clocks do', () => {
+test('clock faults are described with the skew of each node', () => {
   const skews = {
     n1: { kind: 'jump', offsetMs: -1250 },
     n2: { kind: 'strobe', offsetsMs: [-500, 2000], everyMs: 50 },
@@ -139,7 +139,7 @@ test('clock faults are told with what clocks do', () => {
   expect(faultTargets({ kind: 'clock', variant: 'mixed', skews })).toBe('n1-1.25s n2-0.5s/+2s n3x1.04');
 });
 
-test('faults are told in a few words, and with the nodes or the links that they are done to', () => {
+test('faults are described briefly, with the nodes or links that they target', () => {
   expect(faultText(halves)).toBe('partition halves');
   expect(faultTargets(halves)).toBe('n1<-n2 n2<-n1');
   expect(faultTargets(kill)).toBe('n2 n4');

@@ -13,13 +13,13 @@ function verdictOf(changes: Partial<RunFacts>, combine?: (found: readonly Pick<F
   return finalVerdict(facts, findings(facts), combine);
 }
 
-test('a violation is stronger than an open question, which is stronger than none', () => {
+test('invalid outranks unknown, which outranks valid', () => {
   expect(verdictOf({ verdicts: [undecided, violated] })).toBe('invalid');
   expect(verdictOf({ verdicts: [undecided] })).toBe('unknown');
   expect(verdictOf({})).toBe('valid');
 });
 
-test('an order of verdicts that hides one is an error of the harness', () => {
+test('a verdict ranking that hides a worse verdict is a harness error', () => {
   expect(() => verdictOf({ verdicts: [undecided, violated] }, () => 'unknown')).toThrow(
     'a run with a violation is invalid',
   );

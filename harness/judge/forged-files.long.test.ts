@@ -58,7 +58,7 @@ const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> 
   ],
 };
 
-test('files that a broken harness would have written never end in a verdict', async () => {
+test('files forged to mimic a broken harness never yield a verdict', async () => {
   const { judgement, files } = await sabotagedRun('register', asked);
   expect(judgement.findings.map(({ sentence }) => sentence)).toEqual([]);
   expect(judgement.verdict).toBe('valid');

@@ -20,14 +20,14 @@ function transaction(output: unknown, type: Operation['type'] = 'ok'): Operation
   };
 }
 
-test('an append is shown when another transaction read it, however often', () => {
+test('an append counts as shown once, however many other transactions read it', () => {
   const append = transaction([['append', 'x', 1]]);
   const read = transaction([['r', 'x', [1]]]);
   expect(listFacts([append])).toEqual({ appends: 1, shown: 0, joined: 0 });
   expect(listFacts([append, read, read])).toEqual({ appends: 1, shown: 1, joined: 0 });
 });
 
-test('a transaction that reads its own append shows nothing', () => {
+test('reading an append in its own transaction does not count', () => {
   const own = transaction([
     ['append', 'x', 1],
     ['r', 'x', [1]],
@@ -35,7 +35,7 @@ test('a transaction that reads its own append shows nothing', () => {
   expect(listFacts([own])).toEqual({ appends: 1, shown: 0, joined: 0 });
 });
 
-test('only what was acknowledged is asked for, and equal elements of other lists do not count', () => {
+test('only acknowledged appends count, and equal elements in other lists are ignored', () => {
   const open = transaction([['append', 'x', 1]], 'info');
   const append = transaction([['append', 'y', 1]]);
   expect(listFacts([open, append, transaction([['r', 'x', [1]]])])).toEqual({ appends: 1, shown: 0, joined: 0 });

@@ -17,7 +17,7 @@ const quorum: WindowFault = {
   ],
 };
 
-test('lines show the faults that begin, and their nodes', () => {
+test('lines show each fault that starts, with its nodes', () => {
   expect(told('inject', partition)).toEqual(['n1 n2 clients: cut off: n1→n2 n2→n1 clients→n1']);
   expect(told('inject', { kind: 'pause', nodes: ['n1', 'n3'] })).toEqual(['n1: is paused', 'n3: is paused']);
   const skews = {
@@ -32,13 +32,13 @@ test('lines show the faults that begin, and their nodes', () => {
   ]);
 });
 
-test('lines show the faults that end; kills have none', () => {
+test('lines show each fault that ends; kills have no lines', () => {
   expect(told('healing', partition)).toEqual(['n1 n2 clients: ended: cut off: n1→n2 n2→n1 clients→n1']);
   expect(told('inject', { kind: 'kill', nodes: ['n1'] })).toEqual([]);
   expect(nemesisLines({ phase: 'heal-all' }, all)).toEqual([{ nodes: all, words: 'everything is healed' }]);
 });
 
-test('a fault along quorums has lines for each stage', () => {
+test('a quorum fault has lines for each stage', () => {
   expect(told('inject', quorum)).toEqual(['n1 n2 n3: the leader is mute', 'n1: is paused']);
   const next = nemesisLines({ phase: 'stage', window: 0, stage: 'an exact quorum', fault: quorum }, all);
   expect(next.map(({ words }) => words)).toEqual(['an exact quorum', 'cut off: n1→n2 n2→n1 clients→n1']);

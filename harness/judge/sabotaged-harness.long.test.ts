@@ -62,7 +62,7 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
   'fast rounds are never begun': [{ nodes: withoutFastRounds }, 'fast rounds are on'],
 };
 
-describe('a broken harness never ends in a verdict', () => {
+describe('a broken harness never yields a verdict', () => {
   test.each(Object.entries(sabotages))('%s', async (_, [sabotage, sentence, options]) => {
     const { judgement } = await sabotagedRun('register', { ...asked, ...options }, sabotage);
     expect(judgement.verdict).toBe('unknown');

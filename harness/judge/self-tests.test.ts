@@ -20,7 +20,7 @@ function history(keys: readonly string[]): readonly Op[] {
   );
 }
 
-test('a checker that leaves out some keys misses the planted violations', async () => {
+test('a checker that skips some keys misses the planted violations', async () => {
   const workload = workloadOf({ workload: 'register' });
   const ops = history(['r0', 'r1', 'r2', 'r3', 'r4']);
   const outcomes = async (judged: (key: Op['key'], keys: readonly Op['key'][]) => boolean): Promise<Set<string>> => {

@@ -254,13 +254,13 @@ describe('the verdict table', () => {
     expect(combinedVerdict([])).toBe('valid');
   });
 
-  test('ends with what the system objects to', () => {
+  test('lists the findings of the system last', () => {
     const own = { row: 'missing journal', verdict: 'unknown', sentence: 'there is none' } as const;
     const system = { ...factsOfAGoodRun().system, findings: [own] };
     expect(findings(factsOfAGoodRun({ system })).at(-1)).toEqual({ ...own, exitStatus: 2 });
   });
 
-  test('compares no digests of a system that has none', () => {
+  test('skips the digest comparison for a system without digests', () => {
     const system = { ...factsOfAGoodRun().system, hasDigests: false };
     expect(findings(factsOfAGoodRun({ system, digests: null }))).toEqual([]);
   });
@@ -271,22 +271,22 @@ describe('the verdict table', () => {
     expect(combinedVerdict(found)).toBe(verdict);
   });
 
-  test('has a case for each of its rows, each under a name of its own', () => {
+  test('has a test case for every row, and row names are unique', () => {
     const names = verdictTable.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(new Set(cases.map(([row]) => row))).toEqual(new Set(names));
   });
 
-  test('lets invalid outrank every unknown', () => {
+  test('ranks invalid above unknown', () => {
     const found = findings(factsOfAGoodRun({ final: null, alarms: [{ node: 'n1', message: 'broken pick' }] }));
     expect(combinedVerdict(found)).toBe('invalid');
   });
 });
 
-describe('what is not held against a run', () => {
+describe('does not count against a run', () => {
   const rowsOf = (changes: Partial<RunFacts>): string[] => findings(factsOfAGoodRun(changes)).map(({ row }) => row);
 
-  test('a run without faults, if none was asked for', () => {
+  test('a run without faults, if none were requested', () => {
     expect(rowsOf({ faultKinds: [], windows: [] })).toEqual([]);
   });
 
@@ -297,16 +297,16 @@ describe('what is not held against a run', () => {
     expect(rowsOf({ windows, hasReads: true })).not.toEqual([]);
   });
 
-  test('a window on the leader that found nobody leading, beside one that was effective', () => {
+  test('a leader window that found no leader, if another window was effective', () => {
     expect(rowsOf({ windows: [goodWindow(), goodWindow({ number: 2, outcome: 'no-target' })] })).toEqual([]);
   });
 
-  test('a window without success that is too short for an election', () => {
+  test('a window with no successful ops that is too short for an election', () => {
     const short = goodWindow({ number: 2, endMs: 6000, during: { reads: 0, writes: 0 } });
     expect(rowsOf({ windows: [goodWindow(), short] })).toEqual([]);
   });
 
-  test('a window without success under a fault that may or may not allow progress', () => {
+  test('a window with no successful ops under a fault that may or may not allow progress', () => {
     const ring = goodWindow({ number: 2, prediction: 'may', during: { reads: 0, writes: 0 } });
     expect(rowsOf({ windows: [goodWindow(), ring] })).toEqual([]);
   });
@@ -316,12 +316,12 @@ describe('what is not held against a run', () => {
     expect(rowsOf({ windows: [goodWindow({ during: { reads: 5, writes: 0 } }), short] })).toEqual([]);
   });
 
-  test('a host whose clock drifted by little, or that was set in a run without clock faults', () => {
+  test('a host clock that drifted slightly, or was set during a run without clock faults', () => {
     expect(rowsOf({ hostClockMovedMs: 100, clocks: clocksThatLied })).toEqual([]);
     expect(rowsOf({ hostClockMovedMs: 3000, clocks: null })).toEqual([]);
   });
 
-  test('no lease read where reads lean on none, or where no clock was made to lie', () => {
+  test('no lease reads, if reads do not use leases or no clock was skewed', () => {
     const windows = [goodWindow(), goodWindow({ kind: 'clock' })];
     expect(rowsOf({ windows, clocks: { greatestSkews: [], leaseReads: null } })).toEqual([]);
     expect(rowsOf({ windows, clocks: { greatestSkews: [], leaseReads: 1 } })).toEqual([]);
@@ -336,7 +336,7 @@ describe('what is not held against a run', () => {
     ]);
   });
 
-  test('lists of which every append was read', () => {
+  test('lists in which every append was read', () => {
     expect(rowsOf({ lists: { appends: 900, shown: 900, joined: 1 } })).toEqual([]);
   });
 });

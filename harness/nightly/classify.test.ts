@@ -28,7 +28,7 @@ function earlier(...fingerprints: readonly string[]): Pick<NightSummary, 'findin
   return { findings: fingerprints.map((fingerprint) => ({ fingerprint }) as Finding) };
 }
 
-describe('a night', () => {
+describe('a nightly run', () => {
   test('is green if everything passed and the controls failed', () => {
     const suite = { tests: [], known: [], controls: [{ command: 'run register', weight: 1 }] };
     expect(summarize([control, passed], { suite })).toMatchObject({ verdict: 'green', reasons: [] });
@@ -36,12 +36,12 @@ describe('a night', () => {
     expect(summarize([passed], { suite }).reasons).toEqual(['1 of 1 controls had no time to run']);
   });
 
-  test('is not green if no test came to a verdict', () => {
+  test('is not green if no test reached a verdict', () => {
     expect(summarize([]).verdict).toBe('unknown');
     expect(summarize([control, { ...passed, verdict: 'unknown' }]).verdict).toBe('unknown');
   });
 
-  test('names tests that were flaky, stayed unknown or had no time', () => {
+  test('lists tests that were flaky, stayed unknown or were skipped for lack of time', () => {
     const tests = ['run register', 'run set', 'run bank'].map((command) => ({ command, weight: 1 }));
     const unknown: NightRecord = { ...passed, verdict: 'unknown', sentence: 'late' };
     const records = [unknown, passed, { ...unknown, command: 'run set' }];
@@ -52,14 +52,14 @@ describe('a night', () => {
     ]);
   });
 
-  test('tells a finding once, and whether it is new', () => {
+  test('reports each finding once, and whether it is new', () => {
     const state = (...nights: readonly Pick<NightSummary, 'findings'>[]): string | undefined =>
       summarize([failed, { ...failed, seed: 2 }], { earlier: nights }).findings[0]?.state;
     expect(summarize([failed, { ...failed, seed: 2 }])).toMatchObject({ verdict: 'red', findings: [{ times: 2 }] });
     expect([state(), state(earlier('f')), state(earlier(), earlier('f'))]).toEqual(['new', 'again', 'back']);
   });
 
-  test('is green despite a known finding, until that has expired', () => {
+  test('is green despite a known finding, until its entry expires', () => {
     const known = (until: string | null): NightSummary =>
       summarize([failed], { suite: { tests: [], controls: [], known: [{ fingerprint: 'f', ticket: 'A-1', until }] } });
     expect(known(null)).toMatchObject({ verdict: 'green', findings: [{ state: 'known', ticket: 'A-1' }] });
@@ -67,13 +67,13 @@ describe('a night', () => {
     expect(known('2026-12-01')).toMatchObject({ verdict: 'red', findings: [{ state: 'expired' }] });
   });
 
-  test('tells what is gone: tried again, and passed', () => {
+  test('reports a finding as gone once its regression test passes', () => {
     const again: NightRecord = { ...passed, kind: 'regression', expects: 'f' };
     expect(summarize([again], { earlier: [earlier('f', 'g')] }).gone).toEqual(['f']);
   });
 });
 
-test('the reports keep what people typed as text', () => {
+test('reports escape user input', () => {
   const evil = { ...failed, sentence: '</testcase><b>|`x`', command: 'run "<a>"' };
   const xml = junitXml(summarize([evil, passed, { ...passed, verdict: 'unknown' }]));
   expect(xml).toContain('tests="3" failures="1" errors="0" skipped="1"');
@@ -81,7 +81,7 @@ test('the reports keep what people typed as text', () => {
   expect(summaryMarkdown(summarize([evil]))).toContain(String.raw`\</testcase\>\<b\>\|\`x\``);
 });
 
-test('sentences about the same kind of violation have the same fingerprint', () => {
+test('messages about the same kind of violation have the same fingerprint', () => {
   const stale = (key: string, value: number, node: string): string =>
     `linearizability: Key "${key}" is not linearizable: read ${value} by process 11 on ${node} (position 18 to 19, 5.0 to 5.1 s) contradicts write 7 by process 2 on n1 (position 1 to 2).`;
   expect(fingerprintOfSentence(stale('r3', 4, 'n2'))).toBe(fingerprintOfSentence(stale('x', 51, 'n5')));

@@ -17,7 +17,7 @@ function record(changes: Partial<NightRecord>): NightRecord {
   };
 }
 
-test('CI servers get a document that fits the schemas of Ant and Jenkins', () => {
+test('the JUnit report conforms to the Ant and Jenkins schemas', () => {
   const records = [
     record({}),
     record({ verdict: 'invalid', fingerprint: 'abc' }),

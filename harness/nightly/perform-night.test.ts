@@ -49,7 +49,7 @@ function outcome(changes: Partial<CommandOutcome>): CommandOutcome {
   };
 }
 
-test('controls come first, then failures of earlier nights, then the tests by their weights until the time is over', async () => {
+test('controls run first, then failures from earlier nights, then tests by weight until time runs out', async () => {
   const regression = {
     ...outcome({ fingerprint: 'f' }),
     kind: 'test',
@@ -67,24 +67,24 @@ test('controls come first, then failures of earlier nights, then the tests by th
   expect(new Set(records.map(({ seed }) => seed)).size).toBe(20);
 });
 
-test('what was unknown is repeated once, with the same seed', async () => {
+test('a test with an unknown verdict is retried once with the same seed', async () => {
   const records = await night({ run: async () => outcome({ verdict: 'unknown' }) });
   const [first, second, third] = records.filter(({ kind }) => kind === 'test');
   expect(second).toMatchObject({ command: first?.command, seed: first?.seed, isRepetition: true });
   expect(third).not.toHaveProperty('isRepetition');
 });
 
-test('a night that is continued does nothing twice that is done once', async () => {
+test('a resumed nightly run does not repeat one-time steps', async () => {
   const records = await night();
   const continued = await night({ done: records.slice(0, 3) });
   expect(continued.filter(({ kind }) => kind === 'control')).toHaveLength(1);
 });
 
-test('nothing begins that does not fit', async () => {
+test('nothing starts unless it fits in the time limit', async () => {
   expect(await night({ suite: { ...suite, timeLimitMs: 29_000 } })).toEqual([]);
 });
 
-test('the first failure of a kind is shrunk within the time of the night, and no control is', async () => {
+test('the first failure of each kind is shrunk within the time limit, and controls are never shrunk', async () => {
   const shrunk: unknown[] = [];
   await night({
     run: async () => outcome({ verdict: 'invalid', fingerprint: 'f' }),

@@ -18,7 +18,7 @@ function read(text: string): Suite {
   return readSuite(path);
 }
 
-test('a suite has commands, and one for each combination of values', () => {
+test('a suite lists commands, and expands each combination of values into one', () => {
   const suite = read(`
 time-limit: 2h
 keep: 500MB
@@ -57,7 +57,7 @@ test.each([
   ['tests: [run register]\nknown: [{ ticket: A }]', '"fingerprint" is missing'],
   ['tests: [run register]\nknown: [{ fingerprint: a, until: soon }]', '"soon" is not a date'],
   ['test: []', 'unknown key "test"; did you mean "tests"?'],
-])('a mistake is refused with its line: %j', (text, why) => {
+])('an invalid suite is rejected with the line number: %j', (text, why) => {
   expect(() => read(text)).toThrow(why);
   expect(() => read(text)).toThrow(/^[^\n]*$/);
 });

@@ -26,7 +26,7 @@ function planned(scenario: string, asked: Partial<AskedDefinedRun> = {}): RunPla
   return prepareDefinedRun(scenario, { seed: '7', nemesis: 'none', ...asked }, database);
 }
 
-describe('transactions are held to', () => {
+describe('transactions are checked against', () => {
   test.each<[string, Partial<AskedDefinedRun>, string]>([
     ['what the system promises', {}, 'serializable'],
     ['what it promises with these settings', { set: ['isolation=repeatable read'] }, 'snapshot-isolation'],
@@ -38,12 +38,12 @@ describe('transactions are held to', () => {
   });
 });
 
-test('registers have no consistency model to choose', () => {
+test('the register workload does not accept a consistency model', () => {
   expect(planned('register')).not.toHaveProperty('consistency');
   expect(() => planned('register', { consistency: 'serializable' })).toThrow('use "run append"');
 });
 
-test('a system says its own load, and the command line may say another', () => {
+test('a system defines its default load, and command-line options override it', () => {
   expect(planned('append')).toMatchObject({ concurrency: 7, ratePerSecond: 300, append: { appendsPerKey: 64 } });
   expect(planned('append', { concurrency: '2', rate: '5' })).toMatchObject({ concurrency: 2, ratePerSecond: 5 });
 });
@@ -54,12 +54,12 @@ test.each<[Partial<AskedDefinedRun>, string]>([
   [{ set: ['cache=big'] }, '--set cache takes a whole number from 0'],
   [{ set: ['isolatoin=serializable'] }, 'did you mean "isolation"?'],
   [{ nemesis: 'quorums' }, '"quorums": only the built-in node can change its quorums while it runs.'],
-])('%o is refused in one line', (asked, sentence) => {
+])('%o is rejected with a one-line error', (asked, sentence) => {
   expect(() => planned('append', asked)).toThrow(UsageError);
   expect(() => planned('append', asked)).toThrow(sentence);
 });
 
-describe('nodes that are defined elsewhere', () => {
+describe('externally defined nodes', () => {
   const { image: _image, nodes: _nodes, ...definition } = database.definition;
   const plan = (asked: Partial<AskedDefinedRun>, nodes = ['api-1', 'api-2', 'api-3']): RunPlan =>
     prepareDefinedRun(
@@ -68,7 +68,7 @@ describe('nodes that are defined elsewhere', () => {
       { ...database, definition: { ...definition, containers: 'app=store' }, nodes },
     );
 
-  test('keep their names, and are not counted in the line that repeats the run', () => {
+  test('keep their names, and the reproduce command omits --nodes', () => {
     const planned = plan({ nemesis: 'kill@api-2' });
     expect(planned.nodes).toEqual(['api-1', 'api-2', 'api-3']);
     expect(planned.schedule[0]?.plan).toMatchObject({ fault: { kind: 'kill', nodes: ['api-2'] } });
@@ -83,7 +83,7 @@ describe('nodes that are defined elsewhere', () => {
     [{ nemesis: 'link' }, ['a', 'b', 'c'], 'its packets cannot be relayed'],
     [{ nemesis: 'power' }, ['a'], 'their disks cannot be made to fail'],
     [{ workload: 'append' }, ['a'], 'may contain data from earlier runs; remove it in "prepare"'],
-  ])('%o with nodes %o is refused in one line', (asked, nodes, sentence) => {
+  ])('%o with nodes %o is rejected with a one-line error', (asked, nodes, sentence) => {
     expect(() => plan(asked, [...nodes])).toThrow(UsageError);
     expect(() => plan(asked, [...nodes])).toThrow(sentence);
   });
@@ -101,7 +101,7 @@ test('a fault can hit one process of a node', () => {
   expect(schedule[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'kill@agent', nodes: ['n2'] } });
 });
 
-test('each node has a patient and an impatient client of registers, also after their processes have changed', () => {
+test('each node has a patient and an impatient register client, even after their processes are replaced', () => {
   const plan = planned('register', { nodes: '3', concurrency: '2n' });
   const processes = Array.from({ length: 12 }, (_, process) => process);
   expect(processes.filter((process) => isImpatient(process, plan))).toEqual([3, 4, 5, 9, 10, 11]);

@@ -15,7 +15,7 @@ function run(tookMs: number): readonly Op[] {
   return ops.flat();
 }
 
-test('two runs differ where their intervals do not overlap', () => {
+test('two runs differ in a metric if their intervals do not overlap', () => {
   const compared = compareRuns(run(2), run(5));
   expect(compared.map(({ name, isDifferent }) => [name, isDifferent])).toEqual([
     ['operations without faults', false],

@@ -17,7 +17,7 @@ const schedule: readonly FaultStep[] = [
   kill('all'),
 ];
 
-test('the table tells for each fault and target what became of it, and what never happened', () => {
+test('the table shows the outcomes for each fault and target, and which never occurred', () => {
   const coverage = faultCoverage({ schedule, nodes, nemesis: 'kill,partition:bridge' }, [
     { number: 1, outcome: 'effective' },
     { number: 2, outcome: 'not-effective' },

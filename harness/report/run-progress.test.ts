@@ -8,14 +8,14 @@ const op = (fields: Partial<Op>) =>
 const nemesis = (value: NemesisEvent) => op({ process: 'nemesis', type: 'info', f: 'kill', value });
 const kill = { kind: 'kill', nodes: ['n2'] } as const;
 
-test('counts ops by how they ended, and not those of the nemesis', () => {
+test('counts ops by outcome, excluding nemesis ops', () => {
   const progress = new RunProgress();
   for (const type of ['invoke', 'ok', 'invoke', 'fail', 'invoke', 'info', 'ok'] as const) progress.take(op({ type }));
   progress.take(nemesis({ phase: 'heal-all' }));
   expect(progress.line()).toBe('ok 2, fail 1, info 1; fault: none');
 });
 
-test('names the fault while it is in force', () => {
+test('names the fault while it is active', () => {
   const progress = new RunProgress();
   progress.take(nemesis({ phase: 'inject', window: 0, fault: kill, target: 'one' }));
   expect(progress.line()).toContain('fault: kill n2');
@@ -23,7 +23,7 @@ test('names the fault while it is in force', () => {
   expect(progress.line()).toContain('fault: none');
 });
 
-test('of several that believe to lead it names the one in the highest round', () => {
+test('if several nodes claim to lead, names the one in the highest round', () => {
   const progress = new RunProgress();
   const report = (node: string, number: number, leads: boolean) => ({
     node,

@@ -27,7 +27,7 @@ function page(): string {
   return readFileSync(join(store, 'index.html'), 'utf8');
 }
 
-test('the page of a store lists its runs, the latest first, with links', () => {
+test('the store index lists its runs with links, newest first', () => {
   add('one', {});
   add('two', { verdict: 'invalid', sentence: 'a <b>stale</b> read' });
   expect(page()).toContain('1 invalid, 0 unknown, 1 valid.');
@@ -35,7 +35,7 @@ test('the page of a store lists its runs, the latest first, with links', () => {
   expect(page()).toContain('a &lt;b&gt;stale&lt;/b&gt; read');
 });
 
-test('runs that were removed are left out, and of one that was judged again the latest verdict counts', () => {
+test('removed runs are omitted, and a rechecked run shows its latest verdict', () => {
   add('one', {});
   add('two', {});
   rmSync(join(store, 'register', 'two'), { recursive: true });

@@ -27,7 +27,7 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
   return summaryText(judgement, { directory: '/runs/7', commit: '3f2c1aa' });
 }
 
-test('a valid run opens with its verdict, shows its evidence and ends with the line that repeats it', () => {
+test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {
   const lines = text().trimEnd().split('\n');
   expect(lines[0]).toBe('VALID: all guarantees held, and the faults took effect.');
   expect(lines[1]).toContain('register with fast-flexible, N=3 L=2 R=2 F=3, on process, seed 7');
@@ -36,34 +36,34 @@ test('a valid run opens with its verdict, shows its evidence and ends with the l
   expect(lines.at(-1)).toMatch(/^Reproduce: npx ballotproof run register .* --seed 7 {3}# at 3f2c1aa$/);
 });
 
-test('links that were slow are told', () => {
+test('link delays are reported', () => {
   expect(text({}, { linkDelay: '5' })).toContain(', on process, links 5 ms slower, seed 7');
 });
 
-test('a conviction comes first, whatever else is missing', () => {
+test('a violation comes first, even if evidence is missing', () => {
   const convicted = text({ final: null, alarms: [{ node: 'n2', message: 'two values' }] });
   expect(convicted).toMatch(/^INVALID: n2 raised an alarm and stopped: two values\n/);
   expect(convicted).toContain('Missing evidence\n  - the run ended before the final reads');
 });
 
-test('an unknown run says what was missing', () => {
+test('an unknown run reports what was missing', () => {
   expect(text({ final: null })).toMatch(
     /^UNKNOWN: no violation was found, but the run is inconclusive: the run ended before/,
   );
 });
 
-test('an interrupted run says so', () => {
+test('an interrupted run is marked as interrupted', () => {
   expect(text({ isInterrupted: true })).toContain('seed 7 (interrupted: partial run checked)');
 });
 
-test('clocks that were made to lie are told, with what leaned on them meanwhile', () => {
+test('clock skews are reported, with the lease reads served during them', () => {
   const clocks = { greatestSkews: [{ node: 'n2', wallMs: -1250, monotonicMs: 3 }], leaseReads: 812 };
   const told = text({ clocks });
   expect(told).toContain('  - 812 lease reads were served in windows with confirmed clock skew.');
   expect(told).toMatch(/^ {2}n2 +-1250 +3$/m);
 });
 
-test('each fault window is a row with its fault, its proof and what clients got', () => {
+test('each fault window is a row with its fault, its evidence and the client results', () => {
   const windows = [
     goodWindow(),
     goodWindow({ number: 2, kind: 'pause', text: 'pause n3', targets: 'n3', prediction: 'cannot' }),

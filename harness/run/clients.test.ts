@@ -41,13 +41,13 @@ function clientsOf({ down, refusal = refused, ...options }: Given) {
   return { clients, sent, clock };
 }
 
-test('an operation fails while the node of its client takes no connection', async () => {
+test('an operation fails while the node of its client refuses connections', async () => {
   const { clients, sent } = clientsOf({ findsOtherNodes: false, down: new Set(['n1']) });
   expect(await clients.perform(op)).toEqual(refused);
   expect(sent).toEqual(['1 to n1']);
 });
 
-test('a client that finds other nodes sends the same operation to the next one, and stays there', async () => {
+test('a client with failover sends the same operation to the next node, and stays there', async () => {
   const down = new Set(['n1', 'n2']);
   const { clients, sent } = clientsOf({ findsOtherNodes: true, down });
   expect(await clients.perform(op)).toEqual(ok);
@@ -67,13 +67,13 @@ test('a client leaves a node that rejects plain writes, but not one that rejects
   expect(clients.home(op)).toBe('n2');
 });
 
-test('an operation that names a node is sent to no other one', async () => {
+test('an operation pinned to a node is never sent to another', async () => {
   const { clients, sent } = clientsOf({ findsOtherNodes: true, down: new Set(['n2']) });
   expect(await clients.perform({ ...op, node: 'n2' })).toEqual(refused);
   expect(sent).toEqual(['1 to n2']);
 });
 
-test('without any node, a client gives up after the timeout of the operation', async () => {
+test('with all nodes down, a client gives up after the operation timeout', async () => {
   const { clients, sent, clock } = clientsOf({ findsOtherNodes: true, down: new Set(['n1', 'n2', 'n3']) });
   expect(await clients.perform(op)).toEqual(refused);
   expect(clock.nowNs()).toBe(1000e6);
@@ -81,7 +81,7 @@ test('without any node, a client gives up after the timeout of the operation', a
   expect(sent.length).toBeLessThan(100);
 });
 
-test('a client with several processes moves once, and goes on after one of them has ended', async () => {
+test('a client with several processes fails over once, and continues after one of them is retired', async () => {
   const clientOf = (process: number): number => process % 2;
   const { clients, sent } = clientsOf({ findsOtherNodes: true, down: new Set(['n1']), clientOf });
   await Promise.all([0, 2, 4].map((process) => clients.perform({ ...op, process })));

@@ -18,7 +18,7 @@ function pausesNs(ops: readonly Op[]): readonly number[] {
   });
 }
 
-test('with --rate max, each client issues an operation as soon as the last one has ended', async () => {
+test('with --rate max, each client issues an operation as soon as the previous one completes', async () => {
   const options = { nemesis: 'none', timeLimit: '1', concurrency: '2' };
   const closed = await simulatedRun('register', { ...options, rate: 'max' });
   const pauses = pausesNs(await opsOf(closed.files));
@@ -28,7 +28,7 @@ test('with --rate max, each client issues an operation as soon as the last one h
   expect(Math.max(...pausesNs(await opsOf(open.files)))).toBeGreaterThan(0);
 });
 
-test('clients of a closed loop go on at other nodes while theirs are dead, and wait while all are', async () => {
+test('closed-loop clients fail over while their nodes are down, and wait while all nodes are down', async () => {
   const options = { nemesis: 'kill@minority,kill@all', nemesisInterval: '2', timeLimit: '4' };
   const { judgement, files } = await simulatedRun('register', { ...options, concurrency: '2', rate: 'max' });
   expect(objections(judgement)).toEqual([]);

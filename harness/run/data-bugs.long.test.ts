@@ -12,13 +12,13 @@ const noticedBy: Readonly<Record<string, readonly string[]>> = {
 };
 const short = { nemesis: 'none', timeLimit: '4' };
 
-test.each(Object.keys(noticedBy))('registers do not show the data bug %s', async (mutant) => {
+test.each(Object.keys(noticedBy))('the register workload does not detect the data bug %s', async (mutant) => {
   const { judgement } = await simulatedRun('register', { ...short, timeLimit: '2', mutant });
   expect(objections(judgement)).toEqual([]);
 });
 
 test.each(Object.entries(noticedBy).flatMap(([mutant, names]) => names.map((name) => [mutant, name] as const)))(
-  'the data bug %s is convicted by the workload %s',
+  'the data bug %s is detected by the %s workload',
   async (mutant, workload) => {
     const { judgement } = await simulatedRun(workload, { ...short, mutant });
     const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid').map(({ row }) => row);

@@ -23,7 +23,7 @@ class HandClock {
   }
 }
 
-test('a clock that runs evenly has not moved', () => {
+test('a steady clock is not reported as moved', () => {
   const clock = new HandClock();
   const guard = new HostClockGuard(clock);
   clock.monotonicMs += 60_000;
@@ -31,7 +31,7 @@ test('a clock that runs evenly has not moved', () => {
   expect(guard.movedMs).toBe(0);
 });
 
-test('a clock that was set, and set back later, has moved', () => {
+test('a clock that was changed and later restored is reported as moved', () => {
   const clock = new HandClock();
   const guard = new HostClockGuard(clock);
   clock.aheadMs -= 150;
@@ -42,7 +42,7 @@ test('a clock that was set, and set back later, has moved', () => {
 });
 
 test.each([[[300, 0, 0]], [[0, 300, 0]], [[0, 0, 300]]])(
-  'a controller that is held up accuses nobody: %j',
+  'a stalled controller is not mistaken for a clock change: %j',
   (takesMs) => {
     const clock = new HandClock();
     const guard = new HostClockGuard(clock);
@@ -52,7 +52,7 @@ test.each([[[300, 0, 0]], [[0, 300, 0]], [[0, 0, 300]]])(
   },
 );
 
-test('it looks until it is told to stop', async () => {
+test('the guard polls until it is stopped', async () => {
   const clock = new HandClock();
   const guard = new HostClockGuard(clock);
   const stop = new AbortController();

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { HostLoad } from './host-load.ts';
 
-test('tells the highest load of a run for each processor', async () => {
+test('reports the peak load per processor during a run', async () => {
   const loads = [2, 8, 4].map((load) => load * availableParallelism());
   const run = new AbortController();
   const clock = {

@@ -56,14 +56,14 @@ const byNumber = (a: Op['process'], b: Op['process']): number => Number(a) - Num
 const told = (ops: readonly Op[]): string[] =>
   ops.map(({ process, type, value }) => `${process} ${type} ${String(value)}`);
 
-test('every invocation is recorded before its op is performed, and every op ends', async () => {
+test('every invocation is recorded before its op is performed, and every op completes', async () => {
   const { ops, sentAfterInvoke } = await run(each(writes(20)), ok);
   expect(sentAfterInvoke).toHaveLength(20);
   expect(sentAfterInvoke.every(Boolean)).toBe(true);
   expect(ops.filter(({ type }) => type === 'ok')).toHaveLength(20);
 });
 
-test('a process has one op outstanding', async () => {
+test('a process has at most one outstanding op', async () => {
   const { ops } = await run(each(writes(20)), (_, begun) => ({
     afterMs: begun % 3,
     completion: { kind: 'ok', value: null },
@@ -77,7 +77,7 @@ test('a process has one op outstanding', async () => {
   expect(open.size).toBe(0);
 });
 
-test('a transaction is recorded without a key of its own, and carries the micro-operations as they were answered', async () => {
+test('a transaction is recorded without a key, and completes with the returned micro-operations', async () => {
   const asked = [['r', 'a0', null]];
   const answered = [['r', 'a0', [1]]];
   const { ops } = await run(each([{ f: 'txn', value: asked }]), () => ({
@@ -122,7 +122,7 @@ test('a rejection and an op that was never sent are fail; a lost answer is info,
   ]);
 });
 
-test('after info the process is retired and replaced by a number that was never used', async () => {
+test('after info the process is retired and replaced with a fresh process number', async () => {
   const lost: Completion = { kind: 'indefinite', error: 'timeout', sent: true };
   const { ops, left, retired } = await run(each(writes(6)), () => ({ afterMs: 1, completion: lost }));
   expect(
@@ -135,13 +135,13 @@ test('after info the process is retired and replaced by a number that was never 
   expect([...left].toSorted(byNumber)).toEqual([6, 7]);
 });
 
-test('the processes that are left are idle and can go on', async () => {
+test('the remaining processes are idle and can be reused', async () => {
   const { ops, left } = await run(each(writes(4)), ok, [4, 7]);
   expect(new Set(ops.map(({ process }) => process))).toEqual(new Set([4, 7]));
   expect([...left].toSorted(byNumber)).toEqual([4, 7]);
 });
 
-test('an abort records open ops as info, asks for nothing more and does not wait', async () => {
+test('an abort records open ops as info, issues no more ops and does not wait', async () => {
   const { ops } = await run(
     each(writes(6)),
     () => ({ afterMs: 1000, completion: { kind: 'ok', value: null } }),
@@ -155,7 +155,7 @@ test('an abort records open ops as info, asks for nothing more and does not wait
   ]);
 });
 
-test('a time limit ends a generator that waits, and open ops still get their answer', async () => {
+test('a time limit ends a waiting generator, and open ops still complete', async () => {
   const waits: Generator = { next: () => ({ kind: 'pending', untilNs: null, generator: waits }), update: () => waits };
   const { ops } = await run(until(50e6, waits), ok);
   expect(ops).toEqual([]);
@@ -166,7 +166,7 @@ test('a time limit ends a generator that waits, and open ops still get their ans
   expect(slow.ops.filter(({ type }) => type === 'ok')).toHaveLength(2);
 });
 
-test('the generator hears of completions', async () => {
+test('the generator receives completions', async () => {
   const { ops } = await run(untilOk(3, writes(1)), (_, begun) => ({
     afterMs: 1,
     completion: begun < 2 ? { kind: 'rejected', error: 'no' } : { kind: 'ok', value: null },
@@ -174,7 +174,7 @@ test('the generator hears of completions', async () => {
   expect(ops.filter(({ type }) => type !== 'invoke').map(({ type }) => type)).toEqual(['fail', 'fail', 'ok']);
 });
 
-test('an error of the harness in a client ends the interpretation', async () => {
+test('a harness error in a client stops the interpreter', async () => {
   await expect(run(each(writes(1)), () => fault())).rejects.toThrow('not an outcome');
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
 
 test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', 'lock', 'unique-ids', 'monotonic']]])(
-  '%j pass together on a sound cluster with faults, and each checker finds what is planted',
+  '%j pass together on a correct cluster with faults, and each checker finds its planted violations',
   async (names) => {
     const faults = { nemesis: 'kill', nemesisInterval: '4', timeLimit: '6' };
     const { judgement } = await simulatedRun('register', { ...faults, workload: names.join(',') });
@@ -16,7 +16,7 @@ test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', '
   },
 );
 
-test('of several workloads only the one that notices a bug is named', async () => {
+test('with several workloads, only the one that detects a bug is named', async () => {
   const { judgement } = await simulatedRun('register', {
     nemesis: 'none',
     timeLimit: '4',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LeaderSpans } from './leader-spans.ts';
 
-test('a span ends when another node leads, or none', () => {
+test('a span ends when the leader changes or there is no leader', () => {
   const spans = new LeaderSpans();
   for (const [atMs, node] of ['n1', 'n1', null, 'n1', 'n2'].entries()) {
     spans.take(node === null ? [] : [{ node, leads: true, alarms: [] }], atMs);

@@ -29,7 +29,7 @@ const history = (...answers: readonly number[]): readonly Op[] =>
 
 const workload = workloadOf({ workload: 'tickets' }, { tickets });
 
-test('the function of a definition judges the history, and a planted violation proves that it notices', async () => {
+test('a custom check function checks the history, and a planted violation verifies that it works', async () => {
   expect((await judgeHistory(history(1, 2), workload, limits)).kind).toBe('valid');
   expect(await judgeHistory(history(1, 1), workload, limits)).toMatchObject({
     kind: 'invalid',
@@ -39,7 +39,7 @@ test('the function of a definition judges the history, and a planted violation p
   expect(facts.map(({ outcome }) => outcome)).toEqual(['convicted']);
 });
 
-test('without a planted violation a function proves nothing, and a known model proves itself', async () => {
+test('a custom check without a planted violation skips its self-test, and a built-in model tests itself', async () => {
   const { plant: _, ...unproved } = tickets;
   const [fact] = await runSelfTests(history(1, 2), {
     workload: workloadOf({ workload: 'tickets' }, { tickets: unproved }),
@@ -54,6 +54,6 @@ test('without a planted violation a function proves nothing, and a known model p
   expect(Object.keys(ofSet.plantings)).toEqual(['lost element']);
 });
 
-test('the last operations go through every node', () => {
+test('the final operations go through every node', () => {
   expect(workload.finalReadCount([], ['n1', 'n2'])).toBe(2);
 });

@@ -22,7 +22,7 @@ function executed({ nodes }: RunFiles): readonly Sent[] {
 const faults = { nemesis: 'pause@leader', nemesisInterval: '3' };
 const load = { timeLimit: '4', concurrency: '3', rate: '400', resend: '50', opTimeout: '1' };
 
-test('a client with --pipeline has several operations open, and a later attempt differs from the first one', async () => {
+test('a client with --pipeline has several operations in flight, and a retry differs from the first attempt', async () => {
   const { judgement, files } = await simulatedRun('register', { ...load, ...faults, pipeline: '4' });
   expect(objections(judgement)).toEqual([]);
   const sent = executed(files);

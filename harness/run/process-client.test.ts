@@ -36,7 +36,7 @@ function clientOf(answers: Answers) {
 
 const n1 = { node: 'n1', afterMs: 0 };
 
-test('each op has a sequence of its own, every lower one is acknowledged, and a re-send repeats the request', async () => {
+test('each op has its own sequence number, all lower ones are acknowledged, and a resend repeats the request', async () => {
   const { client, sent } = clientOf({ n1: { afterMs: 1, completion: ok } });
   await client.perform(op, [n1], 5000);
   await client.perform(op, [n1, n1], 5000);
@@ -48,7 +48,7 @@ test('each op has a sequence of its own, every lower one is acknowledged, and a 
   expect(sent[1]?.attempt).toEqual(sent[2]?.attempt);
 });
 
-test('of several open operations, a later attempt acknowledges those that have ended meanwhile', async () => {
+test('with several ops in flight, a retry acknowledges those that have completed since', async () => {
   const { client, sent } = clientOf({ n1: { afterMs: 3000, completion: ok }, n2: { afterMs: 1, completion: ok } });
   const n2 = { node: 'n2', afterMs: 0 };
   const first = client.perform(op, [{ ...n2, afterMs: 500 }], 5000);
@@ -63,13 +63,13 @@ test('of several open operations, a later attempt acknowledges those that have e
   ]);
 });
 
-test('the first definite answer counts, whichever attempt brings it', async () => {
+test('the first definite response wins, whichever attempt returns it', async () => {
   const { client, clock } = clientOf({ n1: { afterMs: 5000, completion: lost }, n2: { afterMs: 20, completion: ok } });
   expect(await client.perform(op, [n1, { node: 'n2', afterMs: 0 }], 5000)).toEqual(ok);
   expect(clock.nowNs()).toBe(20e6);
 });
 
-test('a later attempt keeps to the time of the op, and is not begun after an answer', async () => {
+test('a retry respects the deadline of the op, and does not start after a response', async () => {
   const silent = clientOf({ n1: { afterMs: 5000, completion: lost }, n2: { afterMs: 10, completion: ok } });
   await silent.client.perform(op, [n1, { node: 'n2', afterMs: 1000 }], 5000);
   expect(silent.sent.map(({ node, timeoutMs, atMs }) => [node, timeoutMs, atMs])).toEqual([

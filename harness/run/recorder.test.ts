@@ -21,7 +21,7 @@ const linesOf = (path: string): unknown[] =>
     .split('\n')
     .map((line): unknown => JSON.parse(line));
 
-test('an op is on file, stamped, before its observer hears of it', () => {
+test('an op is timestamped and written to the file before the observer is notified', () => {
   const path = join(directory, 'history.jsonl');
   const seen: { op: Op; onFile: unknown[] }[] = [];
   using recorder = new FileRecorder(path, clockAt([10, 20]), (op) => seen.push({ op, onFile: linesOf(path) }));
@@ -35,7 +35,7 @@ test('an op is on file, stamped, before its observer hears of it', () => {
   expect(linesOf(path)).toEqual(seen.map(({ op }) => op));
 });
 
-test('after closing nothing is added', () => {
+test('nothing is recorded after closing', () => {
   const path = join(directory, 'history.jsonl');
   const recorder = new FileRecorder(path, clockAt([]), () => {});
   recorder.record(read);

@@ -16,7 +16,7 @@ afterEach(() => {
 const plan = preparePaxosRun('register', { seed: '7' });
 const open = () => openRun({ storeDirectory, plan, startedAt: '20261122T014915' });
 
-test('a run lies under its scenario, time and seed, with its plan, and is the latest', () => {
+test('a run is stored with its plan under its scenario, time and seed, and is linked as latest', () => {
   const { files } = open();
   expect(files.directory).toBe(join(storeDirectory, 'register', '20261122T014915-7'));
   expect(readJson(files.plan)).toEqual(plan);
@@ -24,19 +24,19 @@ test('a run lies under its scenario, time and seed, with its plan, and is the la
   expect(readlinkSync(join(storeDirectory, 'latest'))).toBe('register/20261122T014915-7');
 });
 
-test('runs that begin in the same second share nothing', () => {
+test('runs that start in the same second get distinct directories and ids', () => {
   const runs = [open(), open(), open()];
   expect(new Set(runs.map(({ files }) => files.directory)).size).toBe(3);
   expect(new Set(runs.map(({ id }) => id)).size).toBe(3);
   expect(realpathSync(join(storeDirectory, 'latest'))).toBe(runs[2]?.files.directory);
 });
 
-test('a store that cannot be written is one clear error', () => {
+test('an unwritable store causes a clear error', () => {
   writeFileSync(join(storeDirectory, 'register'), 'not a directory');
   expect(open).toThrow(`cannot create a run in ${storeDirectory}; choose another --store.`);
 });
 
-test('a missing file reads as undefined, a broken one is an error that names it', () => {
+test('a missing file reads as undefined, and a corrupt one throws an error that names it', () => {
   const { results } = runFiles(storeDirectory);
   expect(readJson(results)).toBeUndefined();
   writeFileSync(results, '{');

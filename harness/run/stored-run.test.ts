@@ -16,7 +16,7 @@ afterEach(() => {
 });
 
 test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as const])(
-  'a plan is read as it was written, with the quorums %o',
+  'a plan with the quorums %o is read back unchanged',
   (quorums) => {
     const plan = preparePaxosRun('register', { seed: '7', quorums });
     writeJson(runFiles(directory).plan, plan);
@@ -24,14 +24,14 @@ test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as c
   },
 );
 
-test('a plan from before there were other systems has quorums by size, and steers no messages', () => {
+test('an old plan without a quorum kind is read with cardinality quorums and no message steering', () => {
   const { messages, ...plan } = preparePaxosRun('register', { seed: '7' });
   writeJson(runFiles(directory).plan, { ...plan, quorums: { nodes: 5, phase1: 3, classic: 3, fast: 4 } });
   expect(readPlan(runFiles(directory))).toEqual({ ...plan, messages });
   expect(messages).toBeNull();
 });
 
-test('a schedule of messages in an old plan is read as the scenario that does the same', () => {
+test('a message schedule in an old plan is read as the equivalent scenario', () => {
   const schedule = JSON.parse(
     readFileSync(join(import.meta.dirname, '../../testdata/schedule-version-1.json'), 'utf8'),
   ) as { system: { system: string } };
@@ -48,7 +48,7 @@ test('a schedule of messages in an old plan is read as the scenario that does th
   expect(messages?.operations.map(({ node }) => node)).toEqual(['n1', 'n4']);
 });
 
-test('a file of another version is an error that names the file and the version', () => {
+test('an unsupported file version throws an error that names the file and the version', () => {
   const files = runFiles(directory);
   writeJson(files.plan, { version: 2 });
   expect(() => readPlan(files)).toThrow(`${files.plan} has version 2; this ballotproof reads version 1.`);
@@ -56,7 +56,7 @@ test('a file of another version is an error that names the file and the version'
   expect(() => readObservations(files)).toThrow(`${files.observations} has version 3`);
 });
 
-test('only a missing file of observations means that the run was interrupted', () => {
+test('only a missing observations file means that the run was interrupted', () => {
   const files = runFiles(directory);
   expect(readObservations(files)).toBeNull();
   expect(() => readPlan(files)).toThrow(`${directory} is not a run: it has no plan.json.`);

@@ -7,7 +7,7 @@ const aborted = (signal: AbortSignal): Promise<void> =>
     signal.addEventListener('abort', () => resolve());
   });
 
-test('all parts are waited for', async () => {
+test('waits for all parts', async () => {
   const done: number[] = [];
   const part = (number: number) => async () => {
     await Promise.resolve();
@@ -17,7 +17,7 @@ test('all parts are waited for', async () => {
   expect(done).toEqual([1, 2]);
 });
 
-test('a failure ends the other parts in good order and is thrown after them', async () => {
+test('a failure stops the other parts cleanly and is rethrown after they finish', async () => {
   let hasCleanedUp = false;
   const parts = [
     async () => {
@@ -33,7 +33,7 @@ test('a failure ends the other parts in good order and is thrown after them', as
   expect(hasCleanedUp).toBe(true);
 });
 
-test('an abort from outside reaches every part and is no failure', async () => {
+test('an external abort reaches every part and is not a failure', async () => {
   const outside = new AbortController();
   const running = together(outside.signal, [aborted, aborted]);
   outside.abort();

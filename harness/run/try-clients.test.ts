@@ -44,17 +44,17 @@ test('a client may fail at first', async () => {
   expect(await attempt((_node, reads) => (reads < 5 ? { kind: 'rejected', error: 'no leader' } : ok))).toBe(15);
 });
 
-test('a client that always fails is told with its node and its error', async () => {
+test('a client that always fails is reported with its node and its error', async () => {
   const trial = attempt((node) => (node === 'n2' ? { kind: 'rejected', error: 'client.get is not a function' } : ok));
   await expect(trial).rejects.toThrow(UsageError);
   await expect(trial).rejects.toThrow(/no read through n2 succeeded within 20 s.*client\.get is not a function/);
 });
 
-test('a lock has no reads', async () => {
+test('the lock workload issues no reads', async () => {
   expect(await attempt(() => ok, 'lock')).toBe(0);
 });
 
-test('a client that reads and never writes is told, too', async () => {
+test('a client that can read but not write is also reported', async () => {
   const trial = attempt(() => ok, 'register', { kind: 'indefinite', error: 'x is not defined', sent: true });
   await expect(trial).rejects.toThrow(/no write succeeded within 20 s.*x is not defined/);
 });

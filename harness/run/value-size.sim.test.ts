@@ -5,7 +5,7 @@ import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
 
 const short = { nemesis: 'none', timeLimit: '2' };
 
-test('large values are the same history as small ones', async () => {
+test('large values are recorded in the history like small ones', async () => {
   const small = await simulatedRun('register', short);
   const large = await simulatedRun('register', { ...short, valueSize: '1k' });
   expect(objections(large.judgement)).toEqual([]);
@@ -15,7 +15,7 @@ test('large values are the same history as small ones', async () => {
   expect(statSync(large.files.history).size).toBeLessThan(1.1 * statSync(small.files.history).size);
 });
 
-test('torn values convict the system, and small values do not show them', async () => {
+test('torn writes are detected with large values, but not with small ones', async () => {
   const torn = { ...short, mutant: 'torn-writes' };
   const { judgement } = await simulatedRun('register', { ...torn, valueSize: '1k' });
   const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid');

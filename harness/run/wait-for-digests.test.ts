@@ -22,7 +22,7 @@ test('waits until all nodes have applied the same instance', async () => {
   expect(cluster.clock.nowNs()).toBeLessThan(2000e6);
 });
 
-test('gives up at the deadline with what it has', async () => {
+test('gives up at the deadline and returns the digests it has', async () => {
   const cluster = clusterOf((node) => (node === 'n1' ? 9 : null));
   expect(await waitForDigests(cluster, 5000, signal)).toEqual([{ node: 'n1', applied: 9, digest: 'after 9' }]);
   expect(cluster.clock.nowNs()).toBeGreaterThanOrEqual(5000e6);

@@ -14,13 +14,13 @@ function watcher(): Readonly<{ run(signal: AbortSignal): Promise<void>; hasEnded
   };
 }
 
-test('watchers end with the work, and its result is returned', async () => {
+test('watchers stop when the work finishes, and its result is returned', async () => {
   const watchers = [watcher(), watcher()];
   expect(await whileWatching(watchers, never, async () => 'done')).toBe('done');
   expect(watchers.every((one) => one.hasEnded())).toBe(true);
 });
 
-test('watchers end when the work fails', async () => {
+test('watchers stop when the work fails', async () => {
   const one = watcher();
   const work = (): Promise<never> => Promise.reject(new Error('broken'));
   await expect(whileWatching([one], never, work)).rejects.toThrow('broken');

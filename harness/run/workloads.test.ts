@@ -31,7 +31,7 @@ test.each([
   ['snapshot-isolation', ['swap of two appends']],
   ['repeatable-read', ['swap of two appends']],
   ['read-committed', ['swap of two appends']],
-])('every violation that is planted for %s is convicted', async (consistency, violations) => {
+])('every violation planted for %s is detected', async (consistency, violations) => {
   const workload = workloadOf({ workload: 'append', ...(consistency !== undefined && { consistency }) });
   expect((await judgeHistory(soundHistory(), workload, limits)).kind).toBe('valid');
   const facts = await runSelfTests(soundHistory(), { workload, rng: seededRng(1), limits });
@@ -40,7 +40,7 @@ test.each([
   );
 });
 
-test('after hours some keys are left out of the final reads, but not the last one', () => {
+test('in a very long run the final reads skip some keys, but never the last one', () => {
   const workload = workloadOf({ workload: 'register' });
   const keys = (count: number): string[] => Array.from({ length: count }, (_, number) => `r${number}`);
   const nodes = ['n1', 'n2'];

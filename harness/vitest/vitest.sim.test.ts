@@ -12,7 +12,7 @@ const run = `bank --environment sim --nemesis none --time-limit 5 --store ${stor
 
 torture('a run of the correct node passes', run);
 
-test('a run of a broken node fails, and tells what is wrong and how to repeat it', async () => {
+test('a run of a broken node fails, and reports the violation and how to reproduce it', async () => {
   const broken = expectValid(`${run} --mutant no-rollback`, {
     timeLimitMs: 60_000,
     signal: new AbortController().signal,
@@ -22,7 +22,7 @@ test('a run of a broken node fails, and tells what is wrong and how to repeat it
   );
 });
 
-test('a wrong option fails with its message', async () => {
+test('an invalid option fails with its error message', async () => {
   const wrong = expectValid('regster', { timeLimitMs: 60_000, signal: new AbortController().signal });
   await expect(wrong).rejects.toThrow('unknown scenario "regster"');
 });
@@ -37,7 +37,7 @@ const reading = (value: number | null) =>
     { ...read, type: 'ok', value },
   ] as const;
 
-test('histories of objects are linearizable, or the operations that contradict each other are named', () => {
+test('object histories are linearizable, or the conflicting operations are named', () => {
   expect(reading(1)).toBeLinearizable('register');
   expect(reading(null)).not.toBeLinearizable('register');
   expect(() => expect(reading(null)).toBeLinearizable('register')).toThrow(
@@ -50,7 +50,7 @@ const transaction = (process: number, type: 'invoke' | 'ok', ...value: unknown[]
   return { process, type, f: 'txn', value } as const;
 };
 
-test('transactions satisfy a consistency model or not', () => {
+test('transactions are checked against a consistency model', () => {
   // each transaction reads a key before the other one writes it
   const skew = [
     transaction(0, 'invoke', ['r', 'x', null], ['append', 'y', 1]),

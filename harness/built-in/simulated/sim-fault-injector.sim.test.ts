@@ -70,7 +70,7 @@ describe('a probe in the simulator', () => {
     expect(await active.probe(signal)).toMatchObject({ effective: false, healed: true });
   });
 
-  test('sees that a link that two partitions cut works only after both are healed', async () => {
+  test('sees that a link cut by two partitions works only after both are healed', async () => {
     const injector = new SimFaultInjector(target);
     const [one, both] = await Promise.all([
       injector.inject({ kind: 'partition', variant: 'one', grudge: { n2: ['n1'], n3: ['clients'] } }, signal),

@@ -28,7 +28,7 @@ async function alarmsOf(cluster: Cluster): Promise<string> {
   return reports.flatMap((report) => report?.alarms.map((alarm) => `${report.node}: ${alarm}`) ?? []).join('\n');
 }
 
-test.each(seeds)('an objection to one node ends all nodes, also while they write: seed %i', async (seed) => {
+test.each(seeds)('a violation on one node stops all nodes, even during writes: seed %i', async (seed) => {
   await using cluster = await forgetfulCluster(seed);
   await cluster.clock.sleep(2_000);
   const kill = await cluster.faults.inject({ kind: 'kill', nodes }, signal);
@@ -37,7 +37,7 @@ test.each(seeds)('an objection to one node ends all nodes, also while they write
   expect(await alarmsOf(cluster)).toContain('the regression oracle objects: ');
 });
 
-test('an objection during a kill is an alarm, and the kill does not fail', async () => {
+test('a violation during a kill raises an alarm, and the kill does not fail', async () => {
   const alarms: string[] = [];
   for (const seed of seeds) {
     await using cluster = await forgetfulCluster(seed);

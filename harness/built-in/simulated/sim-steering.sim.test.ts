@@ -6,7 +6,7 @@ import { SimRunCluster } from './sim-run-cluster.ts';
 
 steeringContract(new SimEnvironment());
 
-test('a steered cluster collects objections of its oracles and continues', async () => {
+test('a steered cluster collects the violations that its oracles report, and continues', async () => {
   const { signal } = new AbortController();
   const system = paxosSystem(
     {

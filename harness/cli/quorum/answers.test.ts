@@ -46,7 +46,7 @@ describe('quorum check', () => {
     ['10/6/5', 0, 'SAFE: N=10 L=6 R=5'],
     ['10/8/3/6', 1, 'UNSAFE: N=10 L=8 R=3 F=6'],
     ['{"system":"majority","nodes":5}', 0, 'SAFE: N=5 L=3 R=3 F=4 (majority'],
-  ])('of %s ends with %d and answers in the first line', async (asked, status, first) => {
+  ])('of %s exits with %d and prints the answer first', async (asked, status, first) => {
     const ended = await quorum('check', asked);
     expect([ended.status, ended.stdout.split('\n')[0], ended.stderr]).toEqual([
       status,
@@ -55,7 +55,7 @@ describe('quorum check', () => {
     ]);
   });
 
-  test('ends as the examination does, for any sizes', async () => {
+  test('exits with a status that matches the safety analysis, for any sizes', async () => {
     const sizes = fc.integer({ min: 1, max: 6 }).chain((nodes) => {
       const size = fc.integer({ min: 1, max: nodes });
       return fc.tuple(fc.constant(nodes), size, size, size);
@@ -73,24 +73,24 @@ describe('quorum check', () => {
   test.each([
     { system: 'explicit', nodes: ['a', 'b', 'c'], phase1: [['a', 'b']], classic: [['c']], fast: [['a'], ['b', 'c']] },
     { system: 'weighted', weights: { a: 2, b: 1, c: 1 }, phase1: 1, classic: 2 },
-  ])('of unsafe quorums proposes safe ones that it accepts: %j', async (system) => {
+  ])('of unsafe quorums suggests safe ones that pass the check: %j', async (system) => {
     const { status, stdout } = await quorum('check', JSON.stringify(system));
     const [, argument = ''] = /Nearest safe settings\n {2}'(.*)'\n/.exec(stdout) ?? [];
     expect([status, (await quorum('check', argument)).status]).toEqual([1, 0]);
   });
 
-  test("takes sizes, and Lamport's form", async () => {
+  test("accepts quorum sizes and Lamport's notation", async () => {
     const sizes = await quorum('check', '--nodes', '10', '--phase1', '6', '--classic', '6', '--fast', '8');
     const crashes = await quorum('check', '--nodes', '10', '--eF', '2', '--eC', '4');
     expect([sizes.status, crashes]).toEqual([0, sizes]);
   });
 
-  test('takes a file by --quorums too, as runs do', async () => {
+  test('also accepts a file through --quorums, like run does', async () => {
     const grid = join(examples, 'grid-2x3.json');
     expect(await quorum('check', '--quorums', grid)).toEqual(await quorum('check', grid));
   });
 
-  test('as data says all, by the names of nodes', async () => {
+  test('with --json prints the full report, using node names', async () => {
     const { stdout } = await quorum('check', join(examples, 'weights-2-1-1.json'), '--json', '--failure', '0.1');
     const report = JSON.parse(stdout) as CheckReport;
     expect(report).toMatchObject({
@@ -102,7 +102,7 @@ describe('quorum check', () => {
     expect(report.price?.paths.fast).toMatchObject({ crashesSurvived: 0, stoppedBy: ['big'] });
   });
 
-  test('with a delay table has milliseconds', async () => {
+  test('with a delay table reports latency in milliseconds', async () => {
     const nodes = ['n1', 'n2', 'n3'];
     const ms = nodes.map((from) => nodes.map((to) => (from === to ? 0 : 5)));
     const { stdout } = await quorum('check', '3/2/2/3', '--latency', file({ nodes, ms, clients: ['n2'] }));
@@ -110,7 +110,7 @@ describe('quorum check', () => {
     expect(stdout).toMatch(/classic path +7 +4 +2 +20\.00 +20\.00/);
   });
 
-  test('counts the failure of zones where it is asked to', async () => {
+  test('accounts for zone failures on request', async () => {
     const zones = join(examples, 'three-zones.json');
     const available = async (...args: readonly string[]): Promise<number> => {
       const { price } = JSON.parse((await quorum('check', zones, '--json', ...args)).stdout) as CheckReport;
@@ -119,7 +119,7 @@ describe('quorum check', () => {
     expect(await available('--zone-failure', '0.01')).toBeLessThan(await available());
   });
 
-  test('of rounds with quorums of their own names the rounds that do not meet', async () => {
+  test('of per-round quorums names the rounds that do not intersect', async () => {
     const sets = (phase1: readonly string[][], classic: readonly string[][]): object => ({
       system: 'explicit',
       nodes: ['a', 'b', 'c', 'd'],
@@ -140,7 +140,7 @@ describe('quorum check', () => {
     expect(readFileSync(path, 'utf8')).toMatch(/^<svg .*<\/svg>\n$/s);
   });
 
-  test('of too few steps is undecided', async () => {
+  test('with too few steps is undecided', async () => {
     const { status, stdout } = await quorum('check', join(examples, 'explicit.json'), '--steps', '1');
     expect([status, stdout.split(':')[0]]).toEqual([2, 'UNDECIDED']);
   });
@@ -156,7 +156,7 @@ describe('quorum list', () => {
 });
 
 describe('quorum compare', () => {
-  test('sets two systems side by side, and ends with 1 when one is unsafe', async () => {
+  test('shows two systems side by side, and exits with 1 if one is unsafe', async () => {
     const safe = await quorum('compare', '6/4/3/5', join(examples, 'grid-2x3.json'));
     expect([safe.status, safe.stdout]).toEqual([0, expect.stringContaining('A trade-off.')]);
     const unsafe = await quorum('compare', '10/8/3/6', '10/8/3/7', '--json');
@@ -165,7 +165,7 @@ describe('quorum compare', () => {
   });
 });
 
-describe('wrong usage ends with 254, one line and nothing else:', () => {
+describe('a usage error exits with 254 and prints only one line:', () => {
   test.each([
     [['check']],
     [['check', '10/8']],
@@ -200,7 +200,7 @@ describe('wrong usage ends with 254, one line and nothing else:', () => {
   });
 });
 
-test.each(['check', 'list', 'compare'])('the help of quorum %s ends with an example', async (command) => {
+test.each(['check', 'list', 'compare'])('the help for quorum %s ends with an example', async (command) => {
   const { status, stdout } = await quorum(command, '--help');
   expect([status, stdout]).toEqual([0, expect.stringContaining(`Example: ballotproof quorum ${command} `)]);
 });

@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { expectBreakShown } from './testing/shown-break.ts';
 
 test.each(['process', 'docker'])(
-  'on %s, quorums that do not meet are broken, and safe ones survive the same schedule',
+  'on %s, non-intersecting quorums are broken, and safe ones survive the same schedule',
   async (environment) => {
     await expectBreakShown(environment);
   },

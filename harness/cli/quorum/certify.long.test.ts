@@ -7,7 +7,7 @@ import { callBallotproof } from '../testing/call-ballotproof.ts';
 const store = mkdtempSync(join(tmpdir(), 'certify-'));
 afterAll(() => rmSync(store, { recursive: true, force: true }));
 
-test('a safe change is tried, and so is what is broken on purpose', async () => {
+test('a safe change is tested, along with deliberately broken controls', async () => {
   const asked = ['--environment', 'sim', '--time-limit', '2m', '--store', store, '--json'];
   const { stdout } = await callBallotproof('quorum', 'certify', '5/3/3/4', ...asked);
   const { trials, controls, safety } = JSON.parse(stdout) as Record<

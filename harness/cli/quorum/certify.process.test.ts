@@ -7,7 +7,7 @@ import { callBallotproof } from '../testing/call-ballotproof.ts';
 const store = mkdtempSync(join(tmpdir(), 'certify-'));
 afterAll(() => rmSync(store, { recursive: true, force: true }));
 
-test('an unsafe change is refused at once, with a page', async () => {
+test('an unsafe change is rejected immediately, and a report page is written', async () => {
   const { status, stdout } = await callBallotproof('quorum', 'certify', '7/4/3/5', '--store', store);
   expect([status, stdout]).toEqual([
     1,

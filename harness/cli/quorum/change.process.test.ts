@@ -18,7 +18,7 @@ afterEach(() => {
 
 const change = (...args: readonly string[]) => callBallotproof('quorum', 'change', ...args, '--store', store);
 
-test('the quorums of a running run change, and the run is judged by both', { timeout: 90_000 }, async () => {
+test('quorums change during a run, and the run is checked against both settings', { timeout: 90_000 }, async () => {
   const faults = ['--nemesis', 'none', '--time-limit', '60', '--rate', '50'];
   const run = ['run', 'register', '--environment', 'process', '--nodes', '3', ...faults, '--store', store];
   const { child, ended } = startBallotproof(...run, '--json');
@@ -47,7 +47,7 @@ test('the quorums of a running run change, and the run is judged by both', { tim
   expect(await change('3/2/2')).toMatchObject({ status: 254, stderr: expect.stringContaining('has running nodes') });
 });
 
-test('unsafe quorums are refused in one line, whether a cluster runs or not', async () => {
+test('unsafe quorums are rejected with a one-line error, even without a running cluster', async () => {
   expect(await change('10/8/3/6')).toEqual({
     status: 1,
     stdout: '',
@@ -56,7 +56,7 @@ test('unsafe quorums are refused in one line, whether a cluster runs or not', as
   });
 });
 
-test.each(['localhost', ':1', '127.0.0.1:0', '127.0.0.1:70000'])('--node %s is refused in one line', async (node) => {
+test.each(['localhost', ':1', '127.0.0.1:0', '127.0.0.1:70000'])('--node %s gives a one-line error', async (node) => {
   expect(await change('3/2/2', '--node', node)).toMatchObject({
     status: 254,
     stderr: `--node takes HOST:PORT, such as 127.0.0.1:7003, not "${node}".\n`,

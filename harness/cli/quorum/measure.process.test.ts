@@ -17,7 +17,7 @@ afterEach(() => {
 
 const onProcesses = ['--environment', 'process', '--seed', '7'];
 
-test('an interrupted measurement leaves no node behind, and says what is missing', { timeout: 60_000 }, async () => {
+test('an interrupted measurement leaves no node behind, and reports what is missing', { timeout: 60_000 }, async () => {
   const { child, ended } = startBallotproof('quorum', 'measure', '3/2/2', ...onProcesses, '--store', store);
   const owned = join(store, 'latest', 'owned.jsonl');
   const processes = (): readonly { pid: number; startTicks: number; bootId: string; pidNamespace: string }[] =>
@@ -38,7 +38,7 @@ test('an interrupted measurement leaves no node behind, and says what is missing
   expect(readdirSync(join(store, 'availability'))).toHaveLength(1);
 });
 
-test('quorums that are not safe are refused in one line', async () => {
+test('unsafe quorums are rejected with a one-line error', async () => {
   const { status, stdout, stderr } = await callBallotproof('quorum', 'measure', '3/1/2', ...onProcesses);
   expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
   expect(stderr).toContain('1 + 2 = 3 is not > 3');

@@ -12,7 +12,7 @@ afterEach(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-test('a small scenario is played on real nodes, which are convicted as well', async () => {
+test('a shrunk scenario is played on real nodes, where it fails too', async () => {
   const onProcess = ['--environment', 'process', '--tries', '3', '--store', store, '--json'];
   const { status, stdout } = await startBallotproof('shrink', '1', '--mutant', 'recovery-in-same-round', ...onProcess)
     .ended;
@@ -27,7 +27,7 @@ test('a small scenario is played on real nodes, which are convicted as well', as
   expect(convicted?.happened).toBeGreaterThan((convicted?.of ?? 0) / 2);
 });
 
-test('one that real nodes cannot be made to do is refused in one line', async () => {
+test('a scenario that cannot be played on real nodes is rejected with a one-line error', async () => {
   const onProcess = ['--environment', 'process', '--store', store];
   const { status, stderr } = await startBallotproof(
     'shrink',

@@ -19,7 +19,7 @@ const failing = (): Promise<Ended> =>
   run('hunt', ...mutant, '--seed', '1', '--seeds', '200', '--store', store, '--json', '--workers', '1');
 
 describe('hunt', () => {
-  test('of a broken protocol ends with 1, and its failure can be replayed, compared and shrunk', async () => {
+  test('of a broken protocol exits with 1, and its failure can be replayed, compared and shrunk', async () => {
     const { status, stdout } = await failing();
     const report = JSON.parse(stdout) as HuntReport;
     const [failure] = report.failures;
@@ -51,7 +51,7 @@ describe('hunt', () => {
 });
 
 describe('replay', () => {
-  test('repeats a stored run of the simulator byte for byte, and reports differences', async () => {
+  test('reproduces a stored simulator run byte for byte, and reports differences', async () => {
     const shape = ['--environment', 'sim', '--nodes', '3', '--seed', '5', '--nemesis', 'kill', '--time-limit', '5'];
     await run('run', 'register', ...shape, '--nemesis-interval', '4', '--store', store);
     const stored = join(store, 'latest');
@@ -74,7 +74,7 @@ describe('replay', () => {
     ]);
   });
 
-  test('draws the requested part of a stored run of the simulator, and stops at an event', async () => {
+  test('draws the requested part of a stored simulator run, and stops at an event', async () => {
     const shape = ['--environment', 'sim', '--nodes', '3', '--seed', '5', '--nemesis', 'partition,pause'];
     await run('run', 'register', ...shape, '--time-limit', '5', '--nemesis-interval', '2', '--store', store);
     const stored = join(store, 'latest');

@@ -13,7 +13,7 @@ const op = (f: string, type: Op['type'], error?: string): Op => ({
   ...(error !== undefined && { error }),
 });
 
-test('a kind of operation that never succeeds is a problem, with its last error', () => {
+test('an operation type that never succeeds is reported as a problem, with its last error', () => {
   const failed = Array.from({ length: 5 }, () => op('cas', 'fail', 'no such command'));
   const ops = [op('read', 'invoke'), op('read', 'ok'), op('cas', 'invoke'), ...failed];
   expect(operationFindings(ops)).toEqual([
@@ -22,7 +22,7 @@ test('a kind of operation that never succeeds is a problem, with its last error'
   ]);
 });
 
-test('a few failures prove nothing', () => {
+test('a few failures are inconclusive', () => {
   expect(operationFindings([op('cas', 'fail', 'another value')])).toMatchObject([{ kind: 'skipped' }]);
 });
 
@@ -39,11 +39,11 @@ test.each([
   ['a second arrival', 2, unknown, 'problem', 'silently retries'],
   ['success without an answer', 1, { kind: 'ok', value: 1 }, 'problem', 'success without an answer'],
   ['a definite failure', 1, { kind: 'rejected', error: 'lost' }, 'problem', 'definitely failed (lost)'],
-] as const)('%s of a cut request', (_what, arrivals, completion, kind, text) => {
+] as const)('classifies %s when a request is cut off', (_what, arrivals, completion, kind, text) => {
   expect(cutFinding({ arrivals, completion })).toEqual({ kind, text: expect.stringContaining(text) });
 });
 
-test('a client that goes elsewhere is not checked, and neither is a workload without values', () => {
+test('the check is skipped if the client bypasses the proxy or the workload has no values', () => {
   expect(cutFinding('unseen')).toMatchObject({ kind: 'skipped' });
   expect(cutFinding('no-value')).toBeNull();
 });

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.skipIf(isDockerAbsent)('a check of a definition', () => {
+describe.skipIf(isDockerAbsent)('checking a definition', () => {
   test(
     'finds no problems in the example',
     async () => {
@@ -24,7 +24,7 @@ describe.skipIf(isDockerAbsent)('a check of a definition', () => {
   );
 
   test(
-    'finds a client that sends again, and a node that forgets',
+    'detects a client that retries and a node that loses data',
     async () => {
       // The client performs each operation a second time when it does not know the outcome of the first.
       const client = readFileSync(join(examples, 'client.py'), 'utf8');

@@ -32,14 +32,14 @@ async function write(body: number): Promise<string> {
   return answer.text();
 }
 
-test('the connection of one request is cut after the node has it, and others pass', async () => {
+test('one request is cut off after it reaches the node, and other requests pass', async () => {
   await using proxy = await CuttingProxy.open({ host, target: { host: '127.0.0.1', ports: [port] }, value });
   expect(await write(1)).toBe('done');
   await expect(write(value)).rejects.toThrow('fetch failed');
   expect([proxy.arrivals, arrived]).toEqual([1, ['1', String(value)]]);
 });
 
-test('a request that is sent again is counted again', async () => {
+test('a retried request is counted again', async () => {
   await using proxy = await CuttingProxy.open({ host, target: { host: '127.0.0.1', ports: [port] }, value });
   await expect(write(value).catch(() => write(value))).rejects.toThrow('fetch failed');
   expect(proxy.arrivals).toBe(2);

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('a new system is a definition that can be loaded, and never replaces files', async () => {
+test('a new system has a loadable definition, and never overwrites files', async () => {
   expect(newSystem('shop-kv', folder)).toBe(0);
   expect(readdirSync(folder)).toEqual(['shop-kv', 'shop-kv.yaml']);
   const { name, definition } = await loadDefinition(join(folder, 'shop-kv.yaml'));
@@ -20,6 +20,6 @@ test('a new system is a definition that can be loaded, and never replaces files'
   expect(() => newSystem('shop-kv', folder)).toThrow('shop-kv.yaml already exists');
 });
 
-test('a name that is none is refused', () => {
+test('an invalid name is rejected', () => {
   expect(() => newSystem('../elsewhere', folder)).toThrow('is not a valid system name');
 });

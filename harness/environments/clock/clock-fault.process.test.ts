@@ -24,7 +24,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test('without the library clock faults are not available, and a cluster that needs them does not start', async () => {
+test('without libfaketime, clock faults are unavailable and a cluster that needs them does not start', async () => {
   const environment = new ProcessEnvironment({ faketimeLibrary: null });
   const { available, faults, missing } = await environment.capabilities();
   expect(available).toBe(true);
@@ -34,7 +34,7 @@ test('without the library clock faults are not available, and a cluster that nee
   await expect(start('wall', environment)).rejects.toThrow(faketimeRemedy);
 });
 
-test('clocks of nodes that were started without a mode cannot be changed', async () => {
+test('clocks cannot be changed on nodes started without a clock mode', async () => {
   const cluster = await start(null);
   await expect(inject(cluster, { n1: { kind: 'jump', offsetMs: 500 } })).rejects.toMatchObject({
     code: 'CLOCKS_LEFT_ALONE',
@@ -58,7 +58,7 @@ describe.skipIf(library === null)('with libfaketime', () => {
     expect(cluster.unexpectedExits()).toEqual([]);
   });
 
-  test('both clocks run at a rate, do not step back when it changes, and keep their lead', async () => {
+  test('both clocks run at the set rate, never step back when it changes, and keep their lead', async () => {
     const cluster = await start('rate');
     for (const [n1, n2] of [
       [1.1, 0.9],
@@ -84,7 +84,7 @@ describe.skipIf(library === null)('with libfaketime', () => {
     expect(await fault.probe(never)).toMatchObject({ healed: true });
   });
 
-  test('leaves no shared memory behind a killed node', async () => {
+  test('a killed node leaves no shared memory behind', async () => {
     const cluster = await start('wall');
     const { pid } = (await cluster.status('n1', 2_000)) as unknown as Readonly<{ pid: number }>;
     await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never);
@@ -92,7 +92,7 @@ describe.skipIf(library === null)('with libfaketime', () => {
     expect(existsSync(`/dev/shm/sem.faketime_sem_${pid}`)).toBe(false);
   });
 
-  describe('the probe of a sabotaged fault notices:', () => {
+  describe('the probe detects a sabotaged fault:', () => {
     test('a changed control file', async () => {
       const cluster = await start('wall');
       const fault = await inject(cluster, {
@@ -120,7 +120,7 @@ describe.skipIf(library === null)('with libfaketime', () => {
       expect(await fault.probe(never)).toMatchObject({ healed: false });
     });
 
-    test('a library that is missing at the start of the node', async () => {
+    test('a library that is missing when the node starts', async () => {
       const cluster = await start('wall', new ProcessEnvironment({ faketimeLibrary: '/nowhere/libfaketime.so.1' }));
       const fault = await inject(cluster, { n1: { kind: 'jump', offsetMs: 5_000 } });
       expect(await fault.probe(never)).toMatchObject({ effective: false });

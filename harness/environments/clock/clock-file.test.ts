@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ClockFile, changeRate } from './clock-file.ts';
 
-describe('the file', () => {
+describe('the clock file', () => {
   let directory = '';
   let file: ClockFile;
   const content = (): string => readFileSync(file.path, 'utf8');
@@ -20,14 +20,14 @@ describe('the file', () => {
     expect(content()).toBe('+0.000000 x1\n');
   });
 
-  test('always has a rate, because the library would keep the last one', () => {
+  test('always includes a rate, because the library would otherwise keep the previous one', () => {
     file.turn({ kind: 'offset', offsetMs: -1_250 }, 9_000);
     expect(content()).toBe('-1.250000 x1\n');
     file.turn({ kind: 'offset', offsetMs: 0 }, 9_000);
     expect(content()).toBe('+0.000000 x1\n');
   });
 
-  test('keeps the current time of the clocks when their rate changes, also back to 1', () => {
+  test('keeps the clock time continuous when the rate changes, including back to 1', () => {
     file.turn({ kind: 'rate', rate: 1.1 }, 10_100);
     expect(content()).toBe('-1.000000 x1.1\n');
     file.turn({ kind: 'rate', rate: 1 }, 14_900);
@@ -40,7 +40,7 @@ describe('the file', () => {
   });
 });
 
-test('clocks never step back at a change of rate, and hardly ahead, although the age is not exact', () => {
+test('on a rate change clocks never step back and barely step forward, even if the age is inexact', () => {
   const rate = fc.integer({ min: 900, max: 1100 }).map((perMille) => perMille / 1000);
   const errorMs = fc.integer({ min: -99, max: 99 });
   fc.assert(

@@ -14,7 +14,7 @@ function conversation(status: (nowMs: number) => unknown) {
   return readClocks(clock, ask);
 }
 
-test('the error is within the bound, at whatever moment the node read its clocks', async () => {
+test('the error stays within the bound, no matter when the node read its clocks', async () => {
   const reading = await conversation((nowMs) => ({
     wallMs: 1_700_000_000_000 + nowMs + 500,
     monotonicNs: (nowMs - 300) * 1e6,
@@ -25,7 +25,7 @@ test('the error is within the bound, at whatever moment the node read its clocks
   expect(Math.abs((reading?.monotonicMs ?? 0) + 300)).toBeLessThanOrEqual(21);
 });
 
-test('without a response, or without clocks in it, there is no reading', async () => {
+test('there is no reading if the response is missing or lacks clock values', async () => {
   expect(await conversation(() => null)).toBeNull();
   expect(await conversation(() => ({ wallMs: 5 }))).toBeNull();
 });

@@ -16,7 +16,7 @@ const state = (skew: ClockSkew, ...readings: ClockReading[]) => clockState(skew,
 describe('a jump', () => {
   const jump: ClockSkew = { kind: 'jump', offsetMs: 400 };
 
-  test('is proved when the wall clock has moved by the requested offset', () => {
+  test('is confirmed when the wall clock has moved by the requested offset', () => {
     expect(state(jump, reading(10, 441))).toBe('skewed');
   });
 
@@ -24,11 +24,11 @@ describe('a jump', () => {
     expect(state(jump, reading(10, 39))).toBe('true');
   });
 
-  test('is not proved when the clock jumped too little, too far or the other way', () => {
+  test('is not confirmed if the clock jumped too little, too far or the wrong way', () => {
     for (const aheadMs of [240, 640, -360]) expect(state(jump, reading(10, aheadMs))).toBe('undecided');
   });
 
-  test('needs about the requested size when it is large', () => {
+  test('must be close to the requested size even when it is large', () => {
     expect(state({ kind: 'jump', offsetMs: 60_000 }, reading(10, 59_000))).toBe('undecided');
     expect(state({ kind: 'jump', offsetMs: 60_000 }, reading(10, 60_035))).toBe('skewed');
   });
@@ -39,7 +39,7 @@ describe('a jump', () => {
     expect(state(jump, slow, reading(20, 440))).toBe('skewed');
   });
 
-  test('is not proved while readings contradict each other', () => {
+  test('is not confirmed while readings contradict each other', () => {
     expect(state(jump, reading(10, 440), reading(20, 40))).toBe('undecided');
   });
 
@@ -51,7 +51,7 @@ describe('a jump', () => {
 describe('a strobe', () => {
   const strobe: ClockSkew = { kind: 'strobe', offsetsMs: [-300, 5000], everyMs: 50 };
 
-  test('is proved when both offsets were read', () => {
+  test('is confirmed once both offsets have been read', () => {
     expect(state(strobe, reading(10, 5040))).toBe('undecided');
     expect(state(strobe, reading(10, 5040), reading(20, 5040))).toBe('undecided');
     expect(state(strobe, reading(10, 5040), reading(20, -260))).toBe('skewed');
@@ -63,7 +63,7 @@ describe('a strobe', () => {
     expect(state(strobe, reading(10, 40), reading(60, -260), reading(161, 40))).toBe('undecided');
   });
 
-  test('has ended although one response was too slow to prove anything', () => {
+  test('has ended even if one response was too slow to be conclusive', () => {
     const slow = reading(300, 60, { boundMs: 200 });
     expect(state(strobe, reading(10, 40), slow)).toBe('undecided');
     expect(state(strobe, reading(10, 40), slow, reading(550, 40))).toBe('true');
@@ -78,7 +78,7 @@ describe('a rate', () => {
       reading(turn * 100, 40, { boundMs, monotonicMs: 700 + turn * 100 * (speed - 1) }),
     );
 
-  test('is proved by the monotonic clock, whatever its time is', () => {
+  test('is confirmed by the monotonic clock, regardless of its offset', () => {
     expect(state(rate, ...run(1.06, 1000))).toBe('skewed');
     expect(measuredRate(before, run(1.06, 1000))).toBeCloseTo(1.06, 2);
   });
@@ -87,7 +87,7 @@ describe('a rate', () => {
     expect(state(rate, ...run(1, 1000))).toBe('true');
   });
 
-  test('is not proved when the clock has another rate', () => {
+  test('is not confirmed if the clock runs at a different rate', () => {
     expect(state(rate, ...run(0.94, 1000))).toBe('undecided');
     expect(state(rate, ...run(1.03, 1000))).toBe('undecided');
   });
@@ -97,13 +97,13 @@ describe('a rate', () => {
     expect(state(rate, ...run(1.06, 4000, 15))).toBe('skewed');
   });
 
-  test('is proved for a fast clock although one response was very slow', () => {
+  test('is confirmed for a fast clock even if one response was very slow', () => {
     // The node read its clock 200 ms before the middle of this request, in which time it advances by 212 ms.
     const slow = reading(1300, 40, { boundMs: 201, monotonicMs: 700 + 1300 * 0.06 - 212 });
     expect(state(rate, ...run(1.06, 1000), slow)).toBe('skewed');
   });
 
-  test('is not proved at once', () => {
+  test('is not confirmed immediately', () => {
     expect(state(rate, ...run(1.06, 300, 0))).toBe('undecided');
     expect(measuredRate(before, run(1.06, 300))).toBeNull();
   });

@@ -24,7 +24,7 @@ describe.skipIf(isDockerAbsent)('clocks in containers', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  test('jump and are healed, also after a kill of the node, and a sabotaged file is noticed', async () => {
+  test('jump and are healed, even after the node was killed, and a sabotaged file is detected', async () => {
     const cluster = await start('wall');
     await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never)).heal(never);
     const fault = await inject(cluster, { n1: { kind: 'jump', offsetMs: -30_000 } });
@@ -35,7 +35,7 @@ describe.skipIf(isDockerAbsent)('clocks in containers', () => {
     expect(await fault.probe(never)).toMatchObject({ effective: false, healed: true });
   });
 
-  test('run at a rate after each start of the node, and never step far back', async () => {
+  test('run at the set rate after each node start, and never step far back', async () => {
     const cluster = await start('rate');
     const fast = await inject(cluster, { n1: { kind: 'rate', rate: 1.1 } });
     expect(await fast.probe(never)).toMatchObject({ effective: true, healed: false });

@@ -20,7 +20,7 @@ function install(name: string, script: string): void {
   chmodSync(join(directory, name), 0o755);
 }
 
-test('the plugin of the docker command is preferred, and the program of its own works too', async () => {
+test('the docker compose plugin is preferred, and standalone docker-compose works too', async () => {
   install('docker-compose', 'echo 1.29.2');
   install('docker', 'echo "unknown command" >&2; exit 1');
   expect(await findCompose()).toEqual({ file: 'docker-compose', args: [], version: '1.29.2' });
@@ -28,13 +28,13 @@ test('the plugin of the docker command is preferred, and the program of its own 
   expect(await findCompose()).toEqual({ file: 'docker', args: ['compose'], version: '2.40.0' });
 });
 
-test('without Compose, one line says how to get it', async () => {
+test('if Compose is missing, a one-line error explains how to install it', async () => {
   await expect(composeOrThrow()).rejects.toThrow(
     /^Compose is not installed here\. Install .*docker-compose|docker:setup/,
   );
 });
 
-test('a failure is told in the words of Compose', async () => {
+test('a failure is reported with the error message from Compose', async () => {
   install('docker-compose', 'echo "Creating x" >&2; echo "ERROR: no such image: raft" >&2; exit 1');
   const failure = await runCompose(
     { file: 'docker-compose', args: [], version: '' },
@@ -43,7 +43,7 @@ test('a failure is told in the words of Compose', async () => {
   expect(failure).toEqual(new ComposeFailure('ERROR: no such image: raft'));
 });
 
-test('an aborted call ends its process before it fails', async () => {
+test('an aborted call terminates its process before it rejects', async () => {
   install('docker-compose', 'trap \'echo > "$1"; exit 1\' TERM; echo > "$2"; while :; do :; done');
   const [ended, began] = [join(directory, 'ended'), join(directory, 'began')];
   const stop = new AbortController();
@@ -55,7 +55,7 @@ test('an aborted call ends its process before it fails', async () => {
   expect(existsSync(ended)).toBe(true);
 });
 
-test('warnings are left out of a complaint, and without an error the last lines count', () => {
+test('error messages omit warnings, and fall back to the last lines of output', () => {
   expect(complaintIn('Pulling a (raft:1)...\nnote\nGet "https://x": no such host\n')).toBe(
     'Pulling a (raft:1)... Get "https://x": no such host',
   );

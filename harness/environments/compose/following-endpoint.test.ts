@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Endpoint, NodeAddress } from '#ports';
 import { FollowingEndpoint } from './following-endpoint.ts';
 
-test('a client follows its node to another address, and sends nothing while the node has none', async () => {
+test('a client follows its node to a new address, and sends nothing while the node has none', async () => {
   let host = '10.0.0.2';
   const events: string[] = [];
   const connect = ({ client }: NodeAddress): Endpoint => ({

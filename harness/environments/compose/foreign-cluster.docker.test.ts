@@ -21,7 +21,7 @@ const ports = [8001, 8002, 8003];
 let directory = '';
 let engine: Engine;
 
-describe.skipIf(isDockerAbsent)('containers that ran before', () => {
+describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'foreign-cluster-'));
     engine = await engineOrThrow();

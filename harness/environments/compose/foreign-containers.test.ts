@@ -12,7 +12,7 @@ function container(name: string, service?: string, State = 'running'): ListedCon
 
 const label = 'app=store';
 
-test('nodes have the names of their services, or of their containers if a service has several', () => {
+test('nodes are named after their services, or after their containers if a service has several', () => {
   const listed = [container('x_b_1', 'b'), container('x_a_1', 'a'), container('x_a_2', 'a'), container('alone')];
   expect([...chosenContainers(listed, { label, services: undefined })]).toEqual([
     ['alone', 'id of alone'],
@@ -31,6 +31,6 @@ test.each([
   [[], undefined, 'no container has the label app=store'],
   [[container('node1')], ['nod1'], 'no container with the label app=store is called "nod1"; did you mean "node1"?'],
   [[container('a', undefined, 'paused')], undefined, 'the container of a is paused; start it first'],
-])('is refused in one line: %j', (listed, services, message) => {
+])('is rejected with a one-line error: %j', (listed, services, message) => {
   expect(() => chosenContainers(listed, { label, services })).toThrow(message);
 });

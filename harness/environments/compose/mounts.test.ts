@@ -12,7 +12,7 @@ const about = {
   kindOf: (path: string) => (path in kinds ? kinds[path as keyof typeof kinds] : 'folder'),
 };
 
-test('folders that containers may write to are found once, also those that do not exist yet', () => {
+test('writable mounted folders are listed once each, including those that do not exist yet', () => {
   const volumes = [
     '/repo/disk:/a',
     '/repo/disk:/b:rw,z',
@@ -28,14 +28,14 @@ test('folders that containers may write to are found once, also those that do no
   ]);
 });
 
-test.each(['/var/run/docker.sock', '/var/run', '/'])('the socket of the engine is refused in %s', (source) => {
+test.each(['/var/run/docker.sock', '/var/run', '/'])('mounting the engine socket through %s is rejected', (source) => {
   const services = { spy: { volumes: [{ type: 'bind', source, target: '/x', read_only: true }] } };
   expect(() => writableFolders({ services }, about)).toThrow(
     `c.yml: the service spy could reach other containers through the socket of the engine in ${source}; remove this volume.`,
   );
 });
 
-test('short forms of volumes mean the same as long ones', () => {
+test('short volume syntax is equivalent to long syntax', () => {
   expect(mountOf('/data')).toEqual({ type: 'volume', target: '/data' });
   expect(mountOf('data:/data:ro')).toEqual({ type: 'volume', source: 'data', target: '/data', read_only: true });
 });

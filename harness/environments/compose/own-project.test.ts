@@ -16,13 +16,13 @@ function inRun(service: ComposeService, others: Readonly<Record<string, ComposeS
   return ownProject({ services: { node1: service, ...others } }, parts).services['node1'] ?? {};
 }
 
-test('a container name becomes a host name, because another container may have it', () => {
+test('a container name becomes a host name, because the name may already be in use', () => {
   const { networks, ...service } = inRun({ image: 'raft', container_name: 'leader-1' });
   expect(service).not.toHaveProperty('container_name');
   expect(networks).toEqual({ default: { ipv4_address: '198.18.3.10', aliases: ['leader-1'] } });
 });
 
-test('each service keeps its address after a restart, and fixed addresses stay', () => {
+test('each service keeps its address across restarts, and static addresses are preserved', () => {
   const { services } = ownProject(
     { services: { a: {}, b: {}, c: { networks: { raft: { ipv4_address: '10.5.0.7' } } }, d: { networks: ['raft'] } } },
     parts,
@@ -41,7 +41,7 @@ test('ports are listed for the clients, but not published', () => {
   expect(service.labels).toEqual({ team: 'db=1', run: '1', 'ballotproof.ports': '8000,9000' });
 });
 
-test('containers write to copies of folders, and not to files', () => {
+test('writable folders are mounted as copies, and files as read-only', () => {
   const { volumes } = inRun({
     volumes: ['/repo/disk:/data:rw', '/repo/disk:/seed:ro', '/repo/a.conf:/etc/a.conf', 'data:/db'],
   });
@@ -53,7 +53,7 @@ test('containers write to copies of folders, and not to files', () => {
   ]);
 });
 
-test('an image that the file builds gets another name, also for services that only use it', () => {
+test('an image built by the file is renamed, also in services that only use it', () => {
   const built = { image: 'raft:latest', build: { context: '/repo' } };
   const { services } = ownProject(
     { services: { a: built, b: { image: 'raft:latest' }, c: { image: 'nginx' } } },
@@ -63,7 +63,7 @@ test('an image that the file builds gets another name, also for services that on
   expect(images).toEqual([expect.stringMatching(/^ballotproof-compose:\w{16}$/), images[0], 'nginx']);
 });
 
-test('volumes and networks belong to the run, also those with fixed names outside the project', () => {
+test('volumes and networks are private to the run, even external ones with fixed names', () => {
   const file: ComposeFile = { services: {}, volumes: { data: { name: 'prod', external: true } }, version: '3' };
   expect(ownProject(file, parts)).toEqual({
     services: {},

@@ -8,7 +8,7 @@ test('the nodes are the services that share an image, in natural order', () => {
   expect(projectNodes({ services }, undefined, 'c.yml')).toEqual(['node2', 'node10']);
 });
 
-test('services with the same Dockerfile are alike, whatever their arguments', () => {
+test('services with the same Dockerfile are grouped, regardless of build arguments', () => {
   const services = {
     a: { build: { ...build, args: { ID: '1' } } },
     b: { build: { ...build, dockerfile: 'Dockerfile', args: { ID: '2' } } },
@@ -17,12 +17,12 @@ test('services with the same Dockerfile are alike, whatever their arguments', ()
   expect(projectNodes({ services }, undefined, 'c.yml')).toEqual(['a', 'b']);
 });
 
-test('services with a profile do not start, so they are no nodes', () => {
+test('services with a profile do not start, so they are not nodes', () => {
   const services = { a: { image: 'raft' }, b: { image: 'tool', profiles: ['debug'] } };
   expect(projectNodes({ services }, undefined, 'c.yml')).toEqual(['a']);
 });
 
-test('named services are the nodes in this order', () => {
+test('explicitly named services become the nodes, in the given order', () => {
   const services = { a: { image: 'x' }, b: { image: 'y' }, c: { image: 'y' } };
   expect(projectNodes({ services }, ['b', 'a'], 'c.yml')).toEqual(['b', 'a']);
 });
@@ -32,6 +32,6 @@ test.each([
   [{ node1: { image: 'x' } }, ['nod1'], 'c.yml: there is no service "nod1"; did you mean "node1"?'],
   [{ a: { network_mode: 'host' } }, ['a'], 'it does not have its own network ("network_mode: host")'],
   [{ a: { deploy: { replicas: 3 } } }, ['a'], 'it runs 3 times; write one service for each node'],
-])('is refused in one line: %j', (services, asked, message) => {
+])('is rejected with a one-line error: %j', (services, asked, message) => {
   expect(() => projectNodes({ services }, asked, 'c.yml')).toThrow(message);
 });

@@ -23,7 +23,7 @@ describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
     await file.close();
   }
 
-  test('loses what was not synced when its power fails, and nothing else', async () => {
+  test('loses unsynced data on a power failure, and nothing else', async () => {
     await write('synced', true);
     await write('unsynced', false);
     expect(await disk.losePower()).toBe(true);
@@ -31,14 +31,14 @@ describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
     expect(await readFile(join(disk.mountPoint, 'unsynced'), 'utf8').catch(() => '')).toBe('');
   });
 
-  test('is full, and empty again', async () => {
+  test('can be filled and emptied again', async () => {
     await disk.fill();
     expect(await disk.tryWrite()).toBe('full');
     await disk.empty();
     expect(await disk.tryWrite()).toBeTypeOf('number');
   });
 
-  test('is slow until it is asked to speed up', async () => {
+  test('stays slow until it is sped up again', async () => {
     await disk.slowDown();
     const times = [await disk.tryWrite(), await disk.tryWrite(), await disk.tryWrite()].map(Number);
     await disk.speedUp();
@@ -54,7 +54,7 @@ describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
     expect(await readFile(join(disk.mountPoint, 'before'), 'utf8')).toBe('something');
   });
 
-  test('leaves its files as ordinary ones at the end of the run', async () => {
+  test('leaves its contents as ordinary files at the end of the run', async () => {
     await write('journal', true);
     await removeDisks(run);
     expect(await readdir(join(run, 'nodes', 'n1'))).toEqual(['data']);

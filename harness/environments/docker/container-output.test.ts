@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withoutHeaders } from './container-output.ts';
 
-test('the headers of the engine are removed from what a container has printed', () => {
+test('engine stream headers are stripped from container output', () => {
   const part = (text: string): Buffer =>
     Buffer.concat([Buffer.from([1, 0, 0, 0, 0, 0, 0, text.length]), Buffer.from(text)]);
   expect(withoutHeaders(Buffer.concat([part('one\n'), part('two\n')])).toString()).toBe('one\ntwo\n');

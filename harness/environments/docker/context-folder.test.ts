@@ -21,18 +21,18 @@ async function names(): Promise<readonly string[]> {
   return (await contextFolder(folder, join(folder, 'store'))).map(({ name }) => name);
 }
 
-test('an image gets the files beside its Dockerfile, but neither runs nor the repository', async () => {
+test('the build context has the files next to the Dockerfile, but not stored runs or .git', async () => {
   write('Dockerfile', 'src/server.py', 'store/register/1/plan.json', '.git/HEAD', 'store.py');
   expect(await names()).toEqual(['Dockerfile', 'src/server.py', 'store.py']);
 });
 
-test('runs stay out of the image if they are written beside the Dockerfile', async () => {
+test('runs stored next to the Dockerfile are excluded from the image', async () => {
   write('Dockerfile', 'plan.json', 'register/7/plan.json', 'register/7/history.jsonl', 'register/7/nodes/n1/node.log');
   const files = await contextFolder(folder, folder);
   expect(files.map(({ name }) => name)).toEqual(['Dockerfile', 'plan.json']);
 });
 
-test('.dockerignore leaves out files', async () => {
+test('.dockerignore excludes files', async () => {
   write('Dockerfile', 'a.log', 'src/b.log', 'src/c.py', 'node_modules/x/index.js');
   writeFileSync(join(folder, '.dockerignore'), '# none\n**/*.log\nnode_modules\n.dockerignore\nDockerfile\n');
   expect(await names()).toEqual(['Dockerfile', 'src/c.py']);
@@ -47,6 +47,6 @@ test.each([
   ['*\n!keep.txt', 'keep.txt', false],
   ['a?c', 'abc', true],
   ['a+b', 'aab', false],
-])('the rules %j on %s', (rules, name, expected) => {
+])('applies the rules %j to %s', (rules, name, expected) => {
   expect(ignoredBy(rules)(name)).toBe(expected);
 });

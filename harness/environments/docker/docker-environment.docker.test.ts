@@ -70,13 +70,13 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
     }
   });
 
-  test('fails to start when a node ends before it is ready, and leaves nothing behind', async () => {
+  test('fails to start when a node exits before it is ready, and leaves nothing behind', async () => {
     await expect(start({ n2: 'broken' })).rejects.toThrow(/^n2 exited with status 4\. Read .*node\.log\.$/);
     expect(await readFile(join(directory, 'nodes/n2/node.log'), 'utf8')).toContain('it is broken');
     expect(await objectsOf(runId)).toEqual([]);
   });
 
-  test('fails to start when a container may not write to its directory, and names the directory', async () => {
+  test('fails to start when a container cannot write to its directory, and names the directory', async () => {
     const files = join(directory, 'nodes/n2');
     await mkdir(join(files, 'data'), { recursive: true });
     await chmod(files, 0o555); // also for root, because a container lacks root's privileges
@@ -92,7 +92,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
     expect(await objectsOf(runId)).toEqual([]);
   });
 
-  test('reports an unexpected end, and does not heal it as a kill', async () => {
+  test('reports an unexpected exit, and does not heal it as a kill', async () => {
     const cluster = await start();
     await meddle(runId, '-n2', 'SIGKILL');
     await waitUntil(() => cluster.unexpectedExits().length > 0, { timeoutMs: 30_000 });
@@ -115,7 +115,7 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
   });
 });
 
-describe.skipIf(isDockerAbsent)('left-overs in the engine', () => {
+describe.skipIf(isDockerAbsent)('leftovers in the engine', () => {
   test('of a killed controller are removed, those of a live one are not', async () => {
     await start();
     const script = new URL('./testing/controller.ts', import.meta.url).pathname;
@@ -137,7 +137,7 @@ describe.skipIf(isDockerAbsent)('left-overs in the engine', () => {
     expect(await objectsOf(runId)).toHaveLength(5);
   });
 
-  test('of another host, another container or an unknown owner are not touched', async () => {
+  test('of another host, another container or an unknown owner are left alone', async () => {
     const engine = await engineOrThrow();
     const Image = await ensureNodeImage(engine);
     const cluster = `${runId}-foreign`;

@@ -48,7 +48,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     await eventually(async () => (await heard('n2', 'n1')) > before.atN2);
   });
 
-  test('a partition stays in force when a node is killed and started again', async () => {
+  test('a partition stays in effect when a node is killed and restarted', async () => {
     const partition = await cut({ n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] });
     const kill = await cluster.faults.inject({ kind: 'kill', nodes: ['n1', 'n2'] }, never);
     expect(await kill.probe(never)).toMatchObject({ effective: true, healed: false });
@@ -61,7 +61,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     await eventually(async () => (await heard('n1', 'n2')) > 0 && (await heard('n2', 'n1')) > 0);
   });
 
-  test('clients can be cut from a node that its peers and the harness still reach', async () => {
+  test('clients can be cut off from a node that its peers and the harness still reach', async () => {
     const fault = await cut({ n3: ['clients'] });
     expect(await fault.probe(never)).toMatchObject({ effective: true, healed: false });
     expect(await cluster.status('n3', 5_000)).not.toBeNull();
@@ -71,7 +71,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     expect(await fault.probe(never)).toMatchObject({ effective: false, healed: true });
   });
 
-  test('killed nodes start again with their data, address and ports', async () => {
+  test('killed nodes restart with their data, address and ports', async () => {
     const fault = await cluster.faults.inject({ kind: 'kill', nodes: ['n3'] }, never);
     expect(await fault.probe(never)).toMatchObject({ effective: true, healed: false });
     expect(await cluster.status('n3', 500)).toBeNull();
@@ -81,7 +81,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     expect(await readFile(join(directory, 'nodes/n3/data/journal'), 'utf8')).toBe('start\nstart\n');
   });
 
-  test('a paused node is silent, and continues as the same process', async () => {
+  test('a paused node is silent, and resumes as the same process', async () => {
     const before = await heard('n2', 'n1');
     const fault = await cluster.faults.inject({ kind: 'pause', nodes: ['n2'] }, never);
     expect(await fault.probe(never)).toMatchObject({
@@ -95,7 +95,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     expect(await heard('n2', 'n1')).toBeGreaterThanOrEqual(before);
   });
 
-  test('a link that two partitions cut works only after both are healed', async () => {
+  test('a link cut by two partitions works only after both are healed', async () => {
     const first = await cut({ n1: ['n2', 'n3'] });
     const second = await cut({ n1: ['n2'] });
     await first.heal(never);
@@ -112,8 +112,8 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
     expect(cluster.unexpectedExits()).toEqual([]);
   });
 
-  describe('the probe of a sabotaged fault notices:', () => {
-    test('a cut that is not in force', async () => {
+  describe('the probe detects a sabotaged fault:', () => {
+    test('a cut that is not in effect', async () => {
       const fault = await cut({ n1: ['n2'], n2: ['n1'] });
       await meddleWithFilter(runId, 'n2', ['--flush']);
       expect(await fault.probe(never)).toEqual({
@@ -155,7 +155,7 @@ describe.skipIf(isDockerAbsent)('faults on containers', () => {
       expect(await fault.probe(never)).toMatchObject({ effective: false });
     });
 
-    test('a kill after which the node is started again', async () => {
+    test('a kill after which the node is restarted', async () => {
       const fault = await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never);
       await meddle(runId, '-n1', 'start');
       await eventually(async () => (await cluster.status('n1', 500)) !== null);

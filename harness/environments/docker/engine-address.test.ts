@@ -15,7 +15,7 @@ afterEach(() => {
 
 const desktop = 'unix:///home/me/.docker/desktop/docker.sock';
 
-test('the current Docker context leads to the socket of Docker Desktop', () => {
+test('the current Docker context resolves to the Docker Desktop socket', () => {
   writeContext('desktop-linux', desktop);
   select('desktop-linux');
   expect(engineAddress({ env: {}, home })).toEqual({
@@ -24,7 +24,7 @@ test('the current Docker context leads to the socket of Docker Desktop', () => {
   });
 });
 
-test('DOCKER_CONTEXT comes before the current context, and DOCKER_HOST before both', () => {
+test('DOCKER_CONTEXT overrides the current context, and DOCKER_HOST overrides both', () => {
   writeContext('desktop-linux', desktop);
   writeContext('rootless', 'unix:///run/user/1000/docker.sock');
   select('desktop-linux');
@@ -34,14 +34,14 @@ test('DOCKER_CONTEXT comes before the current context, and DOCKER_HOST before bo
   expect(engineAddress({ env: { ...env, DOCKER_HOST }, home })).toEqual({ name: DOCKER_HOST, options: {} });
 });
 
-test('DOCKER_CONFIG names the folder of the contexts', () => {
+test('DOCKER_CONFIG sets the folder that holds the contexts', () => {
   writeContext('desktop-linux', desktop);
   select('desktop-linux');
   const env = { DOCKER_CONFIG: join(home, '.docker') };
   expect(engineAddress({ env, home: '/nowhere' })).toMatchObject({ name: expect.stringContaining(desktop) as string });
 });
 
-test('a TCP context brings its port and its keys', () => {
+test('a TCP context supplies its port and TLS keys', () => {
   const id = writeContext('lab', 'tcp://lab.example:2376');
   const keys = join(home, '.docker/contexts/tls', id, 'docker');
   mkdirSync(keys, { recursive: true });
@@ -54,7 +54,7 @@ test('a TCP context brings its port and its keys', () => {
 test.each([
   { host: null, reason: 'the Docker context "lab" does not exist or names no host' },
   { host: 'ssh://me@lab', reason: 'ssh://me@lab (Docker context "lab") is neither a socket nor a TCP address' },
-])('a context with the host $host is refused with a remedy', ({ host, reason }) => {
+])('a context with the host $host is rejected with a remedy', ({ host, reason }) => {
   if (host !== null) writeContext('lab', host);
   const remedy = expect.stringContaining('docker context use') as string;
   expect(engineAddress({ env: { DOCKER_CONTEXT: 'lab' }, home })).toEqual({ reason, remedy });

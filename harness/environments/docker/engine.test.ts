@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { engineOrThrow } from './engine.ts';
 import { StandInEngine } from './testing/stand-in-engine.ts';
 
-test('requests name an API version, also to an engine that has dropped the oldest ones', async () => {
+test('requests specify an API version, even if the engine has dropped the oldest ones', async () => {
   await using engine = await StandInEngine.start({
     'GET /version': () => ({ body: { Version: '29.0.0', ApiVersion: '1.52', MinAPIVersion: '1.44', Arch: 'amd64' } }),
     'GET /networks': () => ({ body: [] }),
@@ -17,7 +17,7 @@ test.each([
   { info: { SecurityOptions: ['name=seccomp,profile=default'], OperatingSystem: 'Debian' }, isRootTheUser: false },
   { info: { SecurityOptions: ['name=seccomp,profile=default', 'name=rootless'] }, isRootTheUser: true },
   { info: { OperatingSystem: 'Docker Desktop', SecurityOptions: null }, isRootTheUser: true },
-])('root in a container is the user of the engine: $isRootTheUser for $info', async ({ info, isRootTheUser }) => {
+])('root in a container maps to the user of the engine: $isRootTheUser for $info', async ({ info, isRootTheUser }) => {
   await using _engine = await StandInEngine.start({ 'GET /info': () => ({ body: info }) });
   expect((await engineOrThrow()).isRootTheUser).toBe(isRootTheUser);
 });

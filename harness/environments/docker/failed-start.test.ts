@@ -12,7 +12,7 @@ const start: FailedStart = {
   log: { path: '/store/n2/node.log', tail: 'loading\n\n  listening on 81\n' },
 };
 
-test('a node that is never ready is told with the reason, the remedy and the end of its log', () => {
+test('a node that never becomes ready is reported with the reason, a remedy and the tail of its log', () => {
   const error = failedStart(start);
   expect(error).toBeInstanceOf(UsageError);
   expect(error.message).toBe(
@@ -21,11 +21,11 @@ test('a node that is never ready is told with the reason, the remedy and the end
   );
 });
 
-test('a server that only its own container reaches is told so', () => {
+test('a server reachable only inside its container gets a hint to listen on 0.0.0.0', () => {
   expect(failedStart({ ...start, ports: [] }).message).toContain('a server must listen on 0.0.0.0');
 });
 
-test('a node that exits at once is told with its status', () => {
+test('a node that exits immediately is reported with its exit status', () => {
   const { message } = failedStart({ ...start, exit: 'exited with status 2', log: { path: 'node.log', tail: '' } });
   expect(message).toMatch(/^my-kv: n2 exited with status 2 before it was ready\. .* Its log is empty \(node\.log\)$/);
 });

@@ -13,7 +13,7 @@ test('labels name the run, its directory, this host and this process', () => {
 });
 
 test.each(Object.keys(labels).filter((name) => name !== 'ballotproof.cluster'))(
-  'without the label %s the owner is not known',
+  'without the label %s the owner is unknown',
   (missing) => {
     const { [missing]: _, ...others } = labels;
     expect(ownerOf(others)).toBeNull();
@@ -21,6 +21,6 @@ test.each(Object.keys(labels).filter((name) => name !== 'ballotproof.cluster'))(
 );
 
 test.each(['', 'null', '{', '{"pid":1,"startTicks":1,"bootId":"","pidNamespace":""}'])(
-  'the controller %j is refused',
+  'the controller label %j is rejected',
   (controller) => expect(ownerOf({ ...labels, 'ballotproof.controller': controller })).toBeNull(),
 );

@@ -16,7 +16,7 @@ import { isDockerAbsent } from './testing/is-docker-absent.ts';
 const name = `ballotproof-packet-filter-test-${randomBytes(4).toString('hex')}`;
 
 describe.skipIf(isDockerAbsent)('a packet filter in containers', () => {
-  test('is the legacy one where nftables does not work', async () => {
+  test('falls back to the legacy filter if nftables does not work', async () => {
     const engine = await engineOrThrow();
     const { docker } = engine;
     const image = await imageWithoutNft(engine);

@@ -6,7 +6,7 @@ import { StandInEngine } from './testing/stand-in-engine.ts';
 test.each([
   { status: 10, filter: 'nft' },
   { status: 11, filter: 'legacy' },
-])('the probe ends with status $status where $filter works, and runs once', async ({ status, filter }) => {
+])('the probe exits with status $status if $filter works, and runs only once', async ({ status, filter }) => {
   await using engine = await engineWhoseProbeEndsWith(status);
   const { docker } = await engineOrThrow();
   const image = `image-${status}`;
@@ -25,7 +25,7 @@ test.each([
   ]);
 });
 
-test('an engine without any packet filter is refused with a remedy', async () => {
+test('an engine without any packet filter is rejected with a remedy', async () => {
   await using _engine = await engineWhoseProbeEndsWith(1);
   const { docker } = await engineOrThrow();
   await expect(workingPacketFilter(docker, 'image-1')).rejects.toThrow(

@@ -35,7 +35,7 @@ function writingServers(image: string): System {
   return definedSystem({ name: 'writing-servers', definition, settings: {}, nodes, workload: 'register', image: null });
 }
 
-test.skipIf(isDockerAbsent)('after all nodes have died, the one that got furthest starts first', async () => {
+test.skipIf(isDockerAbsent)('after all nodes have died, the most up-to-date node starts first', async () => {
   const system = writingServers(await ensureNodeImage(await engineOrThrow()));
   const place = { runId: `docker-revival-${process.pid}`, directory, seed: 1 };
   await using cluster = await new DockerEnvironment().start(system, place, never);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { progressIn, Revival } from './revival.ts';
 
-test('the node that got furthest goes first, once all have told', () => {
+test('the most up-to-date node starts first, once all nodes have reported', () => {
   const revival = new Revival(['n1', 'n2', 'n3']);
   revival.tell('n1', 7);
   revival.tell('n3', 12);
@@ -10,7 +10,7 @@ test('the node that got furthest goes first, once all have told', () => {
   expect(revival.first).toBe('n3');
 });
 
-test('of nodes that got equally far the first by name goes first', () => {
+test('ties between equally up-to-date nodes are broken by name', () => {
   const revival = new Revival(['n2', 'n1']);
   revival.tell('n2', 5);
   revival.tell('n1', 5);
@@ -23,6 +23,6 @@ test.each([
   ['-1', -1],
   ['cannot open the data\n', -1],
   ['', -1],
-])('%j means %i', (printed, progress) => {
+])('%j is parsed as %i', (printed, progress) => {
   expect(progressIn(printed)).toBe(progress);
 });

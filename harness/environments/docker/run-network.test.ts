@@ -10,12 +10,12 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test('a network of another program with the prefix /16 is avoided', async () => {
+test('a /16 network of another program is avoided', async () => {
   await using _engine = await engineWith('198.18.0.0/16');
   expect((await createRunNetwork((await engineOrThrow()).docker, network)).subnet).toMatch(/^198\.19\./);
 });
 
-test('a full range is reported with the variable that names another one', async () => {
+test('an exhausted range is reported with the variable that overrides it', async () => {
   await using _engine = await engineWith('198.18.0.0/15');
   const { docker } = await engineOrThrow();
   await expect(createRunNetwork(docker, network)).rejects.toThrow(/^no \/24 of 198.18.0.0\/15 .*BALLOTPROOF_SUBNETS=/);
@@ -23,7 +23,7 @@ test('a full range is reported with the variable that names another one', async 
   expect(await createRunNetwork(docker, network)).toEqual({ name: 'run-1', subnet: '203.0.113.0/24' });
 });
 
-test('a wrong range is refused before a run starts', async () => {
+test('an invalid range is rejected before a run starts', async () => {
   await using _engine = await StandInEngine.start();
   vi.stubEnv('BALLOTPROOF_SUBNETS', '10.42.0.0');
   const { available, remedies } = await new DockerEnvironment().capabilities();

@@ -51,8 +51,8 @@ class TestCluster {
   }
 }
 
-describe('a change of the quorums', () => {
-  test('is proved by decisions with the new ones, and changed back', async () => {
+describe('a quorum change', () => {
+  test('is confirmed by decisions under the new quorums, and then reverted', async () => {
     const cluster = new TestCluster();
     const active = await cluster.inject();
     expect(await active.probe(signal)).toMatchObject({ effective: true, healed: false });
@@ -70,7 +70,7 @@ describe('a change of the quorums', () => {
     },
   );
 
-  test('is not healed in a cluster that does not change back', async () => {
+  test('is not healed if the cluster does not revert it', async () => {
     const cluster = new TestCluster();
     const active = await cluster.inject();
     cluster.weakness = 'changes nothing';
@@ -78,7 +78,7 @@ describe('a change of the quorums', () => {
     expect(await active.probe(signal)).toMatchObject({ effective: false, healed: false });
   });
 
-  test('does not keep the run waiting, and goes on in the background', async () => {
+  test('does not block the run, and continues in the background', async () => {
     const cluster = new TestCluster();
     const active = await cluster.inject();
     cluster.isBlocked = true;
@@ -89,7 +89,7 @@ describe('a change of the quorums', () => {
     expect(cluster.changes).toEqual([to, from]);
   });
 
-  test('is repeated while an earlier request may still take effect', async () => {
+  test('is retried while an earlier request may still take effect', async () => {
     const cluster = new TestCluster();
     cluster.weakness = 'loses the answer';
     const active = await cluster.inject();
@@ -99,7 +99,7 @@ describe('a change of the quorums', () => {
     expect(cluster.changes.at(-1)).toEqual(from);
   });
 
-  test('begins, in both directions, while another fault is in force', async () => {
+  test('starts, in both directions, while another fault is active', async () => {
     const cluster = new TestCluster();
     const seen: string[] = [];
     const during = { kind: 'kill', nodes: ['n2'] } as const;

@@ -33,7 +33,7 @@ class TestNode implements FaultyNode {
   }
 }
 
-test('one kill proves a rolling restart, however long the node takes to start, and the next proof needs another', async () => {
+test('one kill confirms a rolling restart, however slowly the node starts, and each probe needs a new kill', async () => {
   const node = new TestNode();
   const fault = new RestartFault({
     fault: { kind: 'restart', variant: 'rolling', nodes: ['n1'] },

@@ -6,7 +6,7 @@ import { waitUntil } from '#foundation';
 import { hasSurelyEnded, identifyProcess, isAlive, type ProcessIdentity, readProcessStat } from './process-identity.ts';
 import { asAnotherUser, foreignUser } from './testing/as-another-user.ts';
 
-test('this process lives, and one with another start time, boot or container is another', () => {
+test('this process is alive, but not under a different start time, boot or container', () => {
   const self = identifyProcess(process.pid);
   if (self === null) throw new Error('this process lives');
   expect(isAlive(self)).toBe(true);
@@ -15,7 +15,7 @@ test('this process lives, and one with another start time, boot or container is 
   expect(isAlive({ ...self, pidNamespace: 'another' })).toBe(false);
 });
 
-test('a dead process that nobody has waited for does not live', async () => {
+test('a zombie process is not alive', async () => {
   // The shell starts a child, then execs a program that never reaps it.
   const parent = spawn('sh', ['-c', 'sleep 0.1 & echo $!; exec sleep 1000'], { stdio: ['ignore', 'pipe', 'ignore'] });
   for await (const line of createInterface({ input: parent.stdout })) {
@@ -27,7 +27,7 @@ test('a dead process that nobody has waited for does not live', async () => {
   parent.kill('SIGKILL');
 });
 
-test('a process of another user that /proc hides may be alive, until its pid is free', async () => {
+test('a process of another user hidden by /proc may be alive until its pid is free', async () => {
   const hidden = (): null => null;
   const child = spawn('sleep', ['1000'], { stdio: 'ignore', ...foreignUser });
   const identity = identityOf(child.pid);
@@ -37,7 +37,7 @@ test('a process of another user that /proc hides may be alive, until its pid is 
   expect(await asAnotherUser(() => hasSurelyEnded(identity, hidden))).toBe(true);
 });
 
-test('the name of a program may hold spaces and parentheses', async () => {
+test('a program name may contain spaces and parentheses', async () => {
   const child = spawn(
     process.execPath,
     ['-e', 'process.title = "a) S 1 (b"; console.log("named"); setInterval(() => {}, 1000)'],

@@ -29,8 +29,8 @@ afterEach(async () => {
   await rm(store, { recursive: true, force: true });
 });
 
-describe('removing left-overs', () => {
-  test('ends every process of a run whose controller was killed: noted, stopped and not yet noted', async () => {
+describe('removing leftovers', () => {
+  test('kills every process of a run whose controller was killed: recorded, stopped or not yet recorded', async () => {
     const { controller, pids } = await startController();
     await killController(controller);
 
@@ -47,14 +47,14 @@ describe('removing left-overs', () => {
     expect((await removeLeftOvers(store)).removed).toEqual([]);
   });
 
-  test('touches nothing of a run whose controller lives', async () => {
+  test('leaves a run alone while its controller is alive', async () => {
     const { pids } = await startController();
     expect((await removeLeftOvers(store)).removed).toEqual([]);
     for (const pid of Object.values(pids)) expect(identifyProcess(pid)).not.toBeNull();
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(true);
   });
 
-  test('touches no process that merely bears a pid of the dead run', async () => {
+  test('ignores a process that merely reuses a pid of the dead run', async () => {
     const bystander = startBystander();
     const reused = { ...bystander, startTicks: bystander.startTicks - 1 };
     await writeRecord({ controller: deadController(), processes: [reused] });
@@ -62,7 +62,7 @@ describe('removing left-overs', () => {
     expect(isAlive(bystander)).toBe(true);
   });
 
-  test('touches no process that bears the pid of one of an earlier boot', async () => {
+  test('ignores a process that reuses a pid from an earlier boot', async () => {
     const bystander = startBystander();
     const earlier = { ...bystander, bootId: 'another boot' };
     await writeRecord({ controller: { ...deadController(), bootId: 'another boot' }, processes: [earlier] });
@@ -77,7 +77,7 @@ describe('removing left-overs', () => {
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(true);
   });
 
-  test('finds a dead run although another process bears its controller’s pid', async () => {
+  test('finds a dead run even if another process reuses its controller’s pid', async () => {
     const bystander = startBystander();
     await writeRecord({ controller: { ...bystander, startTicks: bystander.startTicks - 1 }, processes: [bystander] });
     const { removed } = await removeLeftOvers(store);
@@ -91,13 +91,13 @@ describe('removing left-overs', () => {
     expect((await removeLeftOvers(store)).removed).toHaveLength(1);
   });
 
-  test('leaves a record that makes no sense where it is', async () => {
+  test('leaves a malformed record in place', async () => {
     await writeFile(join(runDirectory, ownedFileName), '{"runId":"run-1","mark":""}\n');
     expect(await removeLeftOvers(store)).toEqual({ removed: [], notice: null, failures: [] });
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(true);
   });
 
-  test.runIf(isRoot)('reports a run of another user and goes on', async () => {
+  test.runIf(isRoot)('reports a run of another user and continues', async () => {
     const bystander = startBystander(foreignUser);
     await writeRecord({ controller: deadController(), processes: [bystander] });
     await chmod(store, 0o755);

@@ -25,7 +25,7 @@ test('a slow link delays every message and keeps their order', () => {
   expect(isInOrder(times)).toBe(true);
 });
 
-test('a link loses, repeats and reorders as many messages as it should', () => {
+test('a link drops, duplicates and reorders messages at the configured rates', () => {
   const share = (some: readonly unknown[]): number => some.length / 1000;
   expect(share(arrivals({ lost: 0.3 }).filter(({ length }) => length === 0))).toBeCloseTo(0.3, 1);
   expect(share(arrivals({ repeated: 0.3 }).filter(({ length }) => length === 2))).toBeCloseTo(0.3, 1);
@@ -34,7 +34,7 @@ test('a link loses, repeats and reorders as many messages as it should', () => {
   expect(share(reordered.filter((time, atMs) => time > atMs))).toBeCloseTo(0.3, 1);
 });
 
-test('a link with a low rate transmits no faster', () => {
+test('a rate-limited link does not exceed its rate', () => {
   const last = arrivals({ bytesPerSecond: 50_000 }).at(-1)?.[0];
   expect(last).toBeCloseTo(2000, -1);
 });
@@ -45,7 +45,7 @@ test('a flapping link is silent half of the time', () => {
   expect([silent[0], silent[99], silent[100], silent[199], silent[200]]).toEqual([true, true, false, false, true]);
 });
 
-test('two faults on one link add up, and it is good again after the last', () => {
+test('two faults on one link add up, and the link recovers when the last one ends', () => {
   const links = new BadLinks(seededRng(7));
   const other = {};
   links.begin(owner, [link], { delayMs: 10 });

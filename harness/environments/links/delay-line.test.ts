@@ -3,7 +3,7 @@ import { waitUntil } from '#foundation';
 import { DelayLine } from './delay-line.ts';
 
 describe('a delay line', () => {
-  test('without a delay acts at once', () => {
+  test('without a delay runs actions immediately', () => {
     const done: number[] = [];
     new DelayLine(0).push(1, () => done.push(1));
     expect(done).toEqual([1]);
@@ -23,7 +23,7 @@ describe('a delay line', () => {
     expect(Math.min(...done.map(({ afterMs }) => afterMs))).toBeGreaterThanOrEqual(199);
   });
 
-  test('accepts new actions while it acts', async () => {
+  test('accepts new actions while it is running one', async () => {
     const line = new DelayLine(20);
     const done: string[] = [];
     line.push(1, () => {
@@ -34,7 +34,7 @@ describe('a delay line', () => {
     expect(line.isEmpty).toBe(true);
   });
 
-  test('drops all its actions when it is cleared, also those due at the same time as the action that clears it', async () => {
+  test('drops all actions when cleared, including those due together with the action that clears it', async () => {
     const line = new DelayLine(20);
     const done: string[] = [];
     line.push(1, () => {

@@ -68,7 +68,7 @@ describe('a link', () => {
     expect(await probeLink(proxy)).toBe('passes');
   });
 
-  test('passes on the end of a stream, after all its data', async () => {
+  test('forwards the end of a stream after all its data', async () => {
     const sender = await dial();
     sender.end('x'.repeat(3_000_000));
     await once(sender, 'close');
@@ -104,7 +104,7 @@ describe('a link', () => {
     expect(proxy.counters).toMatchObject({ admitted: 0, refused: 1 });
   });
 
-  test('that is healed has reset the old connections, lost their data, and accepts new ones', async () => {
+  test('that is healed resets old connections, drops their data, and accepts new ones', async () => {
     const sender = await dial();
     sender.write('before ');
     await eventually(() => receiver.received === 'before ');
@@ -120,7 +120,7 @@ describe('a link', () => {
     expect(await probeLink(proxy)).toBe('passes');
   });
 
-  test('makes a sender wait whose receiver does not read, and drops the waiting data at a cut', async () => {
+  test('applies backpressure if the receiver does not read, and drops pending data on a cut', async () => {
     receiver.isReading = false;
     const sender = await dial();
     const block = Buffer.alloc(1_000_000);
@@ -132,7 +132,7 @@ describe('a link', () => {
     expect(await probeLink(proxy)).toBe('cut');
   });
 
-  test('keeps its address through cuts and with new targets', async () => {
+  test('keeps its address across cuts and target changes', async () => {
     const { port } = proxy.address;
     const successor = new Receiver();
     proxy.cut();
@@ -145,7 +145,7 @@ describe('a link', () => {
     successor.close();
   });
 
-  test('whose receiver has ended resets the sender, and does not count as cut', async () => {
+  test('whose receiver has closed resets the sender, and does not count as cut', async () => {
     receiver.close();
     const sender = await dial();
     await eventually(() => sender.destroyed);
@@ -162,7 +162,7 @@ describe('a link', () => {
 });
 
 describe('the probe of a link', () => {
-  test('notices a cut that refuses new connections but not the old ones', async () => {
+  test('detects a cut that refuses new connections but leaves old ones working', async () => {
     const sender = await dial();
     const chatter = setInterval(() => sender.write('.'), 10);
     const turnsAway = await LinkProxy.open({ from: 'n1', to: 'n2' });

@@ -22,7 +22,7 @@ describe('a gate', () => {
     expect(gate.release(({ to }) => to === 'n2')).toBe(0);
   });
 
-  test('delivers what it held, in order, and then everything at once', () => {
+  test('delivers held messages in order, and then passes new ones immediately', () => {
     const gate = new MessageGate();
     const passed: unknown[] = [];
     gate.take(message('n1', 'n2', 1), () => gate.take(message('n2', 'n1', 2), () => passed.push(2)));
@@ -42,7 +42,7 @@ describe('a gate', () => {
     expect(passed).toEqual([2, 1, 2]);
   });
 
-  test('holds messages that a released message causes', () => {
+  test('holds messages triggered by a released message', () => {
     const gate = new MessageGate();
     const answer = message('n2', 'n1', 1);
     gate.take(message('n1', 'n2', 1), () => gate.take(answer, () => {}));
@@ -50,7 +50,7 @@ describe('a gate', () => {
     expect(gate.held).toEqual([answer]);
   });
 
-  test('drops the held messages when it is opened, and holds no more', () => {
+  test('drops held messages when it is opened, and stops holding new ones', () => {
     const gate = new MessageGate();
     const passed: string[] = [];
     gate.take(message('n1', 'n2', 1), () => passed.push('held before'));

@@ -10,7 +10,7 @@ async function listening(): Promise<Readonly<{ server: Server; address: { host: 
   return { server, address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port } };
 }
 
-test('a connection that is reset while it passes on the end of its source still closes', async () => {
+test('a connection still closes if it is reset while forwarding the end of its source stream', async () => {
   const [proxy, target] = [await listening(), await listening()];
   const accepted = new Promise<Socket>((resolve) => {
     target.server.once('connection', (socket) => resolve(socket.on('error', () => {})));

@@ -103,7 +103,7 @@ describe('a steered link', () => {
     expect(connection.arrived).toEqual([hello, 19]);
   });
 
-  test('keeps released messages for the next connection while it has none', () => {
+  test('buffers released messages for the next connection while disconnected', () => {
     read(Buffer.concat([hello, [chosen(1), chosen(2)]].map(encodeFrame)));
     connection.isLive = false;
     gate.release(() => true);
@@ -114,7 +114,7 @@ describe('a steered link', () => {
     expect(connection.arrived).toEqual([hello]);
   });
 
-  test('that is cut loses released messages, and passes them again after healing', () => {
+  test('that is cut drops released messages, and delivers again after healing', () => {
     read(Buffer.concat([hello, [chosen(1), chosen(2)]].map(encodeFrame)));
     link.cut();
     gate.release(({ message }) => message['next'] === 1);
@@ -123,7 +123,7 @@ describe('a steered link', () => {
     expect(connection.arrived).toEqual([hello, [chosen(2)]]);
   });
 
-  test('resets a connection that sends what no node would send', () => {
+  test('resets a connection that sends an invalid frame', () => {
     read(Buffer.concat([hello, null].map(encodeFrame)));
     expect(connection.wasReset).toBe(true);
     expect(gate.held).toEqual([]);

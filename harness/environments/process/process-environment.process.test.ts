@@ -57,7 +57,7 @@ describe('a cluster of processes', () => {
     expect(existsSync(ownedFile('run-1'))).toBe(false);
   });
 
-  test('kills a node that ignores SIGTERM, and resumes a paused one so that it can end normally', async () => {
+  test('kills a node that ignores SIGTERM, and resumes a paused one so that it can exit normally', async () => {
     const cluster = await start({ n1: 'stubborn' });
     await cluster.faults.inject({ kind: 'pause', nodes: ['n2'] }, never);
     const pids = await pidsOf('run-1');
@@ -67,7 +67,7 @@ describe('a cluster of processes', () => {
     expect(await logOf('n2')).toContain('good-bye');
   });
 
-  test('fails to start when a node ends before it is ready, and leaves nothing behind', async () => {
+  test('fails to start when a node exits before it is ready, and leaves nothing behind', async () => {
     await expect(start({ n2: 'broken' })).rejects.toThrow(
       /^n2 exited with status 4 before it printed its ports\. Read .*node\.log\.$/,
     );
@@ -92,7 +92,7 @@ describe('a cluster of processes', () => {
     expect(existsSync(ownedFile('run-1'))).toBe(false);
   });
 
-  test('reports an exit without a fault, with its status and the end of its log', async () => {
+  test('reports an unexpected exit with its status and the tail of its log', async () => {
     const cluster = await start();
     const { adminPort } = JSON.parse((await logOf('n2')).split('\n')[0] ?? '') as { adminPort: number };
     await fetch(`http://127.0.0.1:${adminPort}/exit`).catch(() => null);
@@ -117,7 +117,7 @@ describe('faults on processes', () => {
     await eventually(async () => (await heard(cluster, 'n2', 'n1')) > before.n2);
   });
 
-  test('clients are cut from a node and come back', async () => {
+  test('clients are cut off from a node and reach it again after healing', async () => {
     const cluster = await start();
     const fault = await inject(cluster, { n3: ['clients'] });
     expect(await fault.probe(never)).toMatchObject({
@@ -128,7 +128,7 @@ describe('faults on processes', () => {
     expect(await fault.probe(never)).toMatchObject({ effective: false, healed: true });
   });
 
-  test('killed nodes start again with their data, and links lead to their new ports', async () => {
+  test('killed nodes restart with their data, and links point to their new ports', async () => {
     const cluster = await start();
     const fault = await cluster.faults.inject({ kind: 'kill', nodes: ['n1', 'n2'] }, never);
     expect(await fault.probe(never)).toMatchObject({ effective: true, healed: false });
@@ -142,7 +142,7 @@ describe('faults on processes', () => {
     expect(cluster.unexpectedExits()).toEqual([]);
   });
 
-  test('a paused node is silent, and continues as the same process', async () => {
+  test('a paused node is silent, and resumes as the same process', async () => {
     const cluster = await start();
     const pids = await pidsOf('run-1');
     const fault = await cluster.faults.inject({ kind: 'pause', nodes: ['n3'] }, never);
@@ -153,7 +153,7 @@ describe('faults on processes', () => {
     expect(await pidsOf('run-1')).toEqual(pids);
   });
 
-  test('healAll heals every fault in force', async () => {
+  test('healAll heals every active fault', async () => {
     const cluster = await start();
     const faults = [
       await inject(cluster, { n1: ['n2'] }),
@@ -165,7 +165,7 @@ describe('faults on processes', () => {
     await cluster.ready(10_000, never);
   });
 
-  test('a heal that is aborted and repeated starts a killed node once', async () => {
+  test('a heal that is aborted and retried starts a killed node only once', async () => {
     const cluster = await start();
     const fault = await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never);
     const controller = new AbortController();
@@ -177,8 +177,8 @@ describe('faults on processes', () => {
   });
 });
 
-describe('runs side by side', () => {
-  test('do not disturb each other', async () => {
+describe('concurrent runs', () => {
+  test('do not interfere with each other', async () => {
     const first = await start();
     const second = await start({}, new ProcessEnvironment(), 'run-2');
     await first.faults.inject({ kind: 'partition', variant: 'isolate', grudge: { n1: ['n2', 'n3'] } }, never);
@@ -195,7 +195,7 @@ describe('runs side by side', () => {
 describe('a controller that ends', () => {
   const script = new URL('./testing/controller.ts', import.meta.url).pathname;
 
-  test.each(['exit', 'throw'])('by %s ends its nodes, although it did not close the cluster', async (how) => {
+  test.each(['exit', 'throw'])('by %s stops its nodes, even though it did not close the cluster', async (how) => {
     const { controller, pids } = await startController(how);
     controller.stdin.end();
     await eventually(() => controller.exitCode !== null);

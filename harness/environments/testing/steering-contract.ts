@@ -164,7 +164,7 @@ export function steeringContract(environment: Environment): void {
       ]);
     });
 
-    test('delivers old messages to a node that was killed and started again', async () => {
+    test('delivers old messages to a node that was killed and restarted', async () => {
       await steering.beginRound('n1', 'classic');
       await eventually(() => steering.held.length === 2);
       const kill = await cluster.faults.inject({ kind: 'kill', nodes: ['n2'] }, never);
@@ -186,7 +186,7 @@ export function steeringContract(environment: Environment): void {
       expect(asked.toSorted()).toEqual(['n2', 'n3']);
     });
 
-    test('leaves a single node to its timeouts, and still holds its messages', async () => {
+    test('lets a single node act on its timeouts, and still holds its messages', async () => {
       await steering.leaveToTimeouts('n2');
       await eventually(() => steering.held.some(({ message }) => message.kind === 'phase1a'));
       expect(new Set(steering.held.map(({ from }) => from))).toEqual(new Set(['n2']));
@@ -197,7 +197,7 @@ export function steeringContract(environment: Environment): void {
       await expect(steering.beginRound('n2', 'classic')).rejects.toThrow(/n2 .*classic round/);
     });
 
-    test('lets all messages pass, with those that were held, and still begins rounds only on request', async () => {
+    test('passes all messages, including held ones, and still begins rounds only on request', async () => {
       await steering.beginRound('n1', 'fast');
       await eventually(() => steering.held.length === 2);
       steering.passAll();
@@ -211,7 +211,7 @@ export function steeringContract(environment: Environment): void {
       expect(await Promise.all(['n2', 'n3'].map(leads))).toEqual([false, false]);
     });
 
-    test('elects a leader and answers by itself after the steering has ended, without the held messages', async () => {
+    test('elects a leader and serves requests after steering ends, and drops the held messages', async () => {
       await steering.beginRound('n1', 'classic');
       await eventually(() => steering.held.length === 2);
       await steering.letGo();
@@ -249,7 +249,7 @@ export function steeringContract(environment: Environment): void {
       expect((cluster.clock.nowNs() - begunNs) / 1e6).toBeLessThan(oneByOneMs);
     });
 
-    test('do not change partitions', async () => {
+    test('do not affect partitions', async () => {
       const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1', 'clients'] };
       const fault = await cluster.faults.inject({ kind: 'partition', variant: 'trial', grudge }, never);
       expect(await fault.probe(never)).toMatchObject({ effective: true, healed: false });

@@ -14,17 +14,17 @@ function failedWrite(error: string): readonly Op[] {
   ];
 }
 
-test('a write that timed out and is recorded as fail accuses the clients, not the nodes', () => {
+test('a timed-out write recorded as fail is blamed on the clients, not the nodes', () => {
   const [sentence = ''] = checkFailures([...failedWrite('timed out'), ...read], 'my-kv');
   expect(sentence).toContain('1 operation is recorded as never sent, but a client read what was written: operation 1');
   expect(sentence).toContain('The clients of my-kv may report "fail" only if');
   expect(checkFailures([...failedWrite('timed out'), ...read], null)[0]).not.toContain('may report');
 });
 
-test('a write that the system refused and still executed is left to the checker', () => {
+test('a write that the system rejected but still executed is left to the checker', () => {
   expect(checkFailures([...failedWrite('conflict'), ...read], 'my-kv')).toEqual([]);
 });
 
-test('nobody read the value', () => {
+test('a failed write whose value is never read is not reported', () => {
   expect(checkFailures(failedWrite('timed out'), 'my-kv')).toEqual([]);
 });

@@ -22,7 +22,7 @@ function reads(nodeOf: (place: number, key: number) => string): readonly Op[] {
   });
 }
 
-test('clients have to use all nodes, and keys more than one', () => {
+test('clients must use all nodes, and keys must be accessed through more than one', () => {
   expect(
     checkHomes(
       reads((place) => `n${(Math.floor(place / 6) % 3) + 1}`),

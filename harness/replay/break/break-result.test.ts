@@ -20,7 +20,7 @@ const unsafe: BreakRun = {
 };
 const control: BreakRun = { ...unsafe, role: 'control', verdict: 'valid', convictedBy: [] };
 
-test('a conviction as foretold beside a valid control is shown', () => {
+test('a break is shown by the predicted violation together with a valid control', () => {
   expect(breakResult(target('choose'), [unsafe, control]).isShown).toBe(true);
   expect(breakResult(target('stop'), [{ ...unsafe, convictedBy: ['alarm'] }, control]).isShown).toBe(true);
 });
@@ -34,11 +34,11 @@ test.each<readonly [string, readonly BreakRun[], RegExp]>([
   ['beside a control that proves nothing', [unsafe, { ...control, verdict: 'unknown' }], /control .* is unknown/],
   ['without a control', [unsafe], /interrupted/],
   ['not at all', [], /interrupted/],
-])('a conviction %s is not', (_, runs, why) => {
+])('a break is not shown by a violation %s', (_, runs, why) => {
   expect(breakResult(target('choose'), runs)).toMatchObject({ isShown: false, why: expect.stringMatching(why) });
 });
 
-test('two chosen values are no alarm', () => {
+test('two chosen values do not count as an alarm', () => {
   const runs = [{ ...unsafe, convictedBy: ['linearizability', 'agreement'] }, control];
   expect(breakResult(target('stop'), runs)).toMatchObject({ isShown: false, why: expect.stringMatching(/alarm/) });
 });

@@ -46,7 +46,7 @@ test.each<readonly [string, readonly QuorumSystem[]]>([
   ['sizes of three nodes', small],
   ['listed sets', [explicit]],
   ['weights', [weighted]],
-])('%s that do not meet are broken on a steered cluster, and the nearest safe ones are not', async (_, systems) => {
+])('non-intersecting %s are broken on a steered cluster, and the nearest safe ones are not', async (_, systems) => {
   for (const system of systems) {
     for (const onBrokenPick of ['choose', 'stop'] as const) {
       const counterexample = counterexampleOf(system, onBrokenPick);

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('evidence is the votes in journals, and the picks between two values in traces', () => {
+test('evidence consists of the votes in journals and the picks between two values in traces', () => {
   const trace = join(directory, 'n1.jsonl');
   const pick = { kind: 'pick', case: 'broken', instance: 1, reports: [{ from: 'n1' }, { from: 'n3' }] };
   const lines = [{ ...pick, case: 'K2b', value: 'not "broken"' }, pick].map((line) => JSON.stringify(line));

@@ -30,7 +30,7 @@ describe('a scenario file', () => {
   const system = { kind: 'cardinality', nodes: 5, phase1: 4, classic: 4, fast: 3 } as const;
   const made = (['choose', 'stop'] as const).flatMap((kind) => counterexampleOf(system, kind) ?? []);
 
-  test('that was written for a counterexample is read back with the same fingerprint', () => {
+  test('written for a counterexample is read back with the same fingerprint', () => {
     expect(made).toHaveLength(2);
     for (const counterexample of made) {
       const scenario = counterexampleScenario(counterexample);
@@ -43,14 +43,14 @@ describe('a scenario file', () => {
     }
   });
 
-  test('in which nothing goes wrong has no fingerprint', () => {
+  test('without a violation has no fingerprint', () => {
     const [counterexample] = made;
     if (counterexample === undefined) throw new Error('there is one');
     const scenario = { ...counterexampleScenario(counterexample), operations: [] };
     expect(readBreakFile(fileWith(scenarioText(scenario))).fingerprint).toBeNull();
   });
 
-  test('whose nodes run a broken protocol is refused, since it proves nothing about quorums', () => {
+  test('whose nodes run a broken protocol is rejected, since it proves nothing about quorums', () => {
     const [counterexample] = made;
     if (counterexample === undefined) throw new Error('there is one');
     const text = scenarioText({ ...counterexampleScenario(counterexample), mutant: 'amnesia' });
@@ -87,11 +87,11 @@ test.each([
     /step 1 has an unknown key "rnd"/,
   ],
   ['names other nodes', text.replace('"n1",', '"n9",'), /"nodes" has to name the nodes of the system: n1, n2, n3, n4/],
-])('a file that %s is refused in one line', (_, content, message) => {
+])('a file that %s is rejected with a one-line error', (_, content, message) => {
   expect(() => readBreakFile(fileWith(content))).toThrow(message);
   expect(() => readBreakFile(fileWith(content))).toThrow(/^[^\n]*$/);
 });
 
-test('a file that is not there is refused in one line', () => {
+test('a missing file is rejected with a one-line error', () => {
   expect(() => readBreakFile(join(directory, 'none.json'))).toThrow(/it cannot be read/);
 });

@@ -68,7 +68,7 @@ const printed = [
   },
 ] as const;
 
-test.each(printed)('N/L/R/F = $sizes, coordinators that $onBrokenPick: the steps are those of version 0.1.0', (one) => {
+test.each(printed)('N/L/R/F = $sizes, coordinators that $onBrokenPick: the steps match version 0.1.0', (one) => {
   const [nodes, phase1, classic, fast] = one.sizes;
   const found = counterexampleOf({ kind: 'cardinality', nodes, phase1, classic, fast }, one.onBrokenPick);
   const steps = found === null ? [] : scheduleSteps(found);

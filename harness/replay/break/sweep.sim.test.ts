@@ -15,7 +15,7 @@ test.each(['choose', 'stop'] as const)(
   },
 );
 
-test('a sweep that is interrupted says so', async () => {
+test('an interrupted sweep is reported as interrupted', async () => {
   const sweep = await sweepUnsafeSettings({ nodes: 5, onBrokenPick: 'stop', clock, signal: AbortSignal.abort() });
   expect(sweep.failures).toEqual(['interrupted before the end']);
 });

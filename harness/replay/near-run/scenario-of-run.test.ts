@@ -39,13 +39,13 @@ function scenarioWith(lines: readonly Omit<Op, 'index'>[], sentAgain: readonly R
 }
 
 describe('the scenario of a run', () => {
-  test('keeps the variants of the protocol, also when it is played to real nodes again', () => {
+  test('keeps the protocol variants, even when it is played on real nodes again', () => {
     const variants = { votes: 'everybody', recovery: 'uncoordinated', firstLeader: 'first-node' } as const;
     const scenario = scenarioOfRun({ ...plan, variants }, [], []);
     expect(playPlan(scenario, { name: 'played', environment: 'process' }).variants).toEqual(variants);
   });
 
-  test('holds what clients asked for, as long after each other as they did, at their nodes', () => {
+  test('contains the client operations, with their original spacing and nodes', () => {
     const { operations, mutant, system } = scenarioWith(invoked);
     expect({ mutant, system }).toEqual({ mutant: 'no-k2a', system: plan.quorums });
     expect(operations).toEqual([
@@ -55,7 +55,7 @@ describe('the scenario of a run', () => {
     ]);
   });
 
-  test('asks again where a second node was given the command', () => {
+  test('retries an operation if a second node received the command', () => {
     const again = { client: 4, operation: '["cas","r1",[3,4]]', afterMs: 20, node: 'n3' };
     const { operations } = scenarioWith(invoked, [again, { ...again, client: 5 }]);
     expect(operations.map(({ retry }) => retry)).toEqual([undefined, undefined, { afterMs: 20, node: 'n3' }]);
@@ -98,7 +98,7 @@ describe('the scenario of a run', () => {
       ],
     ],
   ];
-  test.each(cases)('holds each %s of the nemesis, from its proof to its healing', (_, fault, faults) => {
+  test.each(cases)('contains each %s of the nemesis, from confirmation to healing', (_, fault, faults) => {
     const scenario = scenarioWith([...invoked, ...windowOf(fault)]);
     expect(scenario.faults).toEqual(faults);
     expect(scenario.healAtMs).toBeGreaterThan(1700);

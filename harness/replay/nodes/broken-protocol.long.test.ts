@@ -19,7 +19,7 @@ afterEach(() => {
   rmSync(store, { recursive: true, force: true });
 });
 
-test('a run of a broken protocol is replayed with that, and its failure becomes a few events of the simulator', async () => {
+test('a run of a broken protocol replays with that protocol, and shrinks to a few simulator events', async () => {
   const files = await torturedRun(store, '--seed', '8', '--nemesis', 'kill', '--mutant', 'amnesia', '--rate', '50');
   const replay = replayRun(files, readPaxosPlan(files));
   expect(replay.isSame, replayText(replay)).toBe(true);

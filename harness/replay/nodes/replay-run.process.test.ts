@@ -40,7 +40,7 @@ describe('a run with kills and pauses on processes', () => {
     files = await torturedRun(store, '--seed', '7', '--nemesis', 'kill,pause');
   });
 
-  test('is replayed bit for bit, every life of every node', () => {
+  test('is replayed bit for bit, across all restarts of every node', () => {
     const replay = replayRun(files, readPaxosPlan(files));
     expect(replay.isSame, replayText(replay)).toBe(true);
     const lives = replay.nodes.flatMap((node) => node.lives);
@@ -52,7 +52,7 @@ describe('a run with kills and pauses on processes', () => {
     expect(compared).toBeGreaterThan(500);
   });
 
-  test('has the messages of an instance, each after what it rests on', async () => {
+  test('lists the messages of an instance in causal order', async () => {
     const plan = readPaxosPlan(files);
     const { ops } = await readHistory(files.history);
     const nodes = nodeFiles(files, plan.nodes, readObservations(files));
@@ -85,13 +85,13 @@ describe('a run with kills and pauses on processes', () => {
     expect([refused.status, refused.stderr]).toEqual([254, expect.stringContaining('--around 3')]);
   });
 
-  test('differs under rules that the nodes did not have', () => {
+  test('differs when replayed with different protocol rules', () => {
     const replay = replayRun(files, readPaxosPlan(files), mutants.get('amnesia')?.rules);
     expect(replay.isSame).toBe(false);
     expect(replayText(replay)).toContain('DIFFERS at step 0, in its journal');
   });
 
-  test('differs when the commands that a node was given have one character more', () => {
+  test('differs if a character is added to the commands that a node received', () => {
     const directory = join(files.nodes, 'n1', 'data', 'inputs');
     const [last = ''] = readdirSync(directory).toSorted((one, other) => Number(other) - Number(one));
     const file = join(directory, last);

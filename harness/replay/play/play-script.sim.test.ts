@@ -11,7 +11,7 @@ const directed = (name: string): SimScenario => {
 };
 
 describe('the script of a scenario', () => {
-  test('has what happens until all is healed, in its order, and nothing that is lost', () => {
+  test('lists the events up to the final heal in order, and omits lost messages', () => {
     const { steps, objection } = playScript(directed('any-from-too-low'));
     expect(objection).toBeNull();
     const kinds = steps.map((step) => (step.kind === 'deliver' ? step.message.kind : step.kind));
@@ -30,7 +30,7 @@ describe('the script of a scenario', () => {
     ]);
   });
 
-  test('holds back what is sent and does not arrive, and waits for the answers of clients', () => {
+  test('withholds messages that never arrive, and waits for client responses', () => {
     const { steps } = playScript(directed('any-from-too-low'));
     const withheld = steps.filter((step) => step.kind === 'withhold' && step.message.kind === 'phase2a');
     expect(withheld).toMatchObject([
@@ -40,7 +40,7 @@ describe('the script of a scenario', () => {
     expect(steps.filter(({ kind }) => kind === 'answered')).toMatchObject([{ node: 'n1' }, { node: 'n3' }]);
   });
 
-  test('says of a message that comes twice which of the two is the last', () => {
+  test('marks the last delivery of a duplicated message', () => {
     const { steps } = playScript(directed('duplicate-vote'));
     const votes = steps.filter(
       (step) => step.kind === 'deliver' && step.message.kind === 'phase2b' && step.to === 'n1',
@@ -51,7 +51,7 @@ describe('the script of a scenario', () => {
     ]);
   });
 
-  test('lets go of a node when the scenario does, and does not wait for what that sends by its own clock', () => {
+  test('releases a node when the scenario does, and does not wait for its timer-driven messages', () => {
     const { steps } = playScript(directed('recovery-too-small'));
     const place = steps.findIndex(({ kind }) => kind === 'let-go');
     expect(steps[place]).toEqual({ atMs: 50, kind: 'let-go', node: 'n1' });
@@ -59,7 +59,7 @@ describe('the script of a scenario', () => {
     expect(later.map(({ from }) => from)).not.toContain('n1');
   });
 
-  test('turns clocks, and where leases are held takes its time', () => {
+  test('skews clocks, and is paced when leases are used', () => {
     expect(playScript(directed('apply-reads-clock'))).toMatchObject({ clock: 'wall', isPaced: false });
     const { clock, isPaced, steps } = playScript(directed('lease-without-margin'));
     expect({ clock, isPaced }).toEqual({ clock: 'rate', isPaced: true });
@@ -97,7 +97,7 @@ describe('the script of a scenario', () => {
     ['leases are to outlast a start', directed('lease-forgotten'), 'restarts nodes during a lease'],
     ['a crash tears what is written', directed('unsynced-vote'), 'a crash in it loses a write in progress'],
     ['a crash loses what was never synced', directed('never-synced'), 'a crash in it loses a write in progress'],
-  ] as const)('is refused in one line where %s', (_what, scenario, objection) => {
+  ] as const)('is rejected with a one-line error if %s', (_what, scenario, objection) => {
     expect(playScript(scenario as SimScenario)).toMatchObject({
       steps: [],
       objection: expect.stringContaining(objection),

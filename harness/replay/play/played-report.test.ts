@@ -30,7 +30,7 @@ const inexpressible: PlayedMutant = {
   control: null,
 };
 
-test('all is well when each mutant is convicted in one of its tries, and the correct node in none', () => {
+test('the report is valid if each mutant is caught in some try and the correct node never fails', () => {
   const report = playedReport([played('amnesia', [innocent, convicted]), played('no-k2a', [convicted])], run);
   expect(report).toMatchObject({ verdict: 'valid', survived: [], accused: [] });
   const text = playedText(report);
@@ -38,25 +38,25 @@ test('all is well when each mutant is convicted in one of its tries, and the cor
   expect(text).toMatch(/amnesia +N=3 .*linearizability, agreement +2 +24 of 25 +valid\n/);
 });
 
-test('a mutant that no try convicts has survived, and is named', () => {
+test('a mutant that is never caught is listed as a survivor', () => {
   const report = playedReport([played('amnesia', [innocent, innocent])], run);
   expect(report).toMatchObject({ verdict: 'invalid', survived: ['amnesia'] });
   expect(playedText(report)).toContain('survived: amnesia');
 });
 
-test('the correct node that is convicted under a schedule is accused', () => {
+test('a schedule under which the correct node fails is reported', () => {
   const report = playedReport([played('amnesia', [convicted], convicted)], run);
   expect(report).toMatchObject({ verdict: 'invalid', accused: ['amnesia'] });
   expect(playedText(report)).toContain('The correct node was found invalid under the schedules of amnesia.');
 });
 
-test('a control of which nothing can be said is no conviction, and does not count as valid', () => {
+test('a control with an unknown verdict counts as neither invalid nor valid', () => {
   const report = playedReport([played('amnesia', [convicted], { ...innocent, verdict: 'unknown' })], run);
   expect(report.verdict).toBe('valid');
   expect(playedText(report)).toContain('no invalid runs under the same schedules: 0 of 1 runs were valid.');
 });
 
-test('a schedule that cannot be played is told with the reason, and proves nothing', () => {
+test('an unplayable schedule is reported with the reason, and is inconclusive', () => {
   const report = playedReport([inexpressible], run);
   expect(report.verdict).toBe('unknown');
   expect(playedText(report)).toContain('Not expressible: bug 3, torn-vote: it needs a disk.');

@@ -41,7 +41,7 @@ function firstDrawn(name: string, isSeen: boolean): SimScenario {
   throw new Error('there is one sooner');
 }
 
-test('what is shrunk for real nodes ends with what they show, though an oracle objects to something before', async () => {
+test('shrinking for real nodes targets the violation they can show, even if an oracle reports an earlier one', async () => {
   const small = await shrunk(firstDrawn('recovery-in-same-round', true));
   if (small === null) throw new Error('it fails');
   const { scenario, violation, outcome } = small;
@@ -55,7 +55,7 @@ test('what is shrunk for real nodes ends with what they show, though an oracle o
   expect(steps.some(({ kind }) => kind === 'let-go')).toBe(false);
 });
 
-test('where real nodes show nothing, what the simulator objects to is shrunk', async () => {
+test('if real nodes cannot show a violation, the one from the simulator is shrunk', async () => {
   const small = await shrunk(firstDrawn('recovery-too-small', false));
   if (small === null) throw new Error('it fails');
   expect(small.violation.judge).toBe('picking');
@@ -63,7 +63,7 @@ test('where real nodes show nothing, what the simulator objects to is shrunk', a
   expect(isPlayable(small.scenario, small.violation)).toBe(true);
 });
 
-test('of what does not fail nothing is made', async () => {
+test('shrinking a passing scenario returns null', async () => {
   expect(await shrunk({ ...drawn('recovery-too-small', 1), mutant: null })).toBeNull();
 });
 
@@ -90,7 +90,7 @@ function convicting(name: string): SimScenario {
   throw new Error(`${name} is not convicted`);
 }
 
-test('shrinking that keeps a scenario playable keeps all that leads to the violation before healing, where rounds begin by request', async () => {
+test('shrinking to a playable scenario keeps every step toward the violation before healing, if rounds begin on request', async () => {
   const scenario = convicting('highest-round-without-o4');
   const playable = await shrinkPlain(scenario, { keeps: isPlayable });
   if (playable?.outcome.violation === null || playable === null) throw new Error('it fails');

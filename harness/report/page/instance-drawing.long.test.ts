@@ -10,7 +10,7 @@ function diagramIn(page: string): readonly string[] {
   return [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = '']) => text);
 }
 
-test('the page of a run that votes twice shows the messages up to the second vote', async () => {
+test('the page of a run with a double vote shows the messages up to the second vote', async () => {
   const options = { mutant: 'double-vote', timeLimit: '10', nemesis: 'pause@leader' };
   const { judgement, files } = await simulatedRun('register', options);
   expect(judgement.verdict).toBe('invalid');

@@ -46,7 +46,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
   const countText = (): Promise<string> => page.locator('#count').innerText();
   const inView = async (): Promise<number> => Number.parseInt(await countText(), 10);
 
-  test('of a valid run shows all operations, and those that are chosen', async () => {
+  test('of a valid run shows all operations, and can filter them', async () => {
     expect(await openRun('register', { timeLimit: '30' })).toBe('valid');
     expect(await page.locator('h1').innerText()).toMatch(/^VALID all guarantees held/);
     const all = await inView();
@@ -78,7 +78,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
     await expect.poll(inView).toBe(all);
   });
 
-  test('of an invalid run begins with the operations at fault', async () => {
+  test('of an invalid run begins with the offending operations', async () => {
     const verdict = await openRun('register', { reads: 'local', nemesis: 'partition', timeLimit: '20' });
     expect(verdict).toBe('invalid');
     expect(await page.locator('svg.timeline, svg .timeline').count()).toBeGreaterThan(0);
@@ -91,7 +91,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
     expect(await page.locator('h2', { hasText: 'What is impossible' }).count()).toBe(1);
   });
 
-  test('of an alarm, or of a run that proves nothing, says so first', async () => {
+  test('of a run with an alarm or an unknown verdict shows the verdict first', async () => {
     await openRun('register', { mutant: 'amnesia', nemesis: 'kill@majority', timeLimit: '20' });
     expect(await page.locator('h1').innerText()).toMatch(/^INVALID/);
     await openRun('register', { rate: '0', timeLimit: '10', nemesis: 'kill' });
@@ -101,7 +101,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
   test.each([
     ['no-k2a', 'light'],
     ['recovery-too-small', 'dark'],
-  ] as const)('of the broken protocol %s draws the messages, %s and narrow', async (mutant, colorScheme) => {
+  ] as const)('of the broken protocol %s draws the messages in narrow %s mode', async (mutant, colorScheme) => {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width: 400, height: 800 });
     expect(await openRun('register', { mutant, nemesis: 'pause@leader', timeLimit: '10' })).toBe('invalid');
@@ -125,7 +125,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
     expect(width).toBeLessThanOrEqual(400);
   });
 
-  test('treats what people typed as text, however much of it there is', async () => {
+  test('escapes user input, however long it is', async () => {
     const { judgement, files } = await simulatedRun('register', { timeLimit: '10', nemesis: 'none' });
     const evil = '</script><img src=x onerror=alert(1)><script>alert(2)</script>\u202e';
     const ops = [evil, 'x'.repeat(1_000_000)].flatMap((value, place): Op[] => [

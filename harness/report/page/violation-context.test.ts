@@ -4,7 +4,7 @@ import { violationContext } from './violation-context.ts';
 
 const windows = [goodWindow({ number: 1, text: 'kill n2', startMs: 1000, endMs: 2000 })];
 
-test('an alarm is put after the last fault, and clients are said to be unharmed', () => {
+test('an alarm is placed after the last fault, with a note that no operation shows a violation', () => {
   const facts = factsOfAGoodRun({ windows, alarms: [{ node: 'n2', message: 'forgot a vote (at 2.50 s)' }] });
   expect(violationContext(facts, { startMs: [], isBlamed: [] })).toEqual([
     expect.stringContaining('no operation shows a violation'),
@@ -12,7 +12,7 @@ test('an alarm is put after the last fault, and clients are said to be unharmed'
   ]);
 });
 
-test('operations at fault are put into the windows in which they began', () => {
+test('offending operations are placed in the fault windows in which they began', () => {
   const sentences = violationContext(factsOfAGoodRun({ windows }), { startMs: [10, 900, 1500], isBlamed: [0, 1, 1] });
   expect(sentences.at(-1)).toMatch('between 0.90 s and 1.50 s, during window 1');
 });

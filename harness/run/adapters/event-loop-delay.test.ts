@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { EventLoopDelay } from './event-loop-delay.ts';
 
-test('a process that computes for long stretches is seen to be late', async () => {
+test('long blocking computations show up as event loop delay', async () => {
   using loopDelay = new EventLoopDelay();
   for (let turn = 0; turn < 5; turn++) {
     await delay(15);

@@ -11,7 +11,7 @@ const facts: AnswerTimeFacts = {
   tasksPerProcessor: 0.5,
 };
 
-test('the median of the runs is compared, and their range is told', () => {
+test('compares the median of the runs and reports their range', () => {
   expect(answerTime(facts)).toMatchObject({
     medianMs: 82,
     leastMs: 70,

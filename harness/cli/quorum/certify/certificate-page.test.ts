@@ -51,7 +51,7 @@ function answerTimeRows(measured: Certificate['measured']): readonly (readonly s
   return rows.map((row) => Array.from(row.matchAll(/<td>(.*?)<\/td>/g), ([, cell = '']) => cell));
 }
 
-test('the page shows predicted and measured answer times side by side, and why they differ', () => {
+test('the page shows predicted and measured latencies side by side, and why they differ', () => {
   const slow = { ...facts, mediansMs: [61] };
   expect(answerTimeRows([answerTime(facts), answerTime(slow)])).toEqual([
     [facts.setting, 'fast path', '40.0 ms', '42.0 ms', '41.0 to 44.0 ms', '1.05: agrees', ''],
@@ -59,7 +59,7 @@ test('the page shows predicted and measured answer times side by side, and why t
   ]);
 });
 
-test('without delays there is nothing to compare, and no column for it', () => {
+test('without delays the comparison columns are omitted', () => {
   const [cells] = answerTimeRows([answerTime({ ...facts, predictedMs: null })]);
   expect(cells).toEqual([facts.setting, 'fast path', '42.0 ms', '41.0 to 44.0 ms']);
 });
@@ -67,7 +67,7 @@ test('without delays there is nothing to compare, and no column for it', () => {
 test.each([
   [[250, 260, 240], '200 writes per second, and 250 today. The new quorums were slower in every run.'],
   [[250, 260, 205], 'this may be noise'],
-])('the throughput is compared with that of today, %j', (rates, sentence) => {
+])('throughput is compared with that of the current setting, %j', (rates, sentence) => {
   const measured = [answerTime(facts), answerTime({ ...facts, setting: certificate.today, path: 'classic', rates })];
   expect(certificatePage({ ...certificate, measured }, { verdict: 'valid', words: '', reason: '' })).toContain(
     sentence,

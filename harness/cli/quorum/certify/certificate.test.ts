@@ -12,7 +12,7 @@ const good = {
   isBuiltIn: true,
 } as const;
 
-test('there is no objection if the tests found nothing and noticed everything that was broken on purpose', () => {
+test('there is no objection if the tests found no violation and caught every broken control', () => {
   expect(answerOf(good, null)).toMatchObject({ verdict: 'valid', words: 'NO OBJECTION FOUND' });
 });
 
@@ -25,7 +25,7 @@ test.each([
     null,
     'real nodes: a lost write',
   ],
-] as const)('%o speaks against the change', (changes, lost, reason) => {
+] as const)('%o rules out the change', (changes, lost, reason) => {
   expect(answerOf({ ...good, ...changes }, lost)).toEqual({ verdict: 'invalid', words: 'DO NOT', reason });
 });
 
@@ -49,14 +49,14 @@ test.each([
   expect(answerOf({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
 });
 
-test('nodes of others cannot be broken on purpose', () => {
+test('third-party systems need no deliberately broken controls', () => {
   expect(answerOf({ ...good, controls: [], isBuiltIn: false }, null)).toMatchObject({
     verdict: 'valid',
     reason: expect.stringContaining('is unknown'),
   });
 });
 
-test('a test that proved nothing once does not matter if it proved something another time', () => {
+test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {
   const trials = [{ ...trial, verdict: 'unknown' } as const, trial];
   expect(answerOf({ ...good, trials }, null).verdict).toBe('valid');
 });

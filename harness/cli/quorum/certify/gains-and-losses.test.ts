@@ -18,14 +18,14 @@ function sentences(candidate: QuorumSystem, ms: number | null = null): readonly 
   return gainsAndLosses(a.price, b.price);
 }
 
-test('fast rounds are faster between equal nodes, and survive fewer crashes', () => {
+test('fast rounds are faster with uniform delays, but survive fewer crashes', () => {
   expect(sentences({ ...today, fast: 6 }, 10)).toEqual([
     "Faster: with your delays, a write takes 20 ms on the fast path, and 40 ms on today's classic path.",
     "The fast path survives 1 crash, today's classic path 3 crashes.",
   ]);
 });
 
-test('without delays only the messages are counted, and a weaker change of leader is named', () => {
+test('without delays only message delays are counted, and a less tolerant leader change is reported', () => {
   expect(sentences({ ...today, phase1: 5, classic: 3, fast: 5 })).toEqual([
     "Probably faster: a write waits for 2 message delays on the fast path, and for 4 on today's classic path. Use --latency to get times.",
     "The fast path survives 2 crashes, today's classic path 3 crashes.",

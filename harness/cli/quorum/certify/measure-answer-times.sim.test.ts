@@ -34,7 +34,7 @@ async function measured(delayMs: number, clusters = 100): Promise<readonly [read
   return [times, said];
 }
 
-test('both settings are measured by turns, and agree with the prediction if the delays are long', async () => {
+test('both settings are measured alternately, and match the prediction if delays are long', async () => {
   const [times, said] = await measured(30);
   expect(times.map(({ path, setting, runs, agrees }) => [path, setting, runs, agrees])).toEqual([
     ['classic', 'N=3 L=2 R=2 F=3', 3, true],
@@ -50,13 +50,13 @@ test('both settings are measured by turns, and agree with the prediction if the 
   expect(times[1]?.writesPerSecond.median).toBeGreaterThan(150);
 });
 
-test('short delays do not agree, and the time without delays tells why', async () => {
+test('with short delays the prediction is off, and the latency without delays explains why', async () => {
   const [times] = await measured(2);
   const reason = expect.stringMatching(/^Without delays, an answer took \d\.\d ms here\. .+, which agrees\.$/);
   expect(times).toMatchObject([{ reason }, { reason }, { reason }]);
 });
 
-test('what has no time is left out', async () => {
+test('measurements that exceed the time budget are skipped', async () => {
   const [times] = await measured(30, 2);
   expect(times.map(({ path, runs }) => [path, runs])).toEqual([
     ['classic', 1],

@@ -13,7 +13,7 @@ async function workloads(leftMs: number, besideMs: number): Promise<readonly [re
   return [await runsWithin({ leftMs: () => left, aroundMs: 25_000, run }), left];
 }
 
-test('runs fill the time that is left, if each takes as long as expected', async () => {
+test('runs fill the remaining time if each takes as long as expected', async () => {
   expect(await workloads(300_000, 25_000)).toEqual([[60, 60, 60, 20], 0]);
   expect(await workloads(130_000, 25_000)).toEqual([[60, 20], 0]);
   expect(await workloads(34_999, 25_000)).toEqual([[], 34_999]);
@@ -23,7 +23,7 @@ test('a run that took longer shortens the next ones', async () => {
   expect(await workloads(200_000, 50_000)).toEqual([[60, 40], 0]);
 });
 
-test('there are no more runs than asked for', async () => {
+test('the number of runs does not exceed the maximum', async () => {
   const run = (forSeconds: number): Promise<number> => Promise.resolve(forSeconds);
   expect(await runsWithin({ leftMs: () => 1_000_000, aroundMs: 0, runsMax: 1, run })).toEqual([60]);
 });

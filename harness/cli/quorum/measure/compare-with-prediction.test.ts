@@ -35,7 +35,7 @@ test.each([
   expect(compareWithPrediction(seen).outcome).toBe(outcome);
 });
 
-test('the table has prediction and measurement for each number of killed nodes', () => {
+test('the table shows the prediction and the measurement for each number of killed nodes', () => {
   const { rows } = compareWithPrediction([measured(true, true), unseen]);
   expect(comparisonTable(rows).map((line) => line.split(/ {2,}/))).toEqual([
     ['path', 'survives', 'killed', 'predicted', 'measured', 'agrees'],

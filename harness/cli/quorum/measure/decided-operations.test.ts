@@ -26,11 +26,11 @@ test('operations invoked before the kill do not count, even if they are decided 
   expect(decidedOperations(traces.slice(1), 1, 'beyond')).toBe(0);
 });
 
-test('windows are distinguished although the name of one begins with that of the other', () => {
+test('windows are distinguished even if one name is a prefix of the other', () => {
   expect(decidedOperations([trace('n1', [decided('beyond all', 1, 1)])], 1, 'beyond')).toBe(0);
 });
 
-test('each path counts the rounds that belong to it', () => {
+test('each path counts only its own rounds', () => {
   const traces = [trace('n1', [decided('w', 1, 0), decided('w', 2, 1), decided('w', 3, 1), decided('w', 4, 2)])];
   const counts = ([0, 1, 2] as const).map((step) => decidedOperations(traces, step, 'w'));
   expect(counts).toEqual([1, 2, 1]);

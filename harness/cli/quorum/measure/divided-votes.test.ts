@@ -4,7 +4,7 @@ import { dividedVotes } from './divided-votes.ts';
 
 const ten: QuorumSystem = { kind: 'cardinality', nodes: 10, phase1: 10, classic: 1, fast: 6 };
 
-test('each half of the live nodes hears one home, and no home leads', () => {
+test('each half of the live nodes receives from one home node, and neither home is the leader', () => {
   // Two of ten nodes are down. Four live nodes and these two form a fast quorum.
   expect(dividedVotes(ten, 0b11_1111_1100, 'n3')).toEqual({
     homes: ['n4', 'n7'],
@@ -38,7 +38,7 @@ test.each([
     classic: { zones: 2, members: 1 },
     fast: { zones: 3, members: 'majority' },
   },
-])('the votes can be divided as soon as one node more is down than recovery survives: %j', (json) => {
+])('votes can be split as soon as one more node is down than recovery tolerates: %j', (json) => {
   const system = parseQuorumSystem(json);
   const blockedBy = crashTolerance(system).collisionRecovery?.blockedBy ?? 0;
   const names = nodeNames(system);

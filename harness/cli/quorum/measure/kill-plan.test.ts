@@ -63,13 +63,13 @@ test('the leader is not killed on paths that need it', () => {
   }
 });
 
-test('if all nodes are killed, the leader is the last one', () => {
+test('if all nodes are killed, the leader is killed last', () => {
   const { leader, killed, oneMore } = planFor(cardinality(5, 5, 1, 3), 'classic');
   expect(killed).toEqual(['n1', 'n2', 'n3', 'n4']);
   expect([leader, oneMore]).toEqual(['n5', 'n5']);
 });
 
-test('a change of leaders begins with the kill of the leader', () => {
+test('a leader change starts by killing the leader', () => {
   expect(planFor(cardinality(5, 3, 3, 4), 'leaderChange')).toMatchObject({ leader: 'n1', killed: ['n1', 'n2'] });
   expect(planFor(cardinality(5, 5, 1, 3), 'leaderChange')).toMatchObject({ leader: 'n1', killed: [], oneMore: 'n1' });
 });

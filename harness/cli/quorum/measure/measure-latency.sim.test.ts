@@ -36,7 +36,7 @@ test.each([
   ['fast', {}],
   ['classic', { leader: 'n6', clients: ['n1', 'n4'] }],
   ['fast', { clients: ['n4'] }],
-] as const)('answers on the %s path take as long as predicted from the delays: %j', async (path, others) => {
+] as const)('latency on the %s path matches the prediction from the delays: %j', async (path, others) => {
   const delays = threeZones(others);
   const predictedMs = priceOf(seven, { ...usualCircumstances, delays }).paths[path]?.latency?.medianMs ?? 0;
   const { medianMs, operations, onPath } = await measured(path, delays);
@@ -45,6 +45,6 @@ test.each([
   expect(medianMs).toBeLessThan(predictedMs * 1.1);
 });
 
-test('without delays an answer takes a few milliseconds', async () => {
+test('without delays the latency is a few milliseconds', async () => {
   expect((await measured('fast', null)).medianMs).toBeLessThan(5);
 });

@@ -57,11 +57,11 @@ test('a packet on a good link overtakes a delayed one', async () => {
   expect(await arrivals({ delayMs: 200 }, sent, 2)).toEqual([3, 1]);
 });
 
-test('a repeated packet arrives twice', async () => {
+test('a duplicated packet arrives twice', async () => {
   expect(await arrivals({ repeated: 1 }, [[1, packetTo(80)]], 2)).toEqual([80, 80]);
 });
 
-test('junk and packets of strangers are dropped', async () => {
+test('junk and packets from unknown senders are dropped', async () => {
   const junk = [1, Buffer.from('E')] as const;
   const sent = [4, 1].map((from) => [from, packetTo(from)] as const);
   expect(await arrivals({}, [junk, ...sent], 1)).toEqual([1]);

@@ -29,7 +29,7 @@ async function canWrite(cluster: Cluster): Promise<boolean> {
   return (await endpoint.attempt(write, 2000)).kind === 'ok';
 }
 
-test.skipIf(isDockerAbsent)('lost packets stop etcd, and the probe notices packets that bypass the relay', async () => {
+test.skipIf(isDockerAbsent)('packet loss stops etcd, and the probe detects packets that bypass the relay', async () => {
   await using cluster = await startEtcd();
   await expect.poll(() => canWrite(cluster), { timeout: 30_000 }).toBe(true);
   const active = await cluster.faults.inject(loss, never);
