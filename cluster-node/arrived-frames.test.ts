@@ -14,7 +14,7 @@ const bundle: PeerBundle = { from: 1, messages, frame: { bytes, start: 6, end: 6
 const delivered: readonly ReplicaEvent[] = messages.map((message) => ({ kind: 'message', from: 1, message }));
 const before: ReplicaEvent = { kind: 'timer', timer: 'tick' };
 
-test('a completely delivered frame is found at its first event, once', () => {
+test('a fully delivered frame is found once, at its first event', () => {
   const arrived = new ArrivedFrames();
   arrived.arrived(bundle);
   expect(arrived.takeAt([before, ...delivered, before], 0)).toBeNull();

@@ -75,7 +75,7 @@ test('a snapshot ends before the first instance whose value is not on disk', () 
   expect(compactRecords(records, 100, paxosRules)[0]).toMatchObject({ kind: 'snapshot', instance: 7, votes: 7 });
 });
 
-test('a node never says that it has not voted in an instance of its snapshot', () => {
+test('a node never reports "no vote" for an instance covered by its snapshot', () => {
   const question = { kind: 'phase1a-instance', round: roundOf(9, 2, 2), instance: 2 } as const;
   const isReport = (effect: Effect): boolean => effect.kind === 'send' && effect.message.kind === 'phase1b-instance';
   expect(answerTo(question, compactRecords(records, 7, paxosRules)).filter(isReport)).toEqual([]);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeFrame, FrameError, FrameReader } from './framing.ts';
 
 describe('a frame reader', () => {
-  test('returns every message, however the stream is divided', () => {
+  test('returns every message, however the stream is split', () => {
     fc.assert(
       fc.property(
         fc.array(fc.jsonValue(), { minLength: 1, maxLength: 5 }),
@@ -24,7 +24,7 @@ describe('a frame reader', () => {
     );
   });
 
-  test('returns a message with its last byte and not before', () => {
+  test('returns a message only when its last byte arrives', () => {
     const frame = encodeFrame({ text: 'ä' });
     const reader = new FrameReader(64);
     for (const byte of frame.subarray(0, -1)) expect(reader.push(Buffer.from([byte]))).toEqual([]);

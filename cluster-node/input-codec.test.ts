@@ -48,7 +48,7 @@ const first = frameWith(head, events, null);
 const second = frameWith(null, events, endLine);
 
 describe('recorded inputs', () => {
-  test('are decoded as they were, with a mark for messages of the node to itself', () => {
+  test('are decoded unchanged, with a mark on messages from the node to itself', () => {
     const batch = {
       ...times,
       events: events.with(2, { kind: 'start' }).map((event, at) => (at === 2 ? 'own message' : event)),
@@ -62,7 +62,7 @@ describe('recorded inputs', () => {
     });
   });
 
-  test('include the exception of the replica, and the mark of a full file', () => {
+  test('include an exception from the replica, and the mark for a full file', () => {
     const decoded = decodeInputs(frameWith(head, [{ kind: 'start' }], fullLine, { ...times, failure: 'Error: "no"' }));
     expect(decoded).toMatchObject({ end: 'full', batches: [{ failure: 'Error: "no"' }] });
   });

@@ -31,7 +31,7 @@ describe('a journal', () => {
     });
   });
 
-  test.each([1, 70_000, 2 ** 31, 2 ** 32 + 5, 2 ** 48 - 1])('has the header of the format in frame %i', (number) => {
+  test.each([1, 70_000, 2 ** 31, 2 ** 32 + 5, 2 ** 48 - 1])('has the format header in frame %i', (number) => {
     const frame = encodeJournalFrame(number, frames[0] ?? []);
     expect([
       frame.toString('latin1', 0, 4),
@@ -45,7 +45,7 @@ describe('a journal', () => {
     expect(decodeJournal(Buffer.alloc(0))).toEqual({ records: [], goodBytes: 0, tornBytes: 0, frames: 0 });
   });
 
-  test('torn at any byte of its last frame is good up to that frame', () => {
+  test('torn at any byte of its last frame is valid up to that frame', () => {
     const goodBytes = journal.length - last.length;
     for (let tornBytes = 0; tornBytes < last.length; tornBytes += 1) {
       expect(decodeJournal(journal.subarray(0, goodBytes + tornBytes))).toEqual({
@@ -57,7 +57,7 @@ describe('a journal', () => {
     }
   });
 
-  test('with any byte of its last frame changed is good up to that frame', () => {
+  test('with any byte of its last frame changed is valid up to that frame', () => {
     for (let at = journal.length - last.length; at < journal.length; at += 1) {
       expect(decodeJournal(withFlippedByte(at))).toMatchObject({ frames: 2, tornBytes: last.length });
     }
@@ -98,7 +98,7 @@ describe('a journal', () => {
   });
 });
 
-test('a journal of a later format is refused, and not cut off as a torn tail', () => {
+test('a journal in a newer format is refused, not truncated as a torn tail', () => {
   const journal = encodeJournalFrame(1, [{ kind: 'promise', round: roundOf(1, 0, 0) }]);
   journal.write('BPJ2', 'latin1');
   expect(() => decodeJournal(journal)).toThrow('it has format BPJ2, and this version reads BPJ1');

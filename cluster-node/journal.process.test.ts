@@ -47,7 +47,7 @@ test('a node that is killed under load and restarted has every vote that another
   expect(starts(cluster, 'n1')).toEqual([1, 2, 3]);
 });
 
-describe('the journal that a node finds', () => {
+describe('at startup, the journal', () => {
   const alone = ['--phase1', '1', '--classic', '1', '--fast', '1'];
 
   test('loses its torn tail, with a warning in the log', async () => {
@@ -69,7 +69,7 @@ describe('the journal that a node finds', () => {
     expect(mended.goodBytes).toBeGreaterThan(goodBytes);
   });
 
-  test('prevents the start when it is damaged, with one line that names the bytes', async () => {
+  test('stops the node if it is damaged, with one line that names the bytes', async () => {
     const cluster = await nodeStarter(['n1'], alone, directory);
     await liveOnce(cluster);
     const path = journalPath(cluster, 'n1');

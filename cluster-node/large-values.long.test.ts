@@ -10,7 +10,7 @@ import { TestClient } from './testing/test-client.ts';
 const patienceMs = 30_000;
 
 // Together the values are larger than a frame between nodes.
-test('a node that was down catches up with large values, and the others go on', async () => {
+test('a node that was down catches up on large values while the others keep running', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'large-values-'));
   try {
     const cluster = await nodeStarter(

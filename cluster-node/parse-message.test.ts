@@ -47,7 +47,7 @@ const messages: readonly Message[] = [
 ];
 
 describe('parsing a message', () => {
-  test.each(messages)('$kind is unchanged after a socket', (message) => {
+  test.each(messages)('$kind is unchanged after transfer over a socket', (message) => {
     expect(parseMessage(JSON.parse(JSON.stringify(message)))).toEqual(message);
   });
 
@@ -72,7 +72,7 @@ describe('parsing a message', () => {
     expect(parseMessage(message)).toBeNull();
   });
 
-  test('junk is null and never throws', () => {
+  test('junk returns null and never throws', () => {
     fc.assert(
       fc.property(fc.anything(), (junk) => {
         expect(parseMessage(junk)).toBeNull();
@@ -80,7 +80,7 @@ describe('parsing a message', () => {
     );
   });
 
-  test('a message with junk in one field is parsed or null, and never throws', () => {
+  test('a message with junk in one field is parsed or returns null, and never throws', () => {
     const example = fc.constantFrom(...messages);
     fc.assert(
       fc.property(example, fc.nat(), fc.jsonValue(), (message, index, junk) => {

@@ -9,7 +9,7 @@ const persist: Effect = { kind: 'persist', record: { kind: 'promise', round: rou
 const note: Effect = { kind: 'note', record: { kind: 'chosen', instance: 1, value: 'x' } };
 
 describe('the next sync', () => {
-  test('is not made for notes alone until there are many or the node stops', () => {
+  test('is skipped for notes alone, until there are many or the node stops', () => {
     const pending = new PendingRecords(paxosRules, 0);
     expect(pending.takeFor(Array.from({ length: 512 }, () => note))).toBeNull();
     expect(decodeJournal(pending.takeFor([note]) ?? Buffer.alloc(0)).records).toHaveLength(513);
@@ -18,7 +18,7 @@ describe('the next sync', () => {
     expect(decodeJournalFrame(pending.takeRest() ?? Buffer.alloc(0))).toHaveLength(1);
   });
 
-  test('writes notes before the records that need it, in frames with consecutive numbers', () => {
+  test('writes notes before the records that require the sync, in consecutively numbered frames', () => {
     const pending = new PendingRecords(paxosRules, 0);
     pending.takeFor([note]);
     const first = pending.takeFor([persist, note]) ?? Buffer.alloc(0);

@@ -14,7 +14,7 @@ const record: fc.Arbitrary<JournalRecord> = fc.oneof(
   fc.record({ kind: fc.constant('promise-instance' as const), instance, round: number }),
 );
 
-test('a record is encoded like JSON.stringify does it, whatever was encoded before', () => {
+test('a record is encoded as by JSON.stringify, regardless of earlier records', () => {
   fc.assert(
     fc.property(fc.array(record), (records) => {
       for (const one of records) expect(recordBytes(one).toString()).toBe(JSON.stringify(one));

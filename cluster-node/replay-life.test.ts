@@ -117,7 +117,7 @@ describe('a replay', () => {
     expect(replay.some(({ lacksOwnMessage }) => lacksOwnMessage)).toBe(false);
   });
 
-  test('has other effects when a batch is missing or two are swapped', () => {
+  test('has different effects when a batch is missing or two are swapped', () => {
     const { inputs } = lived(20);
     const lastOf = (batches: DecodedInputs['batches']): number | undefined =>
       replayOf({ ...inputs, batches }).findLast(({ batch }) => batch !== null)?.checksum;

@@ -41,7 +41,7 @@ describe('POST /rounds', () => {
     expect((await post(node, '{"begin":"classic"}')).status).toBe(404);
   });
 
-  test('refuses invalid and too long requests', async () => {
+  test('refuses invalid and oversized requests', async () => {
     await using node = await startAlone(['--unsafe-quorums', '--rounds-by', 'request']);
     expect((await post(node, '{"begin":"slow"}')).status).toBe(400);
     expect((await post(node, `{"begin":"fast"}${' '.repeat(100_000)}`)).status).toBe(400);
@@ -65,7 +65,7 @@ describe('POST /rounds', () => {
     expect(await status(node)).toMatchObject({ leads: true, round: { n: 2, kind: 'fast' } });
   });
 
-  test('changes a node to rounds by timeouts', async () => {
+  test('switches a node to rounds by timeouts', async () => {
     await using node = await startAlone(['--unsafe-quorums', '--rounds-by', 'request']);
     using client = await TestClient.open('waiting', node.ports.client);
     const answered = client.request({ f: 'write', key: 'x', value: 1 });

@@ -119,7 +119,7 @@ describe('an effect after a record', () => {
     expect(node.left).toEqual(['answer a', 'timer tick', 'trace alarm', 'alarm strange', 'to 1: heartbeat']);
   });
 
-  test('waits, too, when a later event of the same batch caused it', () => {
+  test('also waits when a later event of the same batch caused it', () => {
     node.script.set('a', [promise]);
     node.script.set('b', [send(peer)]);
     node.deliver('a', 'b');
@@ -154,7 +154,7 @@ describe('an effect after a record', () => {
   });
 });
 
-describe('an effect before every record', () => {
+describe('an effect that precedes all records', () => {
   test('leaves at once', () => {
     node.script.set('a', [send(peer), promise, send(2)]);
     node.deliver('a');
@@ -208,7 +208,7 @@ describe('a sync', () => {
     expect(node.written[0]?.map(({ kind }) => kind)).toEqual(['chosen', 'chosen', 'vote']);
   });
 
-  test('is made for notes alone when there are very many', () => {
+  test('is performed for notes alone when there are very many', () => {
     node.script.set(
       'a',
       Array.from({ length: 600 }, (_, index) => note(index + 1)),
@@ -218,7 +218,7 @@ describe('a sync', () => {
     expect(node.written[0]).toHaveLength(600);
   });
 
-  test('that is slow repeatedly lengthens the timeouts of the replica', () => {
+  test('that is repeatedly slow lengthens the timeouts of the replica', () => {
     for (let count = 0; count < 64; count += 1) {
       node.script.set(String(count), [vote(count + 1)]);
       node.deliver(String(count));
@@ -255,7 +255,7 @@ describe('an alarm that stops the node', () => {
 });
 
 describe('shutting down', () => {
-  test('writes the remaining notes, and does nothing more', () => {
+  test('writes the remaining notes, and does nothing else', () => {
     node.script.set('a', [note(1)]);
     node.deliver('a');
     node.work();

@@ -10,7 +10,7 @@ import { TestClient } from './testing/test-client.ts';
 const writes = 200;
 const patienceMs = 20_000;
 
-test('one of two nodes receives everything that the other sends, and each message of a batch counts', async () => {
+test('a peer receives everything that a node sends, and every message in a batch is counted', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'traffic-'));
   try {
     const sizes = ['--protocol', 'classic', '--phase1', '2', '--classic', '2'];

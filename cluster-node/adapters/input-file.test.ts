@@ -37,7 +37,7 @@ test('a full buffer is written at once, without waiting for the next flush', () 
   file.end();
 });
 
-test('a file replaces one of the same incarnation, and no other', () => {
+test('a file replaces only a file of the same incarnation', () => {
   writeFileSync(join(directory, '1'), 'of an earlier start');
   writeFileSync(join(directory, '2'), 'torn');
   new InputFile(directory, 0, life).end();
@@ -45,7 +45,7 @@ test('a file replaces one of the same incarnation, and no other', () => {
   expect(readdirSync(directory)).toEqual(['1', '2']);
 });
 
-test('the oldest files are removed when the earlier ones are too large together', () => {
+test('the oldest files are removed when the total size of earlier files is too large', () => {
   for (const name of ['8', '9', '10']) {
     writeFileSync(join(directory, name), '');
     truncateSync(join(directory, name), earlierBytesMax / 2); // takes no space on the disk

@@ -48,7 +48,7 @@ async function linkToClosingPeer() {
   return { link, peer, dialsMs, logger, passTime };
 }
 
-test('dials a peer that is down less and less often, up to a limit, and logs nothing', async () => {
+test('backs off up to a limit when dialing a peer that is down, and logs nothing', async () => {
   const { dialsMs, logger, passTime } = await linkToClosingPeer();
   await passTime(1_600);
   expect(dialsMs).toEqual([0, 50, 150, 350, 750, 1_150, 1_550]);
@@ -63,7 +63,7 @@ test('dials immediately when the peer has connected to this node', async () => {
   expect(dialsMs.slice(-3)).toEqual([750, 800, 850]);
 });
 
-test('dials again soon after it has lost a peer that answered, and logs the loss', async () => {
+test('redials soon after losing a peer that had answered, and logs the loss', async () => {
   const { peer, dialsMs, logger, passTime } = await linkToClosingPeer();
   await passTime(700);
   peer.isUp = true;

@@ -28,7 +28,7 @@ async function status(node: SpawnedNode): Promise<NodeStatus> {
   return (await (await fetch(`http://127.0.0.1:${node.ports.admin}/status`)).json()) as NodeStatus;
 }
 
-test('POST /quorums changes the quorums of all nodes, and says why it does not', async () => {
+test('POST /quorums changes the quorums of all nodes, or says why it cannot', async () => {
   const cluster = await nodeStarter(['n1', 'n2', 'n3'], majorities, directory);
   await using n1 = await cluster.start('n1');
   await using n2 = await cluster.start('n2');

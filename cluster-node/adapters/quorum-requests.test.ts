@@ -27,7 +27,7 @@ test('a request asks for the next number, and ends with the outcome of its own c
   expect(await other).toEqual({ kind: 'refused', reason: 'too late' });
 });
 
-test('equal requests are different commands', () => {
+test('identical requests become different commands', () => {
   const { asked, requests: open } = requests();
   void open.change(majorities);
   void open.change(majorities);
@@ -53,7 +53,7 @@ test('unsafe quorums are refused without a command, unless they are allowed', as
 });
 
 test.each(['', '{', '[]', '{"system":"majority"}', '['.repeat(50_000)])(
-  'no quorum file is refused: %.20s',
+  'an invalid quorum file is refused: %.20s',
   async (file) => {
     expect(await requests().requests.change(file)).toMatchObject({ kind: 'refused' });
   },

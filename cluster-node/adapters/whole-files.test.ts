@@ -37,13 +37,13 @@ describe('a journal with snapshots', () => {
     return Buffer.concat(frames);
   }
 
-  test('stays small over several lives, and the audit gets every byte that was appended', async () => {
+  test('stays small across several restarts, and the audit gets every appended byte', async () => {
     const appended = Buffer.concat([await live(10), await live(10)]);
     expect(statSync(path).size).toBeLessThan(3 * large.length);
     expect(wholeJournal(path).equals(appended)).toBe(true);
   });
 
-  test('survives a crash after the archive was written and before the snapshot was', async () => {
+  test('survives a crash between writing the archive and writing the snapshot', async () => {
     const first = await live(5);
     const { replacedFrames, appended } = splitCompacted(readFileSync(path));
     new Archive(path).write(replacedFrames + 1, appended);
@@ -61,7 +61,7 @@ describe('a journal with snapshots', () => {
     expect(() => new FileJournal(path)).toThrow(JournalDamage);
   });
 
-  test('counts as damaged for the audit if a part of its archive is', async () => {
+  test('counts as damaged for the audit if part of its archive is damaged', async () => {
     await live(6);
     writeFileSync(`${path}.archive/4.br`, 'junk');
     expect(() => wholeJournal(path)).toThrow('its archive has 3 of 6 frames');
@@ -84,7 +84,7 @@ describe('an archived trace', () => {
     return lines;
   }
 
-  test('stays small and has each line once, also after a crash before the compression', async () => {
+  test('stays small and has each line once, even after a crash before compression', async () => {
     live(0, 8);
     renameSync(path, `${path}.archive/2`);
     live(8, 22);

@@ -9,7 +9,7 @@ describe('the bugs', () => {
     expect(bugs.map(({ number }) => number)).toEqual(Array.from({ length: bugs.length }, (_, index) => index + 1));
   });
 
-  test('that the node can have each have a mutant, and the others have none', () => {
+  test('have a mutant if the node can have them, and none otherwise', () => {
     const mutated = new Set([...mutants.values()].map(({ number }) => number));
     const inNode = bugs.filter(({ notInTheNode }) => notInTheNode === undefined);
     expect([...mutated]).toEqual(inNode.map(({ number }) => number));

@@ -130,7 +130,7 @@ describe('a promise', () => {
   });
 });
 
-test('a repeated report has each instance in the same part, whatever was voted for in between', () => {
+test('a repeated report keeps each instance in the same part, regardless of votes in between', () => {
   const tested = new TestAcceptor();
   const instances = Array.from({ length: 600 }, (_, index) => 2 * (index + 1));
   for (const instance of instances) tested.phase2a(lower, instance, x);
@@ -169,7 +169,7 @@ describe('a promise for one instance', () => {
     expect(tested.propose(x)).toEqual(vote(2, fast, x, [1, 2]));
   });
 
-  test('refuses a lower 2a there', () => {
+  test('refuses a lower 2a in that instance', () => {
     const tested = new TestAcceptor();
     tested.phase1aInstance(recovery, 1);
     expect(tested.phase2a(round, 1, x)).toEqual([nack(round, recovery)]);
@@ -227,7 +227,7 @@ describe('a vote', () => {
     expect(tested.acceptor.voteIn(1)).toEqual({ round, value: x });
   });
 
-  test('is cast once in a round: the answer to a second value is the first vote', () => {
+  test('is cast once per round: a second value is answered with the first vote', () => {
     const tested = new TestAcceptor();
     tested.phase2a(round, 1, x);
     expect(tested.phase2a(round, 1, y)).toEqual([send({ kind: 'phase2b', instance: 1, round, value: x })]);
@@ -302,7 +302,7 @@ describe('a fast round', () => {
     expect(tested.propose(y)).toEqual(vote(3, fast, y, [1, 2]));
   });
 
-  test('continues at the instance of the other nodes, so that one missed command does not make all later ones collide', () => {
+  test('skips ahead to the instance of the other nodes, so one missed command does not make all later ones collide', () => {
     const tested = new TestAcceptor();
     tested.any(fast, 1, 4);
     expect(tested.propose(x)).toEqual(vote(4, fast, x, [1, 2]));

@@ -3,7 +3,7 @@ import { encodeCommand } from '../state-machine/command.ts';
 import { HandDrivenCluster } from '../testing/hand-driven-cluster.ts';
 import type { Effect } from './effects.ts';
 
-test('a command that was executed as another attempt of its client is answered', () => {
+test('a command is answered when another attempt by its client was executed', () => {
   const answers: Effect[] = [];
   const setting = { nodes: 3, phase1: 2, classic: 2, fast: null };
   const cluster = new HandDrivenCluster(setting, (_node, effect) => {

@@ -81,7 +81,7 @@ describe('an instance of a fast round', () => {
     expect(asked()).toEqual([3]);
   });
 
-  test('is suspected after a time without a decision, and waits for the reports of a phase-1 quorum', () => {
+  test('is a suspected collision after a timeout, and waits for the reports of a phase-1 quorum', () => {
     vote(0, 'x');
     vote(1, 'y');
     expect(collisions.suspect(instance, fast, 0b1111, at(pace.suspicionMs - 1))).toBeNull();

@@ -12,7 +12,7 @@ const x = asValue('x');
 const y = asValue('y');
 
 describe('a pick', () => {
-  test('is free without any vote (K1)', () => {
+  test('is free if there are no votes (K1)', () => {
     expect(pick(reports(null, null), rounds(3, 2, 2, 3))).toEqual({ kind: 'free', case: 'K1', candidates: [] });
   });
 
@@ -26,7 +26,7 @@ describe('a pick', () => {
     expect(pick(seen, rounds(2, 2, 2, null))).toEqual({ kind: 'forced', case: 'K2a', value: x });
   });
 
-  test('is from the highest round, whatever the votes of lower rounds are', () => {
+  test('comes from the highest round, regardless of votes in lower rounds', () => {
     const seen = reports(vote(x), vote(x), vote(y, classic2));
     expect(pick(seen, rounds(3, 2, 2, 3))).toEqual({ kind: 'forced', case: 'K2a', value: y });
   });

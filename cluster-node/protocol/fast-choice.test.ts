@@ -27,7 +27,7 @@ test('fast rounds are tried again after a pause', () => {
   expect([499, 500].map((nowMs) => paused.mayOpen(all, quorums, nowMs))).toEqual([false, true]);
 });
 
-test('a requested fast round is opened even in a pause and without answers', () => {
+test('a requested fast round is opened even during a pause and without answers', () => {
   const asked = new FastChoice();
   asked.pause(0);
   asked.wish('fast');

@@ -6,8 +6,8 @@ function record(success: FastSuccess, outcomes: Readonly<{ fast: number; recover
   for (let count = 0; count < outcomes.fast; count += 1) success.record(true);
 }
 
-describe('fast success', () => {
-  test('is not poor after a few outcomes', () => {
+describe('the success rate of fast rounds', () => {
+  test('is not poor after only a few outcomes', () => {
     const success = new FastSuccess();
     record(success, { fast: 0, recovered: 15 });
     expect(success.isPoor).toBe(false);
@@ -31,14 +31,14 @@ describe('fast success', () => {
 });
 
 describe('a pause', () => {
-  test('lasts half a second when the reason is not poor success', () => {
+  test('lasts half a second unless it is caused by a poor success rate', () => {
     const success = new FastSuccess();
     expect(success.mayTry(0)).toBe(true);
     success.pause(1_000);
     expect([success.mayTry(1_499), success.mayTry(1_500)]).toEqual([false, true]);
   });
 
-  test('doubles after each poor success, up to eight seconds, and clears the outcomes', () => {
+  test('doubles each time the success rate is poor, up to eight seconds, and clears the outcomes', () => {
     const success = new FastSuccess();
     const pausesMs: number[] = [];
     for (let round = 0; round < 6; round += 1) {

@@ -21,7 +21,7 @@ test('all nodes count as answering at first, and later only those that answered 
   expect(answers.latest(at(2_000))).toBe(0b101);
 });
 
-test('the answers are too few after an election timeout without enough of them', () => {
+test('answers count as too few only after a full election timeout without enough of them', () => {
   const answers = new HeartbeatAnswers(0, 3);
   answers.restart(at(0));
   expect(answers.areTooFew(isEnough, at(pace.silenceMs))).toBe(false);

@@ -68,7 +68,7 @@ describe('counting votes', () => {
 });
 
 describe('learning', () => {
-  test('a known value stays, and another value for its instance is a contradiction', () => {
+  test('a known value is kept, and a different value for its instance is a contradiction', () => {
     const learner = newLearner();
     expect(learner.learn(1, x)).toBe('new');
     expect(learner.learn(1, x)).toBe('known');

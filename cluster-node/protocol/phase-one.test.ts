@@ -30,7 +30,7 @@ test.each<[string, { round?: Round; from?: number }]>([
   expect(phaseOne.reporters).toBe(0);
 });
 
-test('a report in parts counts when all parts have arrived, in any order and with repetitions', () => {
+test('a multi-part report counts once all parts have arrived, in any order and with duplicates', () => {
   const phaseOne = new PhaseOne(mine, 5, 3, paxosRules);
   const first: VoteEntry = [5, lower, x];
   const second: VoteEntry = [9, lower, x];
@@ -42,7 +42,7 @@ test('a report in parts counts when all parts have arrived, in any order and wit
   expect(phaseOne.reportsOf(9)).toEqual(new Map([[0, { round: lower, value: x }]]));
 });
 
-test('an instance without a vote in a report counts as never voted in, and silent acceptors do not count', () => {
+test('an instance missing from a report counts as "no vote", and silent acceptors do not count', () => {
   const phaseOne = new PhaseOne(mine, 5, 3, paxosRules);
   phaseOne.add(0, phase1b({ votes: [[6, lower, x]] }));
   phaseOne.add(3, phase1b());

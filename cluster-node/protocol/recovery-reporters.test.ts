@@ -8,6 +8,6 @@ test.each([
   ['are as few as form a phase-1 quorum, without the coordinator', 0b11111, 0, 0b01110],
   ['are among the nodes that answer', 0b11010, 4, 0b11010],
   ['are any phase-1 quorum if too few answer', 0b00011, 1, 0b01101],
-])('the nodes from whose votes acceptors recover a collision %s', (_what, answering, coordinator, reporters) => {
+])('the nodes whose votes acceptors use to recover a collision %s', (_what, answering, coordinator, reporters) => {
   expect(recoveryReporters(answering, quorums, coordinator)).toBe(reporters);
 });

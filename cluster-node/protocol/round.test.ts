@@ -14,7 +14,7 @@ test('rounds are ordered by number, then owner, then step, and contain all three
   expect(inOrder.every((round) => round > noRound)).toBe(true);
 });
 
-test('only step 1 is fast, and the steps of one owner are neighbours', () => {
+test('only step 1 is fast, and the steps of one owner are adjacent', () => {
   const step0 = roundOf(3, 2, 0);
   expect([step0, withStep(step0, 1), withStep(step0, 2)].map(roundKind)).toEqual(['classic', 'fast', 'classic']);
   expect([withStep(step0, 1) - step0, withStep(step0, 2) - step0]).toEqual([1, 2]);

@@ -69,7 +69,7 @@ describe('a node whose rounds begin by request', () => {
     expect(roundEvents()).toEqual(['n1 deposed']);
   });
 
-  test('answers every 1a, although it follows a leader', () => {
+  test('answers every 1a, even while it follows a leader', () => {
     cluster.step(n1, { kind: 'begin-round', roundKind: 'fast' });
     deliverAll();
     cluster.step(n3, { kind: 'begin-round', roundKind: 'classic' });
@@ -87,7 +87,7 @@ describe('a node whose rounds begin by request', () => {
     }
   });
 
-  test('keeps a classic round classic until it changes to rounds by timeouts', () => {
+  test('keeps a classic round classic until it switches to rounds by timeouts', () => {
     cluster.step(n1, { kind: 'begin-round', roundKind: 'classic' });
     deliverAll();
     cluster.command(n1, asValue('x'));
@@ -121,7 +121,7 @@ describe('a node whose rounds begin by request', () => {
     expect(effects.filter(({ effect }) => effect.kind === 'trace' && effect.event.kind === 'recovery')).toEqual([]);
   });
 
-  test('sets its timers when it changes to rounds by timeouts, once', () => {
+  test('sets its timers once when it switches to rounds by timeouts', () => {
     cluster.step(n1, { kind: 'rounds-by-timeouts' });
     expect(timersSet()).toEqual(['n1 election', 'n1 tick']);
     cluster.step(n1, { kind: 'rounds-by-timeouts' });

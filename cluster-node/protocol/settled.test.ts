@@ -5,7 +5,7 @@ import { Settled } from './settled.ts';
 const { keptInstances } = paxosRules;
 const many = keptInstances + 100;
 
-test('instances that all nodes have on disk may be dropped, except the latest of them', () => {
+test('instances that all nodes have on disk may be dropped, except the most recent', () => {
   const settled = new Settled(paxosRules, 0, 3);
   settled.onRecorded(0, many + 2);
   settled.onRecorded(1, many);
@@ -17,14 +17,14 @@ test('instances that all nodes have on disk may be dropped, except the latest of
   expect(settled.ofThisNode(many + 50)).toEqual({ recorded: many + 2 });
 });
 
-test('a lower report of a node does not lower the watermark', () => {
+test('a lower report from a node does not lower the watermark', () => {
   const settled = new Settled(paxosRules, 0, 1);
   settled.onRecorded(0, many);
   settled.onRecorded(0, 1);
   expect(settled.ofThisNode(many + 50)).toEqual({ recorded: many });
 });
 
-test('a higher watermark from a leader is taken over', () => {
+test('a higher watermark from a leader is adopted', () => {
   const settled = new Settled(paxosRules, 0, 2);
   settled.onSettled(many);
   settled.onSettled(many - 1);

@@ -15,7 +15,7 @@ test.each([
   expect(settlesCollisions(fullNodeSet(least - 1), family)).toBe(false);
 });
 
-test('with weights, the nodes matter and not their number', () => {
+test('with weights, it matters which nodes report, not how many', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4'];
   const family = quorumFamily({ kind: 'weighted', nodes, weights: [3, 1, 1, 1], phase1: 4, classic: 3, fast: 4 });
   expect([0b0001, 0b1110].map((set) => settlesCollisions(set, family))).toEqual([true, false]);

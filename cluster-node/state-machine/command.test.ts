@@ -14,7 +14,7 @@ test.each<KeyValueOperation>([
       ['r', 'y', null],
     ],
   },
-])('a command is decoded as it was encoded: %j', (operation) => {
+])('a command is unchanged after encoding and decoding: %j', (operation) => {
   const command = { client: 'run-1/7', sequence: 3, acknowledged: 2, operation };
   expect(decodeCommand(encodeCommand(command))).toEqual(command);
 });

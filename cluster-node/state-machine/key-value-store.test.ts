@@ -30,7 +30,7 @@ describe('the key-value store', () => {
     expect(store.apply(command(readX)).outcome).toEqual({ kind: 'ok', value: 1 });
   });
 
-  test('with torn writes, a long text keeps the end of the one before', () => {
+  test('with torn writes, a long string keeps the tail of the previous value', () => {
     const rules = { ...learnerRules, ...dataRules, ...dataBugs.get('torn-writes')?.rules };
     for (const [store, end] of [[new KeyValueStore(), 'b'] as const, [new KeyValueStore(rules), 'a'] as const]) {
       store.apply(command({ f: 'write', key: 'x', value: 'a'.repeat(600) }));
@@ -121,7 +121,7 @@ describe('the key-value store', () => {
     });
   });
 
-  test('keeps a list and a register with the same key apart', () => {
+  test('keeps a list and a register with the same key separate', () => {
     const store = new KeyValueStore();
     store.apply(command({ f: 'txn', micros: [['append', 'x', 1]] }));
     expect(store.apply(command(readX)).outcome).toEqual({ kind: 'ok', value: null });

@@ -19,7 +19,7 @@ const lengthOf = (store: TransactionStore, key: string): number => {
   return Array.isArray(held) ? held.length : 0;
 };
 
-test('a list without elements reads as null', () => {
+test('an empty list reads as null', () => {
   expect(new TransactionStore().execute([read('x')])).toEqual({ kind: 'ok', value: [['r', 'x', null]] });
 });
 
@@ -54,7 +54,7 @@ test('a transaction that appends to a full list has no effect', () => {
   expect([lengthOf(lists, 'x'), lengthOf(lists, 'full')]).toEqual([0, listLengthMax]);
 });
 
-test('a transaction with too long an answer is rejected, and none of its appends take effect', () => {
+test('a transaction whose answer is too long is rejected, and none of its appends take effect', () => {
   const lists = storeOf({ x: answeredElementsMax / 4 });
   expect(lists.execute(Array<MicroOperation>(4).fill(read('x'))).kind).toBe('ok');
   expect(lists.execute([['append', 'x', 9], ...Array<MicroOperation>(4).fill(read('x'))])).toEqual({
@@ -84,7 +84,7 @@ test('a scalar is written, read, added to and removed', () => {
   expect(store.entries()).toEqual([]);
 });
 
-test('the elements of a list are taken out in their order', () => {
+test('the elements of a list are taken in order', () => {
   const store = storeOf({ x: 2 });
   expect(resultsOf(store, ['take', 'x', null], ['take', 'x', null], ['take', 'x', null])).toEqual([1, 2, null]);
   expect(store.entries()).toEqual([]);
@@ -110,7 +110,7 @@ test.each<readonly [MicroOperation, boolean]>([
   expect([heldBy(store, 'y'), heldBy(store, 'z')]).toEqual(isMet ? [1, 1] : [undefined, undefined]);
 });
 
-test('a list is no number, and a number is no list', () => {
+test('a list cannot be used as a number, nor a number as a list', () => {
   const store = storeOf({ list: 1 });
   store.execute([['w', 'number', 5]]);
   expect(resultsOf(store, ['add', 'list', 1])).toBe('not-a-number');
@@ -120,7 +120,7 @@ test('a list is no number, and a number is no list', () => {
 
 const ofTransactions = [...dataBugs].filter(([, { rules }]) => rules.written === undefined);
 
-test.each(ofTransactions)('the data bug %s makes a difference', (_name, { rules }) => {
+test.each(ofTransactions)('the data bug %s changes the result', (_name, { rules }) => {
   const entriesWith = (bug: typeof rules): unknown => {
     const store = new TransactionStore({ ...dataRules, ...bug });
     for (let number = 1; number <= 120; number++) {

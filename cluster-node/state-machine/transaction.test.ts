@@ -31,7 +31,7 @@ test.each([
   ['an append of a list', [['append', 'x', [1]]], 'micro-operation 0 is neither'],
   ['an append without end', [['append', 'x', 'a'.repeat(65)]], 'micro-operation 0 is neither'],
   ['more than three parts', [['r', 'x', null, 1]], 'micro-operation 0 is neither'],
-])('%s is refused with a reason in one line', (_, given, reason) => {
+])('%s is refused with a one-line reason', (_, given, reason) => {
   const parsed = parseTransaction(given);
   expect(parsed).toEqual({ kind: 'refused', reason: expect.stringContaining(reason) });
 });
@@ -50,7 +50,7 @@ const general = [
   ['>=', 'x', 1],
 ];
 
-test('transactions on lists have no other operations, and general ones have all', () => {
+test('list transactions allow only list operations, and general transactions allow all', () => {
   expect(parseAnyTransaction([oneRead, ...general])).toEqual({ kind: 'transaction', micros: [oneRead, ...general] });
   for (const micro of general) expect(parseTransaction([micro]).kind, JSON.stringify(micro)).toBe('refused');
 });
@@ -62,6 +62,6 @@ test.each([
   ['take', 'x', 1],
   ['w', 'x', []],
   ['toString', 'x', null],
-])('the operation %j is refused with the forms that exist', (...micro) => {
+])('the operation %j is refused with a list of the valid forms', (...micro) => {
   expect(parseAnyTransaction([micro])).toEqual({ kind: 'refused', reason: expect.stringContaining('["add", "<="') });
 });

@@ -38,7 +38,7 @@ const exampleOfK2b: Case = {
   ),
 };
 
-test('with safe quorums a pick is what the universal rule leaves, whatever was voted', () => {
+test('with safe quorums the universal rule allows every pick, for any votes', () => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(safeCases, (example) => {
@@ -52,7 +52,7 @@ test('with safe quorums a pick is what the universal rule leaves, whatever was v
 });
 
 test.each(['highest-round-without-o4', 'o4-needs-visible-quorum', 'no-k2a'])(
-  'the universal rule leaves something else than the mutant %s picks',
+  'the mutant %s makes a pick that the universal rule does not allow',
   (name) => {
     const mutant = mutants.get(name);
     const property = fc.property(safeCases, (example) => isLeft(example, mutant?.rules));
@@ -60,7 +60,7 @@ test.each(['highest-round-without-o4', 'o4-needs-visible-quorum', 'no-k2a'])(
   },
 );
 
-test('a pick is broken only where the universal rule, too, leaves more than one value', () => {
+test('a pick is broken only if the universal rule also finds more than one possible value', () => {
   let broken = 0;
   fc.assert(
     fc.property(cases(), (example) => {
@@ -74,7 +74,7 @@ test('a pick is broken only where the universal rule, too, leaves more than one 
   expect(broken).toBeGreaterThan(0);
 });
 
-test('a recovery picks as soon as the universal rule leaves one value at most, and no earlier', () => {
+test('a recovery picks as soon as the universal rule finds at most one possible value, and no earlier', () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(cases('anybody'), ({ setting, votes }) => {

@@ -9,7 +9,7 @@ const step = fc.oneof(
   fc.record({ kind: fc.constant('truncate' as const), part: fc.double({ min: 0, max: 1, noNaN: true }) }),
 );
 
-test('bytes that are packed, cut and appended to are the same as plain ones', () => {
+test('packed bytes equal plain bytes after truncations and appends', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 8 }), (steps) => {
       const bytes = new DurableBytes();

@@ -78,13 +78,13 @@ class LongLivedCluster {
   }
 }
 
-describe('nodes that forget what all of them have on disk', () => {
+describe('nodes that forget instances that all nodes have on disk', () => {
   const long = new LongLivedCluster();
   const { cluster } = long;
 
   beforeAll(() => long.live(), 120_000);
 
-  test('have executed everything, and the same', () => {
+  test('execute every command and reach the same state', () => {
     expect(cluster.nodes.map(({ status }) => status?.chosenThrough)).toEqual(
       cluster.nodes.map(() => expect.any(Number)),
     );
@@ -92,12 +92,12 @@ describe('nodes that forget what all of them have on disk', () => {
     expect(cluster.node(0).status?.applied).toBeGreaterThanOrEqual(writes);
   });
 
-  test('say of their disks only what is true', () => {
+  test('never claim more than they have on disk', () => {
     expect(long.claims.length).toBeGreaterThan(20);
     for (const claim of long.claims) expect(claim.said).toBeLessThanOrEqual(claim.true);
   });
 
-  test('do not vote once more where they have forgotten their votes, and report nothing', () => {
+  test('neither vote again nor report in forgotten instances', () => {
     const round = cluster.node(0).status?.round ?? expect.fail();
     const leader = roundOwner(round);
     const follower = leader === 0 ? 1 : 0;
@@ -108,7 +108,7 @@ describe('nodes that forget what all of them have on disk', () => {
     for (const message of late) expect(long.effectsOf(follower, leader, message)).toEqual([]);
   });
 
-  test('do not choose another value there, and send no such message', () => {
+  test('neither accept nor send decisions for forgotten instances', () => {
     const before = cluster.node(1).status?.chosenThrough;
     const chosen: Message = { kind: 'chosen', entries: [[1, asValue('late')]], next: 2 };
     expect(long.effectsOf(1, 0, chosen)).toEqual([]);
@@ -118,7 +118,7 @@ describe('nodes that forget what all of them have on disk', () => {
     expect(cluster.node(1).status?.chosenThrough).toBe(before);
   });
 
-  test('know everything again after a restart', () => {
+  test('recover their full state after a restart', () => {
     const digest = cluster.node(0).digest;
     for (const node of cluster.nodes) node.crash(1);
     for (const node of cluster.nodes) node.start();

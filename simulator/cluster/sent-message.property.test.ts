@@ -39,7 +39,7 @@ const kinds = ['phase1a', 'phase1b', 'phase1a-instance', 'phase1b-instance', 'na
 const moreKinds = ['propose', 'forward', 'chosen', 'learn', 'heartbeat', 'heartbeat-ack', 'read-request', 'read-index'];
 const readKinds = ['confirm', 'confirmation', 'lease-request', 'lease-grant', 'no such kind'];
 
-test('what a message is parsed as is what its bytes are parsed as, whatever its fields', () => {
+test('parsing a message gives the same result as parsing its bytes, for any fields', () => {
   const kind = fc.constantFrom(...kinds, ...moreKinds, ...readKinds);
   fc.assert(
     fc.property(kind, fields, (name, rest) => {
@@ -51,7 +51,7 @@ test('what a message is parsed as is what its bytes are parsed as, whatever its 
   );
 });
 
-test('a message arrives as it was sent, and messages that say different things have different hashes', () => {
+test('a message arrives unchanged, and different messages have different hashes', () => {
   const wire = new WireCodec();
   const hashes = new Set<number | undefined>();
   const messages = [asValue('x'), asValue('y')].flatMap((value): Message[] => [

@@ -27,18 +27,18 @@ function numbersIn(bytes: Buffer): number[] {
   return Array.from({ length: Math.floor(bytes.length / 4) }, (_, place) => bytes.readUInt32BE(place * 4));
 }
 
-test('a disk holds thousands of appends in their order', () => {
+test('a disk keeps thousands of appends in order', () => {
   expect(numbersIn(filledDisk().read())).toEqual(Array.from({ length: appends }, (_, number) => number));
 });
 
-test.each([0, 1, 2_000, 4 * appends - 1, 4 * appends])('a disk is cut to its first %d bytes', (sizeBytes) => {
+test.each([0, 1, 2_000, 4 * appends - 1, 4 * appends])('a disk is truncated to its first %d bytes', (sizeBytes) => {
   const disk = filledDisk();
   const before = disk.read();
   disk.truncate(sizeBytes);
   expect(disk.read().equals(before.subarray(0, sizeBytes))).toBe(true);
 });
 
-test('one byte is damaged, and never one of the last two appends', () => {
+test('corruption changes one byte, never in the last two appends', () => {
   const disk = filledDisk();
   const before = disk.read();
   expect(disk.corrupt(0.999_999)).toBe(true);
@@ -47,7 +47,7 @@ test('one byte is damaged, and never one of the last two appends', () => {
   expect(damaged).toEqual([4 * (appends - 2) - 1]);
 });
 
-test('a crash damages a write, so that it has full length and another digit', () => {
+test('a crash can garble a write, which keeps its full length but has a changed digit', () => {
   const written = Buffer.from('[{"instance":17}]');
   const diskAfter = (garbled: number): string => {
     const disk = new SimDisk(new VirtualTime(), 7, { syncMinMs: 1, syncMaxMs: 2, garbled });

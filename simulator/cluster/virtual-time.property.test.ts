@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { VirtualTime } from './virtual-time.ts';
 
-test('events happen in the order of their times, and at equal times in the order of scheduling', () => {
+test('events happen in time order, and simultaneous events in scheduling order', () => {
   const delays = fc.array(fc.integer({ min: -1, max: 6 }), { maxLength: 400 });
   fc.assert(
     fc.property(delays, fc.integer({ min: 0, max: 400 }), (delaysMs, atFirst) => {

@@ -24,7 +24,7 @@ function delivered(to: number, more: Partial<Extract<RecordedEvent, { kind: 'del
 }
 
 describe('rows', () => {
-  test('of one message that arrives at several nodes at a moment are one', () => {
+  test('are merged for one message that arrives at several nodes at the same time', () => {
     expect(diagramRows([delivered(1), delivered(2)], names)).toMatchObject([{ kind: 'arrow', from: 0, to: [1, 2] }]);
   });
 
@@ -32,17 +32,17 @@ describe('rows', () => {
     ['another message that says the same', { message: { kind: 'learn', from: 1 } }],
     ['another moment', { atMs: 11 }],
     ['another sender', { from: 1 }],
-  ] as const)('of %s are two', (_what, more) => {
+  ] as const)('stay separate for %s', (_what, more) => {
     expect(diagramRows([delivered(1), delivered(2, more)], names)).toHaveLength(2);
   });
 
-  test('say of a message since when it was on its way only if that was long', () => {
+  test('show the send time of a message only if its delivery was slow', () => {
     const [quick, late] = diagramRows([delivered(1, { sentAtMs: 6 }), delivered(2, { atMs: 12, sentAtMs: 6 })], names);
     expect(quick?.words).toBe('asks for decisions from instance 1');
     expect(late?.words).toBe('asks for decisions from instance 1, sent at 6.000 ms');
   });
 
-  test('tell what became of what a node was writing when it crashed', () => {
+  test('show the outcome of a write that a crash interrupted', () => {
     const crashed: RecordedEvent = { atMs: 1, eventNumber: 1, kind: 'crashed', node: 1, append: 'torn' };
     expect(diagramRows([crashed], names)).toMatchObject([
       { words: 'n2 crashes; part of its current write is on disk', at: [1], mark: 'crash' },
@@ -64,7 +64,7 @@ test('a node that is down has no line until it starts', () => {
   expect(fault).toMatch(/│ +│ +! +│/);
 });
 
-test('a diagram of one node has the messages that it sends and receives', () => {
+test('a diagram of one node shows the messages that it sends and receives', () => {
   const all = [delivered(1), delivered(2, { from: 1 }), delivered(2), delivered(0, { from: 2 })];
   expect(eventsAround(all, { kind: 'node', node: 0 }, true)).toEqual([all[0], all[2], all[3]]);
 });

@@ -6,7 +6,7 @@ const row = (atMs: number, mark: 'crash' | 'start' | 'does', words: string): Dia
   return { atMs, event: atMs, words, kind: 'marks', at: [0], mark };
 };
 
-test('what people typed stays text', () => {
+test('user input is escaped', () => {
   const svg = diagramSvg([row(1, 'does', 'asks for x="</text><script>"')], ['<n1>'], 'a & b');
   expect(svg).toContain('asks for x=&quot;&lt;/text&gt;&lt;script&gt;&quot;');
   expect(svg).toContain('&lt;n1&gt;');
@@ -20,7 +20,7 @@ test('a node has no line while it is down', () => {
   expect(linesOf(row(1, 'crash', 'crashes'), row(2, 'start', 'starts'))).toBe(3);
 });
 
-test('a page that has the title does not show it twice', () => {
+test('the title is not repeated on a page that already shows it', () => {
   expect(diagramSvg([], ['n1'], 'so it went').match(/so it went/g)).toHaveLength(2); // one is for screen readers
   expect(diagramSvg([], ['n1'], 'so it went', { isInPage: true }).match(/so it went/g)).toHaveLength(1);
 });

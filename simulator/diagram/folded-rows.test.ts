@@ -34,7 +34,7 @@ test('a message that arrives at several nodes is one row, and repeated ones are 
   ]);
 });
 
-test('the order of events at a node stays', () => {
+test('the order of events at a node is preserved', () => {
   const other: Message = { kind: 'learn', from: 7 };
   expect(rowsOf([arrives(1, 1), arrives(2, 2, other, 1), arrives(3, 2)])).toEqual([
     `1 0→1 ${words}`,
@@ -43,7 +43,7 @@ test('the order of events at a node stays', () => {
   ]);
 });
 
-test('nodes that write the same are one row', () => {
+test('identical writes on several nodes are one row', () => {
   const writes = (node: number, atMs: number): RecordedEvent => {
     const records = [{ kind: 'promise', round: 0 }] as const;
     return { atMs, eventNumber: atMs, kind: 'durable', node, records, checksum: 0 };
@@ -58,7 +58,7 @@ test('after a crash the same message is new to the node', () => {
   expect(rowsOf([arrives(1, 1), crashed, started, arrives(4, 1)])).toHaveLength(4);
 });
 
-test('a message that is lost is not the one that arrives', () => {
+test('a lost message is not merged with a delivered one', () => {
   const lost: RecordedEvent = { ...arrives(1, 1), kind: 'missed', why: 'cut' } as RecordedEvent;
   const rows = foldedRows([lost, arrives(2, 1)], names);
   expect(diagramText(rows, names).slice(1, 3)).toEqual([

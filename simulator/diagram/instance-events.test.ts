@@ -56,13 +56,13 @@ describe('the events of an instance end', () => {
     expect(instanceEvents(events, broken, always)).toHaveLength(6);
   });
 
-  test('not with an alarm about another one', () => {
+  test('with its last vote, if the alarm is about another instance', () => {
     const other: RecordedEvent = { ...now(), kind: 'halted', node: 1, reason: 'two values in instance 77' };
     expect(kindsOf([asks(), votes(0), other, votes(1)])).toEqual(['asked', 'durable', 'durable', 'violation']);
   });
 });
 
-test('the events begin with the first command, and with the faults that were not over', () => {
+test('the events begin with the first command and the faults that are still active', () => {
   const over = [fault('is paused'), fault('ended: is paused')];
   const crash: RecordedEvent = { ...now(), kind: 'crashed', node: 2, append: 'idle' };
   const events = [...over, fault('is cut off'), crash, writes(0, { kind: 'promise', round: low }), asks(), votes(0)];
@@ -92,7 +92,7 @@ test('an instance without events has no diagram', () => {
   expect(instanceEvents([fault('is paused'), votes(0, x, noRound, 8)], broken, always)).toEqual([]);
 });
 
-test('a long diagram keeps the commands of clients and the end, and says how much is missing', () => {
+test('a long diagram keeps the client commands and the end, and says how much is omitted', () => {
   const row = (event: number, from: number): DiagramRow => {
     return { atMs: event, event, words: `row ${event}`, kind: 'arrow', from, to: [1], isLost: false };
   };

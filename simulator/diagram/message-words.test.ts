@@ -16,7 +16,7 @@ function round(value: number): Round {
 const [first, fast, higher] = [round(128), round(129), round(136)] as const;
 const x = encodeCommand({ client: 'c1', sequence: 2, acknowledged: 2, operation: { f: 'write', key: 'x', value: 1 } });
 
-describe('a message says', () => {
+describe('a message is described as', () => {
   test.each<readonly [string, Message]>([
     ['1a round 1 of n1, from instance 4', { kind: 'phase1a', round: first, from: 4 }],
     [
@@ -63,7 +63,7 @@ describe('a message says', () => {
   });
 });
 
-test('records say what a node may rely on, and nothing else', () => {
+test('only the records that a node may rely on are described', () => {
   expect(recordsWords([{ kind: 'chosen', instance: 1, value: x }], names)).toBeNull();
   expect(
     recordsWords(
@@ -92,11 +92,11 @@ test.each([
       ],
     },
   ],
-] as const)('a command reads %s', (words, operation) => {
+] as const)('a command is described as %s', (words, operation) => {
   expect(valueWords(encodeCommand({ client: 'c1', sequence: 1, acknowledged: 1, operation }))).toBe(words);
 });
 
-describe('a fault says', () => {
+describe('the description of a fault', () => {
   test.each([
     [{ atMs: 1, kind: 'isolate', node: 'n2', direction: 'in', forMs: 5 }, 'is cut off (inbound)', ['n2']],
     [{ atMs: 1, kind: 'isolate', node: '@leader', direction: 'both', forMs: 5 }, 'is cut off', ['n3']],
@@ -107,7 +107,7 @@ describe('a fault says', () => {
     expect(faultWords(fault, names, 'n3')).toEqual({ words, nodes, forMs: 5 });
   });
 
-  test('nothing of a crash, which its node tells', () => {
+  test('is null for a crash, which the node reports itself', () => {
     expect(faultWords({ atMs: 1, kind: 'crash', nodes: ['n1'], forMs: 5 }, names, undefined)).toBeNull();
   });
 });

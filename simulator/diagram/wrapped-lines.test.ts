@@ -10,7 +10,7 @@ test.each([
   expect(wrappedLines(text, 10, 3)).toEqual(lines);
 });
 
-test('a megabyte takes no longer than a line', () => {
+test('wrapping a megabyte of text to a few lines is fast', () => {
   const startedMs = performance.now();
   expect(wrappedLines('x'.repeat(1_000_000), 80, 5)).toHaveLength(5);
   expect(performance.now() - startedMs).toBeLessThan(100);

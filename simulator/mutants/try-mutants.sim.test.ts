@@ -4,7 +4,7 @@ import { tryMutants } from './try-mutants.ts';
 
 const list = [...mutants.values()].filter(({ name }) => name === 'fast-too-small' || name === 'no-sessions');
 
-test('mutants are tried in threads, and returned in their order', async () => {
+test('mutants are tried in threads, and returned in their original order', async () => {
   const swarm = { seeds: 20, clientSeeds: 5, controlSeeds: 3 };
   const { signal } = new AbortController();
   const tried = await tryMutants(list, { directed: true, swarm, workers: 2, signal });

@@ -65,7 +65,7 @@ test.each([
   },
 );
 
-test('votes that everybody hears answer a write after two delays while another node writes and the leader is far away', () => {
+test('with broadcast votes, a write takes two message delays despite another writer and a distant leader', () => {
   const farMs = 50;
   const toAndFrom = (node: string): SimScenario['messages'] =>
     [{ from: node }, { to: node }].map((match) => ({ match, action: { kind: 'delay', byMs: farMs - linkMs } }));

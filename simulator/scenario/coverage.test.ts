@@ -18,19 +18,19 @@ function inMidRecovery(): Coverage {
 }
 
 describe('a leader with an open fast round and a recovery', () => {
-  test('is deposed in the midst of it', () => {
+  test('is deposed during the recovery', () => {
     const coverage = inMidRecovery();
     coverage.observe(roundEvent('deposed'));
     expect(coverage.counts).toMatchObject({ 'deposed in mid-recovery': 1 });
   });
 
-  test('gives the round up by beginning another, and opens that', () => {
+  test('abandons the round by beginning another, and opens it as a fast round', () => {
     const coverage = inMidRecovery();
     for (const event of [roundEvent('began'), roundEvent('led'), roundEvent('opened-fast')]) coverage.observe(event);
     expect(coverage.counts).toMatchObject({ 'back to classic': 1, 'back to fast': 1 });
   });
 
-  test('does neither after a crash, when it begins another and is deposed from that', () => {
+  test('counts as neither if it crashes, begins another round and is then deposed', () => {
     const coverage = inMidRecovery();
     coverage.observe({ kind: 'crashed', node: 0, append: 'idle' });
     for (const event of [roundEvent('began'), roundEvent('led'), roundEvent('deposed')]) coverage.observe(event);
@@ -40,7 +40,7 @@ describe('a leader with an open fast round and a recovery', () => {
   });
 });
 
-test('more than twenty missed decisions in one message are a situation of their own', () => {
+test('more than twenty missed decisions in one message count as a long catch-up', () => {
   const coverage = new Coverage('log');
   for (const count of [20, 21]) {
     const entries = Array.from({ length: count }, (_, index) => [index + 1, asValue('x')] as const);

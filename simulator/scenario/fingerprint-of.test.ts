@@ -80,19 +80,19 @@ test.each([
   ['one of a node that is not there', 128 + 4 * 31],
   ['a recovery by the coordinator after one by the acceptors', 131],
   ['a number that is no round', 1.5],
-])('a round is a round, be it %s', (_what, round) => {
+])('the fingerprint ignores which round it is: %s', (_what, round) => {
   const said = (which: number): string =>
     fingerprintOf('regression', `n1 promises ${roundWords(which, names)}, after ${roundWords(256, names)}`, names);
   expect(said(round)).toBe(said(128));
   expect(said(round)).toBe('regression: node promises round #, after round #');
 });
 
-test('a round is a round, whatever its owner is called', () => {
+test('the fingerprint ignores the name of the round owner', () => {
   const called = (name: string): string => fingerprintOf('regression', `in ${roundWords(129, [name])}, again`, [name]);
   for (const name of ['n1', 'n1-b', 'fast', 'of']) expect(called(name)).toBe('regression: in round #, again');
 });
 
-test('a no-op can be read in it, and is another content than a command', () => {
+test('the fingerprint distinguishes a no-op from a command', () => {
   const sent = (value: string): string =>
     fingerprintOf(
       'picking',
@@ -103,10 +103,10 @@ test('a no-op can be read in it, and is another content than a command', () => {
   expect(sent('["c2",1,1,"read","y"]')).toBe('picking: v is sent in round #, though v may be chosen');
 });
 
-test('what objects is part of it', () => {
+test('the fingerprint includes the oracle that reported the violation', () => {
   expect(fingerprintOf('picking', 'n1 votes', names)).not.toBe(fingerprintOf('regression', 'n1 votes', names));
 });
 
-test.each(['stall', 'linearizability', 'transactions'] as const)('a %s is one whatever is said of it', (judge) => {
+test.each(['stall', 'linearizability', 'transactions'] as const)('a %s fingerprint ignores the text', (judge) => {
   expect(fingerprintOf(judge, 'key "x" at n1', names)).toBe(judge);
 });

@@ -17,7 +17,7 @@ function seen(
 const append = [['append', 'l1', 20]];
 const read = [['r', 'l1', null]];
 
-test('transactions that fit into one order are no reason to object', () => {
+test('transactions that fit into one order are accepted', () => {
   expect(
     judgeClients(
       seen([
@@ -28,7 +28,7 @@ test('transactions that fit into one order are no reason to object', () => {
   ).toBeNull();
 });
 
-test('a lost append is objected to, with the list and the operations', () => {
+test('a lost append is reported, with the list and the operations', () => {
   const objection = judgeClients(
     seen([
       [append, append],
@@ -44,7 +44,7 @@ test('a lost append is objected to, with the list and the operations', () => {
 test.each([
   ['of somebody else', append],
   ['of a register', 7],
-])('an answer %s is objected to as well', (_, answer) => {
+])('the answer %s is reported as a violation too', (_, answer) => {
   const objection = judgeClients(
     seen([
       [append, append],

@@ -26,7 +26,7 @@ function expectProgress(scenario: SimScenario): void {
   expect(operations.ok).toBe(scenario.operations.length);
 }
 
-test('the only node that knew of new quorums is lost', () => {
+test('the cluster makes progress after losing the only node that knew of new quorums', () => {
   const quorums = { system: 'cardinality', nodes: 4, phase1: 2, classic: 3, fast: null };
   const others = ['n2', 'n3', 'n4'];
   expectProgress(
@@ -49,7 +49,7 @@ test('the only node that knew of new quorums is lost', () => {
   );
 });
 
-test('the quorums are changed 300 times', () => {
+test('the cluster makes progress through 300 quorum changes', () => {
   const sizes = [
     { phase1: 3, classic: 1 },
     { phase1: 2, classic: 2 },
@@ -64,7 +64,7 @@ test('the quorums are changed 300 times', () => {
   expectProgress(steady(3, 2, 2, { operations: [write(31_500, 'n2', 1)], faults, healAtMs }));
 });
 
-test('more reads are pending than a node takes, and it needs an index itself', () => {
+test('a node makes progress when pending reads exceed its limit and it needs an index itself', () => {
   const reads = Array.from(
     { length: 10_000 },
     (_, place): SimOperation => ({ atMs: 2_010, client: 10 + place, node: 'n3', f: 'read', key: 'x', value: null }),

@@ -39,15 +39,15 @@ function firstConviction({ rules, system, reads = 'log' }: Mutant): SimViolation
   return null;
 }
 
-describe('a judge of simulated clusters', () => {
+describe('checking simulated clusters', () => {
   beforeAll(() => setInvariants(false));
   afterAll(() => setInvariants(true));
 
-  test.each(names)(`convicts %s within ${seedsMax} seeds`, (name) => {
+  test.each(names)(`catches %s within ${seedsMax} seeds`, (name) => {
     expect(firstConviction(mutantNamed(name))).not.toBeNull();
   });
 
-  test.each(names)('finds nothing at the setting of %s when no rule is broken', (name) => {
+  test.each(names)('finds no violation in the correct protocol with the settings of %s', (name) => {
     const { system, reads = 'log' } = mutantNamed(name);
     for (let seed = 1; seed <= 30; seed += 1) {
       expect(runScenario(drawScenario(seed, { system, reads })).violation).toBeNull();

@@ -21,14 +21,14 @@ const refusal = (fields: Readonly<Record<string, unknown>>): string => {
 };
 
 describe('a scenario file', () => {
-  test('is read back as it was written, whatever was drawn', () => {
+  test('is read back unchanged, for any random scenario', () => {
     for (let seed = 1; seed <= 200; seed += 1) {
       const scenario = drawScenario(seed);
       expect(read(scenarioText(scenario))).toEqual(scenario);
     }
   });
 
-  test('is one for each directed scenario', () => {
+  test('is valid for each directed scenario', () => {
     const directory = join(import.meta.dirname, '../../testdata/directed');
     for (const file of readdirSync(directory)) {
       const text = readFileSync(join(directory, file), 'utf8');
@@ -38,7 +38,7 @@ describe('a scenario file', () => {
   });
 });
 
-describe('refused with one line that says where and what is', () => {
+describe('validation names the place and the problem in one line', () => {
   const fault = { atMs: 1, kind: 'pause', node: 'n1', forMs: 5 };
   const operation = { atMs: 1, client: 1, node: 'n1', f: 'write', key: 'x', value: 1 };
   const rule = { match: { kind: 'phase2a' }, action: { kind: 'drop' } };
@@ -131,7 +131,7 @@ describe('refused with one line that says where and what is', () => {
     expect(refusal(fields)).not.toContain('\n');
   });
 
-  test('nothing, as it is', () => {
+  test('the unmodified fixtures are accepted', () => {
     expect(refusal({})).toBe('accepted');
     expect(refusal({ faults: [fault], operations: [operation], messages: [rule] })).toBe('accepted');
   });

@@ -12,8 +12,8 @@ const examples = join(import.meta.dirname, '..', '..', 'examples');
 const files = readdirSync(examples).filter((name) => name.endsWith('.json'));
 const seeds = 60;
 
-describe('quorums that are not sizes', () => {
-  test.each(files)(`of %s survive ${seeds} seeds of faults, with fast and classic decisions`, (file) => {
+describe('quorums that are not defined by size', () => {
+  test.each(files)(`from %s survive ${seeds} seeds of faults, with fast and classic decisions`, (file) => {
     const system = parseQuorumSystem(JSON.parse(readFileSync(join(examples, file), 'utf8')));
     const outcomes = Array.from({ length: seeds }, (_, seed) =>
       runScenario(drawScenario(seed, { system, reads: 'log' })),
@@ -23,7 +23,7 @@ describe('quorums that are not sizes', () => {
     expect(total(outcomes, 'classic commit')).toBeGreaterThan(seeds);
   });
 
-  test.each(files)('of %s are enough for reads by index and by lease', (file) => {
+  test.each(files)('from %s support index reads and lease reads', (file) => {
     const system = parseQuorumSystem(JSON.parse(readFileSync(join(examples, file), 'utf8')));
     for (const reads of ['index', 'lease'] as const) {
       for (let seed = 0; seed < 10; seed += 1) {
@@ -32,14 +32,14 @@ describe('quorums that are not sizes', () => {
     }
   });
 
-  test('that are unsafe are convicted: two single columns as fast quorums miss a row together', () => {
+  test('are caught if unsafe: two single-column fast quorums have no common node in a row', () => {
     const quorums: QuorumSystem = { kind: 'grid', rows: 2, columns: 3, fastColumns: 1 };
     expect(isConvicted(quorums, paxosRules)).toBe(true);
   });
 });
 
 /** Simulates a bug in `quorumFamily`. The oracles still use the real quorum system. */
-describe('a family that takes too few nodes for a quorum is convicted', () => {
+describe('a family that accepts too few nodes as a quorum is caught', () => {
   const sabotages: Readonly<Record<string, Rules['quorums']>> = {
     'phase-1': (family) => ({ ...family, isPhase1: oneMissing(family.nodes, (set) => family.isPhase1(set)) }),
     classic: (family) => ({ ...family, isClassic: oneMissing(family.nodes, (set) => family.isClassic(set)) }),

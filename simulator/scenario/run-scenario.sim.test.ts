@@ -49,32 +49,32 @@ function followersIn(scenario: SimScenario): readonly string[] {
   return five.filter((node) => node !== leaders[0]?.leader);
 }
 
-describe('nodes that are lost for good', () => {
-  test('leave a fast path if they are no more than N−F', () => {
+describe('after nodes are permanently lost', () => {
+  test('the fast path works if at most N−F are lost', () => {
     expect(answeredAfter(['n2'])).toBe(30);
   });
 
-  test('leave a classic path if they are no more than N−R, and a leader can still be elected', () => {
+  test('the classic path works if at most N−R are lost, and a leader can still be elected', () => {
     expect(answeredAfter(['n1', 'n2'])).toBe(30);
     expect(answeredAfter(['n4', 'n5'])).toBe(30);
   });
 
-  test('leave a leader to whom a classic quorum answers in office, although no other could be elected', () => {
+  test('a leader that reaches a classic quorum keeps leading, although no other could be elected', () => {
     const system = { kind: 'cardinality', nodes: 5, phase1: 4, classic: 2, fast: null } as const;
     const others = followersIn(calm({ system }));
     expect(answeredAfter(others.slice(0, 3), { system })).toBe(30);
   });
 
-  test('leave nothing that is decided if the others hold no quorum of phase 2', () => {
+  test('nothing is decided if the remaining nodes are not a phase-2 quorum', () => {
     expect(answeredAfter(['n1', 'n2', 'n3'], { settleMs: 10_000 })).toBe(0);
   });
 });
 
-describe('what a cluster must not do after too many were lost', () => {
+describe('the progress checks detect', () => {
   beforeAll(() => setInvariants(false));
   afterAll(() => setInvariants(true));
 
-  test('is to decide something that was asked for since: a quorum of whoever answers is convicted', () => {
+  test('a later request that is decided by the remaining nodes after the quorum was lost', () => {
     let areLost = false;
     const anybody: Rules = {
       ...paxosRules,
@@ -94,7 +94,7 @@ describe('what a cluster must not do after too many were lost', () => {
     });
   });
 
-  test('or is to stop, with a quorum alive: nodes that never promise have stalled', () => {
+  test('a stall while a quorum is alive, caused by nodes that never promise', () => {
     const silent: Rules = { ...paxosRules, mayPromise: () => false };
     const { violation } = runScenario(calm({ settleMs: 3_000 }), { rules: silent });
     expect(violation).toMatchObject({ judge: 'stall', fingerprint: 'stall' });
@@ -102,7 +102,7 @@ describe('what a cluster must not do after too many were lost', () => {
   });
 });
 
-test('what is listed for after the end does not happen, and nobody stalls for it', () => {
+test('operations scheduled after the end do not run, and do not count as a stall', () => {
   const given = { operations: writes(2, 8_000, 9_000, five), settleMs: 7_000 };
   const retried = given.operations.map((one) => ({ ...one, retry: { afterMs: 100, node: 'n2' } }));
   expect(runScenario(calm(given))).toMatchObject({ violation: null, operations: { ok: 2, info: 0, fail: 0 } });
@@ -112,14 +112,14 @@ test('what is listed for after the end does not happen, and nobody stalls for it
 });
 
 describe('a disk', () => {
-  test('whose sync fails stops its node, which is started again and catches up', () => {
+  test('whose sync fails stops its node, which restarts and catches up', () => {
     const faults: readonly SimFault[] = [{ atMs: 1_000, kind: 'failed-sync', node: 'n3', forMs: 300 }];
     const { violation, coverage } = runScenario(calm({ faults }));
     expect(violation).toBeNull();
     expect(coverage).toMatchObject({ 'failed sync': 1, crash: 1 });
   });
 
-  test('of which a record was changed is noticed, and its node stays down', () => {
+  test('with a corrupted record is detected, and its node stays down', () => {
     const { violation, coverage } = runScenario(calm({ faults: [{ atMs: 1_500, kind: 'corrupt', node: 'n3' }] }));
     expect(violation).toBeNull();
     expect(coverage['corrupted journal noticed']).toBeGreaterThan(0);
@@ -129,7 +129,7 @@ describe('a disk', () => {
     [0, 'crash inside persist', 'torn tail cut', false],
     [0.5, 'crash inside persist', 'torn tail cut', true],
     [1, 'crash between persist and send', 'torn tail cut', false],
-  ] as const)('keeps %d of what it was writing when its node crashed: %s', (keeps, situation, torn, isTorn) => {
+  ] as const)('keeps %d of the write in progress when its node crashes: %s', (keeps, situation, torn, isTorn) => {
     const faults: readonly SimFault[] = [
       { atMs: 1_000, kind: 'crash', nodes: ['n3'], forMs: 100, during: 'append', keeps },
     ];
@@ -140,10 +140,10 @@ describe('a disk', () => {
   });
 });
 
-describe('a fault may be aimed at the leader of the moment', () => {
+describe('a fault can target the current leader', () => {
   const faults: readonly SimFault[] = [{ atMs: 1_200, kind: 'crash', nodes: [leaderTarget], forMs: 400 }];
 
-  test('and the same run comes of naming who that was', () => {
+  test('and naming that node gives the same run', () => {
     const outcome = runScenario(calm({ faults }));
     const [{ leader } = { leader: '' }] = outcome.leaders;
     const named = runScenario(calm({ faults: [{ atMs: 1_200, kind: 'crash', nodes: [leader], forMs: 400 }] }));
@@ -153,8 +153,8 @@ describe('a fault may be aimed at the leader of the moment', () => {
   });
 });
 
-describe('a decision of chance', () => {
-  test('about one message does not depend on what else there is', () => {
+describe('a random decision', () => {
+  test('about one message does not depend on other messages', () => {
     const network = { delayMinMs: 0.1, delayMaxMs: 5, straggling: 0, lost: 0.2, duplicated: 0 };
     const scenario = calm({ network, operations: [] });
     const lostOf = (one: SimScenario): readonly string[] => {

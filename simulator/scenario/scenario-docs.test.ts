@@ -19,7 +19,7 @@ function knownFor(fields: Readonly<Record<string, unknown>>): readonly string[] 
   return [];
 }
 
-test('the scenario in docs/scenarios.md runs, and nothing is wrong with it', () => {
+test('the scenario in docs/scenarios.md runs without a violation', () => {
   expect(runScenario(parseScenario(whole))).toMatchObject({ violation: null, operations: { info: 0 } });
 });
 
@@ -31,7 +31,7 @@ test.each([
   ['keys of rules', { messages: [{ match: { nothing: 1 }, action: { kind: 'drop' } }] }],
   ['keys of rounds', { messages: [{ match: { round: { nothing: 1 } }, action: { kind: 'drop' } }] }],
   ['actions', { messages: [{ match: {}, action: { kind: 'nothing' } }] }],
-])('the page names all %s', (_what, fields) => {
+])('the page lists all %s', (_what, fields) => {
   const known = knownFor(fields);
   expect(known.length).toBeGreaterThan(2);
   const isNamed = (word: string): boolean => page.includes(`\`${word}\``) || page.includes(`"${word}"`);

@@ -13,7 +13,7 @@ describe('a swarm of simulated clusters', () => {
     expect(outcomes.reduce((sum, { operations }) => sum + operations.ok, 0)).toBeGreaterThan(seeds * 10);
   });
 
-  test('meets every situation that has a name', () => {
+  test('reaches every named situation', () => {
     const outcomes = [...swarm(150), ...swarm(20, { operations: 1_000 })];
     const met = Object.keys(situations).filter((name) => outcomes.some(({ coverage }) => (coverage[name] ?? 0) > 0));
     expect(met).toEqual(Object.keys(situations));

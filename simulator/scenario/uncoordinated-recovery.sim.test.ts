@@ -46,13 +46,13 @@ function answeredAfterMs(recovery: ProtocolOptions['recovery']): readonly number
   return times;
 }
 
-test('acceptors recover a collision after three message delays, without waiting for a leader that is far away', () => {
+test('acceptors recover from a collision in three message delays, without waiting for a distant leader', () => {
   const [first = 0, second = 0] = answeredAfterMs('uncoordinated');
   expect(first).toBeGreaterThan(3 * 5);
   expect(second).toBeLessThan(3 * 5 + 2);
 });
 
-test('a coordinator that is far away needs two round trips with the others', () => {
+test('a distant coordinator needs two round trips to the other nodes', () => {
   const [first = 0] = answeredAfterMs('coordinated');
   expect(first).toBeGreaterThan(4 * 50);
 });

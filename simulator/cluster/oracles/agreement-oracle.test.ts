@@ -53,14 +53,14 @@ test('a recovery by the acceptors needs a fast quorum, and one by the coordinato
   expect(chosen(new ListedSettings(quorums, 'acceptors'))).toBeUndefined();
 });
 
-test('a vote that is repeated counts once', () => {
+test('a repeated vote counts once', () => {
   const oracle = new AgreementOracle(new ListedSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   oracle.onDurable(0, vote(classic, 'x'));
   expect(oracle.chosenIn(1)).toBeUndefined();
 });
 
-test('taking for chosen what no quorum of synced votes chose is a violation', () => {
+test('deciding a value without a quorum of synced votes is a violation', () => {
   const oracle = new AgreementOracle(new ListedSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   expect(() => oracle.onLearned(2, 1, 'x')).toThrow('n3 considers x chosen in instance 1, but nothing is chosen there');

@@ -12,32 +12,32 @@ function execute(
   oracle.onApplied(node, instance, value);
 }
 
-test('nodes that execute the same in the same order agree, however late', () => {
+test('nodes that execute the same values in the same order agree, even if one lags behind', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   for (const [index, value] of ['x', 'y', 'z'].entries()) execute(oracle, 0, index + 1, value, value);
   for (const [index, value] of ['x', 'y', 'z'].entries()) execute(oracle, 1, index + 1, value, value);
   expect(oracle.executedByAll).toBe(3);
 });
 
-test('objects to another value', () => {
+test('detects a different value', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   execute(oracle, 0, 1, 'x', null);
   expect(() => execute(oracle, 1, 1, 'y', null)).toThrow('n2 diverges from the other nodes');
 });
 
-test('objects to another outcome of the same value', () => {
+test('detects a different outcome for the same value', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   execute(oracle, 0, 1, 'x', '1');
   expect(() => execute(oracle, 1, 1, 'x', '2')).toThrow('diverges');
 });
 
-test('objects to an instance that is left out', () => {
+test('detects a skipped instance', () => {
   const oracle = new DivergenceOracle(['n1', 'n2']);
   execute(oracle, 0, 1, 'x', null);
   expect(() => execute(oracle, 0, 3, 'z', null)).toThrow('n1 executes instance 3 after 1');
 });
 
-test('holds a restarted node, which executes everything again, against what it had executed', () => {
+test('compares what a restarted node executes again with its earlier execution', () => {
   const oracle = new DivergenceOracle(['n1']);
   execute(oracle, 0, 1, 'x', null);
   oracle.onRestart(0);

@@ -67,16 +67,13 @@ const reliances: readonly (readonly [Message, DurableMemory, DurableMemory, stri
   ],
 ];
 
-test.each(reliances)(
-  '%j leaves once what it says is on disk, and not before',
-  (message, enough, tooLittle, missing) => {
-    expect(() => judgeDurability('n1', message, enough, names)).not.toThrow();
-    expect(() => judgeDurability('n1', message, tooLittle, names)).toThrow(`n1 sends ${message.kind} before`);
-    expect(() => judgeDurability('n1', message, new DurableMemory(), names)).toThrow(`is on its disk: ${missing}`);
-  },
-);
+test.each(reliances)('%j may be sent only after its content is on disk', (message, enough, tooLittle, missing) => {
+  expect(() => judgeDurability('n1', message, enough, names)).not.toThrow();
+  expect(() => judgeDurability('n1', message, tooLittle, names)).toThrow(`n1 sends ${message.kind} before`);
+  expect(() => judgeDurability('n1', message, new DurableMemory(), names)).toThrow(`is on its disk: ${missing}`);
+});
 
-test('a vote that a later one has replaced may still be reported', () => {
+test('a vote that was replaced by a later one may still be reported', () => {
   const memory = memoryOf(
     { kind: 'vote', round: first, instance: 3, value: noOp },
     { kind: 'vote', round: second, instance: 3, value: 'x' },
@@ -84,7 +81,7 @@ test('a vote that a later one has replaced may still be reported', () => {
   expect(() => judgeDurability('n1', voted, memory, names)).not.toThrow();
 });
 
-test('nothing is said about instances that are forgotten', () => {
+test('forgotten instances are not checked', () => {
   const memory = new DurableMemory();
   memory.forgetThrough(3);
   expect(() => judgeDurability('n1', voted, memory, names)).not.toThrow();

@@ -28,7 +28,7 @@ test('a client may receive ok only after a quorum of votes is synced', () => {
   expect(() => judgeAnswer({ node: 'n1', value: write, outcome: ok }, 'log', agreementWith([0]))).toThrow('n1 answers');
 });
 
-test('so it is with a refusal, which was logged, but not with an answer that says nothing', () => {
+test('a logged rejection also needs synced votes, but an "unavailable" answer does not', () => {
   const rejected = { kind: 'rejected', reason: 'cas-mismatch', value: 1 } as const;
   const unavailable = { kind: 'unavailable', reason: 'busy' } as const;
   expect(() => judgeAnswer({ node: 'n1', value: write, outcome: rejected }, 'log', agreementWith([]))).toThrow(
@@ -37,12 +37,12 @@ test('so it is with a refusal, which was logged, but not with an answer that say
   expect(() => judgeAnswer({ node: 'n1', value: write, outcome: unavailable }, 'log', agreementWith([]))).not.toThrow();
 });
 
-test('a read needs votes only where reads are commands', () => {
+test('a read needs votes only if reads go through the log', () => {
   expect(() => judgeAnswer({ node: 'n1', value: read, outcome: ok }, 'log', agreementWith([]))).toThrow('answers');
   expect(() => judgeAnswer({ node: 'n1', value: read, outcome: ok }, 'index', agreementWith([]))).not.toThrow();
 });
 
-test('a cas that was refused has found another value', () => {
+test('a rejected cas must have found a different value', () => {
   const cas = encodeCommand({
     client: 'c',
     sequence: 3,

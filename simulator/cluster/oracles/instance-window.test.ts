@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { InstanceWindow } from './instance-window.ts';
 
-test('keeps what is said about each instance, in whatever order it comes', () => {
+test('stores an entry for each instance, in any order of arrival', () => {
   const window = new InstanceWindow<string>();
   window.set(7, 'late');
   window.set(2, 'early');
@@ -15,7 +15,7 @@ test('keeps what is said about each instance, in whatever order it comes', () =>
   ]);
 });
 
-test('forgets up to an instance, and keeps the rest where it was', () => {
+test('forgets up to an instance, and keeps the later entries in place', () => {
   const window = new InstanceWindow<number>();
   for (const instance of [1, 2, 3, 4]) window.set(instance, instance * 10);
   window.forgetThrough(2);
@@ -24,7 +24,7 @@ test('forgets up to an instance, and keeps the rest where it was', () => {
   expect([2, 3].map((instance) => window.isForgotten(instance))).toEqual([true, false]);
 });
 
-test('takes no notice of what is said about forgotten instances', () => {
+test('ignores entries for forgotten instances', () => {
   const window = new InstanceWindow<string>();
   window.forgetThrough(5);
   window.set(5, 'too late');

@@ -36,7 +36,7 @@ const systems: readonly QuorumSystem[] = [
 ];
 
 describe('the quorums that the oracles list', () => {
-  test.each(systems)('are those of the family that the nodes ask: %j', (system) => {
+  test.each(systems)('match the quorum family that the nodes use: %j', (system) => {
     const family = quorumFamily(system);
     const listed = listedQuorums(system);
     for (let set: NodeSet = 0; set < 2 ** nodeNames(system).length; set += 1) {

@@ -23,13 +23,13 @@ function oracleAfterPhase1(settings = new ListedSettings(quorums)): PickingOracl
 }
 
 describe('the picking oracle', () => {
-  test('lets a coordinator send anything when a phase-1 quorum reported nothing', () => {
+  test('allows any value when a phase-1 quorum reported no votes', () => {
     const oracle = oracleAfterPhase1();
     expect(() => oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'x' })).not.toThrow();
     expect(oracle.picks).toBe(1);
   });
 
-  test('asks again once other acceptors have reported nothing, and once another round is known', () => {
+  test('checks again when other acceptors report no votes, or when another round becomes known', () => {
     const oracle = new PickingOracle(new ListedSettings(quorums), names);
     for (const round of [first, second]) oracle.onSent({ kind: 'phase1a', round, from: 1 });
     for (const from of [0, 1]) reported(oracle, second, from);
@@ -45,7 +45,7 @@ describe('the picking oracle', () => {
     expect(() => other.onSent({ kind: 'phase2a', round: second, instance: 2, value: 'x' })).toThrow('anything may');
   });
 
-  test('objects to a second content of a round', () => {
+  test('detects a second value in a round', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'x' });
     expect(() => oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'y' })).toThrow(
@@ -53,7 +53,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('objects to a value other than the one that a quorum may have chosen below', () => {
+  test('detects a value other than the one that a quorum may have chosen in a lower round', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'x' });
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });
@@ -64,7 +64,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('objects to a 2a without reports, because anything may have been chosen', () => {
+  test('detects a 2a without reports, because any value may have been chosen', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'x' });
     expect(() => oracle.onSent({ kind: 'phase2a', round: second, instance: 1, value: 'x' })).toThrow(
@@ -72,7 +72,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('counts a report in parts only when all have come', () => {
+  test('counts a multi-part report only after all parts have arrived', () => {
     const oracle = new PickingOracle(new ListedSettings(quorums), names);
     oracle.onSent({ kind: 'phase1a', round: first, from: 1 });
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });
@@ -84,7 +84,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('objects to ANY where a report says that something may have been chosen', () => {
+  test('detects ANY when a report shows that a value may have been chosen', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'phase2a', round: first, instance: 1, value: 'x' });
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });
@@ -95,7 +95,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('objects to a 2a of a lower step after ANY, and to ANY over what a lower step has sent', () => {
+  test('detects a 2a of a lower step after ANY, and ANY that covers a 2a of a lower step', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'any', round: firstFast, from: 1, next: 1 });
     expect(() => oracle.onSent({ kind: 'phase2a', round: first, instance: 9, value: 'x' })).toThrow(
@@ -108,7 +108,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('reads votes of the collided fast round as reports for its recovery', () => {
+  test('treats votes of the collided fast round as reports for its recovery', () => {
     const oracle = oracleAfterPhase1();
     oracle.onSent({ kind: 'any', round: firstFast, from: 1, next: 1 });
     for (const from of [0, 1])
@@ -121,7 +121,7 @@ describe('the picking oracle', () => {
     );
   });
 
-  test('counts only votes in step 2 as reports where the acceptors recover collisions first', () => {
+  test('counts only step-2 votes as reports if the acceptors recover collisions first', () => {
     const oracle = oracleAfterPhase1(new ListedSettings(quorums, 'acceptors'));
     oracle.onSent({ kind: 'any', round: firstFast, from: 1, next: 1 });
     for (const [index, round] of [firstFast, firstRecovery].entries())
@@ -133,7 +133,7 @@ describe('the picking oracle', () => {
     expect(recovers(2)).toThrow('x may have');
   });
 
-  test('objects to a leader without reports from a phase-1 quorum, unless there is no lower round', () => {
+  test('detects a leader without reports from a phase-1 quorum, unless there is no lower round', () => {
     const oracle = new PickingOracle(new ListedSettings(quorums), names);
     oracle.onSent({ kind: 'phase1a', round: first, from: 1 });
     expect(() => oracle.onLed(first, 0)).not.toThrow();

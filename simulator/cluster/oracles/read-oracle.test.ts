@@ -51,7 +51,7 @@ class Cluster {
 const asks: Message = { kind: 'read-request', id: 7 };
 const answers: Message = { kind: 'read-index', id: 7, instance: 3 };
 
-test('a leader may trust its lease while its acceptors keep their word', () => {
+test('a leader may trust its lease while its acceptors honour it', () => {
   const cluster = new Cluster();
   cluster.lease();
   cluster.clocksMs.fill(999);
@@ -64,7 +64,7 @@ test('a leader may trust its lease while its acceptors keep their word', () => {
   );
 });
 
-test('an acceptor that promises another round before its lease has ended is convicted', () => {
+test('detects an acceptor that promises another round before its lease expires', () => {
   const cluster = new Cluster();
   cluster.lease();
   const phase1a: Message = { kind: 'phase1a', round: ofN2, from: 1 };
@@ -74,7 +74,7 @@ test('an acceptor that promises another round before its lease has ended is conv
   expect(() => cluster.step(2, 1, phase1a, phase1b)).not.toThrow();
 });
 
-test('an acceptor that confirms a leader after a higher promise is convicted', () => {
+test('detects an acceptor that confirms a leader after promising a higher round', () => {
   const cluster = new Cluster();
   const confirm: Message = { kind: 'confirm', round: ofN1, sequence: 1 };
   const confirmation: Message = { ...confirm, kind: 'confirmation' };
@@ -83,7 +83,7 @@ test('an acceptor that confirms a leader after a higher promise is convicted', (
   expect(() => cluster.step(2, 0, confirm, confirmation)).toThrow('n3 confirms round 1 of n1, after it promised round');
 });
 
-test('a confirmation counts for reads that arrived before a phase-1 quorum promised more, and for no others', () => {
+test('a confirmation counts only for reads that arrived before a phase-1 quorum promised a higher round', () => {
   const confirmation: Message = { kind: 'confirmation', round: ofN1, sequence: 1 };
   const cluster = new Cluster();
   cluster.lease();
@@ -98,7 +98,7 @@ test('a confirmation counts for reads that arrived before a phase-1 quorum promi
   );
 });
 
-test('a node that shows an instance to clients before a leader knows it is convicted, unless that leader is finished', () => {
+test('detects a node that exposes an instance before the leader knows it, unless that leader is superseded', () => {
   const cluster = new Cluster();
   expect(() => cluster.execute(2, 5)).not.toThrow();
   cluster.readsThrough = 5;

@@ -66,7 +66,7 @@ const cases: readonly (readonly [string, JournalRecord, JournalRecord, string, J
   ],
 ];
 
-test.each(cases)('objects to %s, and not to what may follow', (_what, before, wrong, said, right) => {
+test.each(cases)('detects %s, and accepts the legal alternative', (_what, before, wrong, said, right) => {
   const memory = new DurableMemory();
   judgeRegression('n1', before, memory, names);
   memory.add(before);

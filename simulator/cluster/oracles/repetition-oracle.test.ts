@@ -6,7 +6,7 @@ function attempt(sequence: number, acknowledged: number): string {
   return encodeCommand({ client: 'c', sequence, acknowledged, operation: { f: 'read', key: 'x' } });
 }
 
-test('a command may be chosen again, but is executed once, also when its client acknowledges more in between', () => {
+test('a command may be chosen again but is executed once, even if its client acknowledges more in between', () => {
   const oracle = new RepetitionOracle(['n1', 'n2']);
   oracle.onApplied(0, 1, attempt(2, 1), false);
   oracle.onApplied(0, 2, attempt(3, 1), false);
@@ -17,7 +17,7 @@ test('a command may be chosen again, but is executed once, also when its client 
   );
 });
 
-test('no-ops are no repetitions, and what is forgotten is not judged', () => {
+test('no-ops are not repetitions, and forgotten commands are not checked', () => {
   const oracle = new RepetitionOracle(['n1']);
   for (const instance of [1, 2]) expect(() => oracle.onApplied(0, instance, '', false)).not.toThrow();
   oracle.onApplied(0, 3, attempt(1, 1), false);

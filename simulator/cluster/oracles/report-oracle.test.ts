@@ -26,7 +26,7 @@ const whole: readonly Vote[] = [
   [2, first, 'y'],
 ];
 
-test('a report of all votes is right, in one part or in several', () => {
+test('a report of all votes is accepted, in one part or in several', () => {
   expect(() => oracle().onReceived(0, 1, report(whole))).not.toThrow();
   const judge = oracle();
   for (const [part, vote] of whole.entries())
@@ -37,16 +37,16 @@ test.each<readonly [string, readonly Vote[], string]>([
   ['leaves out a vote', whole.slice(0, 1), 'n2 reports no vote for instance 2 to round 2 of n1, but has a vote for y'],
   ['names another value', [[1, first, 'z'], ...whole.slice(1)], 'n2 reports a vote for z in round 1 of n1'],
   ['names a vote that is not on disk', [...whole, [3, first, 'z']], 'but has no vote on its disk'],
-])('a report that %s convicts its sender', (_what, votes, message) => {
+])('a report that %s is a violation', (_what, votes, message) => {
   expect(() => oracle().onReceived(0, 1, report(votes))).toThrow(message);
 });
 
-test('votes may be left out where all nodes have the chosen value on disk', () => {
+test('votes may be omitted if all nodes have the chosen value on disk', () => {
   expect(() => oracle(1).onReceived(0, 1, report(whole.slice(1)))).not.toThrow();
   expect(() => oracle(2).onReceived(0, 1, report(whole.slice(1)))).toThrow('no vote for instance 1');
 });
 
-test('a repeated report may name a vote that came after the promise', () => {
+test('a repeated report may include a vote cast after the promise', () => {
   const memories = names.map(() => new DurableMemory());
   memories[1]?.add({ kind: 'vote', instance: 1, round: second, value: 'x' });
   const judge = new ReportOracle(names, memories);
@@ -54,7 +54,7 @@ test('a repeated report may name a vote that came after the promise', () => {
   expect(() => judge.onReceived(0, 1, report([[1, second, 'x']]))).not.toThrow();
 });
 
-test('a report for one instance is judged like the others', () => {
+test('a single-instance report is checked like any other', () => {
   const told = { kind: 'phase1b-instance', round: second, instance: 1, vote: null } as const;
   expect(() => oracle().onReceived(0, 1, told)).toThrow('n2 reports no vote for instance 1');
 });

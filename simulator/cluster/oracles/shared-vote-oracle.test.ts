@@ -27,11 +27,11 @@ test('an acceptor may recover the value that a fast quorum may have chosen, and 
   );
 });
 
-test('an acceptor that has heard too few votes may not vote', () => {
+test('an acceptor that has received too few votes must not vote', () => {
   expect(votes(oracleAfter({ 1: 'x' }), 'x')).toThrow('though anything may have been chosen');
 });
 
-test('a restarted acceptor has forgotten what it heard, but may repeat its vote', () => {
+test('a restarted acceptor has forgotten the votes that it received, but may repeat its own', () => {
   const oracle = oracleAfter({ 1: 'x', 2: 'x', 3: 'y' });
   votes(oracle, 'x')();
   oracle.onRestart(1);
