@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseFile, caseNamed, caseNames } from './case-files.ts';
 
-test('every case has the file of its name', () => {
+test('every case has a file named after it', () => {
   expect(caseNames()).toContain('counterexamples');
   for (const name of caseNames()) expect(existsSync(join(import.meta.dirname, '..', caseFile(name)))).toBe(true);
 });
 
-test('every former number still selects a case of its own', () => {
+test('every legacy number still selects a distinct case', () => {
   const numbers = Array.from({ length: 32 }, (_, index) => index + 1).filter((number) => ![10, 13].includes(number));
   const names = numbers.map((number) => caseNamed(String(number)));
   expect(names).not.toContain(null);

@@ -21,7 +21,7 @@ const torture = '--on-broken-pick choose --nemesis-interval 5 --time-limit 20';
 const runsMax = 3;
 const withinMs = 5 * 60_000;
 
-test('four of five Docker convictions of mutants shrink to at most 12 operations and 6 faults or messages, in 5 minutes each', async ({
+test('four of five failing Docker runs of mutants shrink to at most 12 operations and 6 faults or messages, in 5 minutes each', async ({
   shell,
 }) => {
   const [mutants, environment] = isShort ? [broken.slice(0, brokenInShort), 'process'] : [broken, 'docker'];

@@ -1,5 +1,5 @@
 import { longTest as test } from './testing/acceptance-test.ts';
 import { expectCounterexamples } from './testing/expect-counterexamples.ts';
 
-test('in Docker, five unsafe settings are broken and convicted each time, and safe ones are valid', ({ shell }) =>
+test('in Docker, five unsafe settings produce a violation every time, and safe ones are valid', ({ shell }) =>
   expectCounterexamples(shell, 'docker'));

@@ -15,7 +15,7 @@ type Sizes = (typeof pairs)[number]['even'];
 const linkDelayMs = 5;
 const differenceMax = 0.05;
 
-test('an even number of nodes is as fast as the odd one below it and survives one crash more', async ({ shell }) => {
+test('an even-sized cluster is as fast as one with a node fewer and survives one more crash', async ({ shell }) => {
   for (const { even, odd } of isShort ? pairs.slice(0, 1) : pairs) {
     const survived = await crashesSurvived(shell, even);
     expect.soft(survived, `${even.nodes} nodes`).toBe(even.nodes / 2);

@@ -9,7 +9,7 @@ const testLimitMs = 6 * 60_000;
 const continuousIntegrationLimitMs = 45 * 60_000;
 
 /** The clones lack uncommitted files, so these are not tested. */
-test('a fresh clone starts, passes its tests and its continuous integration', async ({ shell }) => {
+test('a fresh clone starts and passes its tests and CI', async ({ shell }) => {
   const [first, second] = [join(shell.directory, 'first'), join(shell.directory, 'second')];
   await shell.run(['git', 'clone', '--quiet', projectDirectory, first]);
 

@@ -8,7 +8,7 @@ const pickCases: readonly Situation[] = ['pick K1', 'pick K2a', 'pick K2b', 'pic
 /** The rows of docs/protocol-bugs.md that an in-memory run has to find. */
 const mutantRows = [2, 4, 8, 10, 16, 18, 20, 25];
 
-test('the in-memory cluster survives its seeds, and its oracles convict broken rules', async ({ shell }) => {
+test('the in-memory cluster passes on all its seeds, and its oracles detect broken rules', async ({ shell }) => {
   await using threads = new TortureThreads(shell.signal);
   await expectSurvival(threads);
   await expectFastDecisions(threads);

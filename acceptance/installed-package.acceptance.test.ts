@@ -13,7 +13,7 @@ const asked = { seed: 7, operations: 1000, clients: 5, keys: 2, values: 'unique'
 await writeTable('history.jsonl', generateRegisters(asked));
 `;
 
-test('the package, installed by npm in an empty project, runs, checks histories and is a library', async ({
+test('the package, installed by npm in an empty project, runs, checks histories and works as a library', async ({
   shell,
 }) => {
   const { directory } = shell;

@@ -9,7 +9,7 @@ import { historyOf, linesOf, processesOf, type RunningRun, startRun } from './te
 const endLimitMs = 30_000;
 const opsBefore = 500;
 
-test('Ctrl-C ends a run in good order', async ({ shell }) => {
+test('Ctrl-C shuts a run down cleanly', async ({ shell }) => {
   const run = await startRun(shell, '--nodes 3 --time-limit 120', 61, opsBefore);
   const clock = new SystemClock();
   observe(`kill -INT ${run.controller.pid}`);
@@ -23,7 +23,7 @@ test('Ctrl-C ends a run in good order', async ({ shell }) => {
   expect.soft(processesOf(run)).toEqual([]);
 });
 
-test('after kill -9 of the controller the history is complete, and clean removes what is left of that run alone', async ({
+test('after kill -9 of the controller the history is complete, and clean removes only the leftovers of that run', async ({
   shell,
 }) => {
   const dead = await startRun(shell, '--nodes 3 --time-limit 120 --nemesis none', 62, opsBefore);

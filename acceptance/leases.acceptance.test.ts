@@ -6,7 +6,7 @@ import { expectConvictions, TortureThreads } from './testing/torture-threads.ts'
 /** Rows of docs/protocol-bugs.md: a lease without margin or on the wall clock, and one forgotten by a restart. */
 const leaseRows = [46, 47];
 
-test('broken leases are convicted', async ({ shell }) => {
+test('broken leases are detected', async ({ shell }) => {
   await using threads = new TortureThreads(shell.signal);
   await expectConvictions(threads, leaseRows);
 });

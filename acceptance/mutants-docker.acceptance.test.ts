@@ -1,5 +1,5 @@
 import { longTest as test } from './testing/acceptance-test.ts';
 import { expectPlayedMutants } from './testing/expect-played-mutants.ts';
 
-test('in Docker the schedules of mutants convict them, and acquit the correct node', ({ shell }) =>
+test('in Docker, each mutant fails under its schedule and the correct node passes', ({ shell }) =>
   expectPlayedMutants(shell, 'docker'));

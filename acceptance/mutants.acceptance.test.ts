@@ -9,9 +9,7 @@ const seedsMax = 5_000;
 /** The minimum share of mutants that client histories must catch. Every mutant has an effect that clients can see. */
 const byClientsMin = 0.9;
 
-test('in the simulator the schedule of every mutant convicts it, and the correct node is not convicted', async ({
-  shell,
-}) => {
+test('in the simulator, each mutant fails under its schedule and the correct node does not', async ({ shell }) => {
   const some = isShort ? ['--only', '2,8,16,18,20'] : [];
   const { mutants, durationMs } = await expectAllConvicted(shell, '--directed', ...some);
   const byClients = mutants.filter(({ directed }) => (directed?.byClients.conviction ?? null) !== null);

@@ -6,7 +6,7 @@ const systems = ['classic', 'flexible', 'fast', 'fast-flexible'];
 const etcdRatioAim = 2;
 
 /** Machine speed does not affect the result. The test only prints whether the target was reached. */
-test('the benchmark measures every protocol beside the disk and etcd', async ({ shell }) => {
+test('the benchmark measures every protocol alongside the disk and etcd', async ({ shell }) => {
   const printed = await benchmark(shell, 'node', ...(isShort ? ['--seconds', '0.5', '--warm-up', '0.3'] : []));
   const rows = printed.split('\n').map((line) => line.trim().split(/ {2,}/));
   expect.soft(rows.map(([name]) => name)).toContain('raw append and sync');

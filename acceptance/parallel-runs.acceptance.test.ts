@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { isShort, test } from './testing/acceptance-test.ts';
 import { expectResults, runRegister } from './testing/ballotproof.ts';
 
-test('two runs side by side are both valid, each with files of its own', async ({ shell }) => {
+test('two concurrent runs are both valid and write separate files', async ({ shell }) => {
   const [timeLimit, interval] = isShort ? [20, 6] : [60, 10];
   const options = `--nodes 3 --nemesis-interval ${interval} --rate 100 --time-limit ${timeLimit}`;
   const runs = await Promise.all([1, 2].map((seed) => runRegister(shell, `${options} --seed ${seed}`)));

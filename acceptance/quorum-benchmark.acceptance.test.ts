@@ -6,7 +6,7 @@ const clusterSizes = [3, 5, 10];
 const columns = ['sent', 'received', 'B sent', 'B received', 'cpu ms'];
 const rows = ['all nodes', 'leader', 'home node', 'each other node'];
 
-test('the benchmark prints messages, bytes and processor time per decision and node, classic and fast', async ({
+test('the benchmark prints messages, bytes and CPU time per decision and node, for classic and fast rounds', async ({
   shell,
 }) => {
   const printed = await benchmark(shell, 'quorum', ...(isShort ? ['--seconds', '1', '--nodes', '3'] : []));

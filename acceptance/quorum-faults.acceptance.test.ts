@@ -9,7 +9,7 @@ const settings = [
 ];
 
 /** A tight event is a decision that would have failed with one vote less. */
-test('three settings are valid under faults along their quorums, with tight events in classic and fast rounds', async ({
+test('three settings are valid under quorum-targeted faults, with tight events in classic and fast rounds', async ({
   shell,
 }) => {
   const [environment, timeLimit] = isShort ? ['process', 30] : ['docker', 60];

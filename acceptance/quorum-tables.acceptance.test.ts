@@ -27,7 +27,7 @@ const checked = [
   { setting: '10/7/3', safety: 'unsafe', status: 1 },
 ];
 
-test('quorum check agrees with what the papers and an enumeration say of quorum settings', async ({ shell }) => {
+test('quorum check agrees with the papers and with exhaustive enumeration', async ({ shell }) => {
   expect.soft(safeCounts.map((_, index) => safeSettings(index + 1))).toEqual(safeCounts);
   for (const [index, known] of lamportChoices.entries()) expectLamportsChoices(index + lamportNodesMin, known);
   for (const { setting, safety, status } of checked) {

@@ -1,7 +1,7 @@
 import { longTest as test } from './testing/acceptance-test.ts';
 import { expectSurvival, safeSettings } from './testing/expect-survival.ts';
 
-test('in Docker, five safe settings are valid with clock skew added, and the first also with reads by index and by lease', async ({
+test('in Docker, five safe settings are valid with clock skew added, and the first also with read-index and lease reads', async ({
   shell,
 }) => {
   const disturbance = { environment: 'docker', kinds: ['partition', 'kill', 'pause', 'clock'] };

@@ -7,7 +7,7 @@ const refusals = [
   { sizes: '--phase1 8 --classic 3 --fast 6', inequality: 'L + 2F > 2N: 8 + 2*6 = 20 is not > 20' },
 ];
 
-test('unsafe quorums are refused with the inequality that they violate', async ({ shell }) => {
+test('unsafe quorums are rejected with the inequality they violate', async ({ shell }) => {
   for (const { sizes, inequality } of refusals) {
     const options = ['--nodes', '10', ...sizes.split(' '), '--store', shell.storeDirectory];
     const { status, stderr } = await ballotproof(shell, ['run', 'register', ...options]);

@@ -12,9 +12,7 @@ const sweeps = [
 
 type Expected = (typeof sweeps)[number];
 
-test('every unsafe setting of few nodes is broken in the simulator, with two values or with an alarm', async ({
-  shell,
-}) => {
+test('every small unsafe setting fails in the simulator, with two chosen values or an alarm', async ({ shell }) => {
   for (const expected of isShort ? sweeps.slice(0, 1) : sweeps) {
     await expectSweep(shell, expected, 'choose');
     await expectSweep(shell, expected, 'stop');

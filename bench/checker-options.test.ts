@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseCheckerBenchOptions } from './checker-options.ts';
 import { BenchUsageError } from './options.ts';
 
-test('without options every history is judged five times, and the plain search has two seconds', () => {
+test('by default every history is checked five times, and the plain search gets two seconds', () => {
   expect(parseCheckerBenchOptions([])).toEqual({
     only: '',
     seed: 1,
@@ -12,7 +12,7 @@ test('without options every history is judged five times, and the plain search h
   });
 });
 
-test('the plain search can be left out', () => {
+test('the plain search can be skipped', () => {
   expect(parseCheckerBenchOptions(['--plain-limit', '0', '--only', 'C=30'])).toMatchObject({
     only: 'C=30',
     plainSeconds: 0,
@@ -26,6 +26,6 @@ test.each([
   [['--limit', '0']],
   [['--speed', '1']],
   [['node']],
-])('%j is refused', (argv) => {
+])('%j is rejected', (argv) => {
   expect(() => parseCheckerBenchOptions(argv)).toThrow(BenchUsageError);
 });

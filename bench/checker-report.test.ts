@@ -24,7 +24,7 @@ const measured: CheckerMeasurement = {
 };
 const gaveUp: CheckerMeasurement = { ...measured, plain: { verdict: 'unknown', checkMs: 2_000 } };
 
-test('a line sets the check beside the plain search of this run, and beside what was measured elsewhere', () => {
+test('a row compares the check with the plain search of this run and with external measurements', () => {
   expect([
     checkerHeading.at(-1),
     checkerLine(measured),
@@ -40,7 +40,7 @@ test('a line sets the check beside the plain search of this run, and beside what
   `);
 });
 
-test('a search that gave up counts in no mean, and a verdict that differs is told', () => {
+test('a search that gave up is excluded from the mean, and a differing verdict is reported', () => {
   const other: CheckerMeasurement = { ...measured, plain: { verdict: 'invalid', checkMs: 75 } };
   expect(checkerSummary([measured, gaveUp, other]).split('\n')[0]).toBe(
     '3 histories, 0 undecided, 1 with a different verdict from the plain reference; on the 2 that it decided, it takes 600 times as long (geometric mean).',
@@ -48,19 +48,19 @@ test('a search that gave up counts in no mean, and a verdict that differs is tol
   expect(checkerSummary([gaveUp])).toContain('it decided none');
 });
 
-test('every history has a line of its own', () => {
+test('every history gets its own row', () => {
   expect(new Set([...checkerCells, ...recordedCells].map(cellName)).size).toBe(
     checkerCells.length + recordedCells.length,
   );
 });
 
-test('what was not tried elsewhere is not told', () => {
+test('cases without an external measurement show none', () => {
   expect(porcupineElsewhere(cell)).toBe('1.4 s');
   expect(porcupineElsewhere({ ...cell, clients: 50, operations: 10_000 })).toBeNull();
   expect(porcupineElsewhere({ ...cell, clients: 7 })).toBeNull();
 });
 
-test('the time is compared with what Porcupine needed elsewhere, if that is enough to compare', () => {
+test('the time is compared with the external Porcupine time, if that is long enough to compare', () => {
   const quick: CheckerMeasurement = { ...measured, cell: { ...cell, clients: 5 } };
   const slow: CheckerMeasurement = {
     ...measured,
@@ -73,7 +73,7 @@ test('the time is compared with what Porcupine needed elsewhere, if that is enou
   expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('faster for jepsen/etcd_002.log');
 });
 
-test('how the time for an operation grows is told', () => {
+test('the growth of the time per operation is reported', () => {
   const small: CheckerMeasurement = { ...measured, cell: { ...cell, operations: 10_000 }, checkMs: 10 };
   const large: CheckerMeasurement = { ...measured, cell: { ...cell, operations: 1_000_000 }, checkMs: 2_000 };
   expect(checkerSummary([small, large])).toContain('1 key unique C=20 1M 1%: an operation takes 2.0 times as long');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summarize } from './latencies.ts';
 
-test('a percentile is the smallest latency that this share of the writes did not exceed', () => {
+test('a percentile is the smallest latency that the given share of writes did not exceed', () => {
   const latenciesMs = Array.from({ length: 200 }, (_, index) => 200 - index);
   expect(summarize(latenciesMs, 2, 3)).toEqual({ perSecond: 100, p50Ms: 100, p99Ms: 198, failed: 3 });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BenchUsageError, parseBenchOptions } from './options.ts';
 
-test('without options everything is measured', () => {
+test('by default everything is measured', () => {
   expect(parseBenchOptions(['node'])).toEqual({
     secondsPerLoad: 5,
     warmUpSeconds: 1,
@@ -36,6 +36,6 @@ test.each([
   [['node', '--protocols', 'raft']],
   [['node', '--seconds', '-1']],
   [['node', '--speed', '1']],
-])('%j is refused', (argv) => {
+])('%j is rejected', (argv) => {
   expect(() => parseBenchOptions(argv)).toThrow(BenchUsageError);
 });

@@ -8,7 +8,7 @@ test.each(['classic', 'fast'] as const)('in %s rounds all sent messages are rece
   }
 });
 
-test('a classic decision takes a command, 2a, 2b and chosen, a fast one proposals, votes to two nodes, and chosen', () => {
+test('a classic decision needs a command, 2a, 2b and chosen; a fast one needs proposals, votes to two nodes and chosen', () => {
   for (let nodes = 2; nodes <= 12; nodes += 1) {
     const others = nodes - 1;
     expect(predictedTotal(predictedMessages('classic', nodes), nodes).sent).toBe(1 + 3 * others);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { benchmarkQuorums, type QuorumMeasurement, quorumSettings } from './quorum-benchmark.ts';
 
-test('three nodes are measured in classic and in fast rounds, and the leader of classic ones sends most', async () => {
+test('three nodes are measured in classic and fast rounds, and the leader sends most in classic rounds', async () => {
   const measurements: QuorumMeasurement[] = [];
   await benchmarkQuorums({ settings: quorumSettings.slice(0, 1), seconds: 1, clients: 8 }, (measurement) =>
     measurements.push(measurement),

@@ -28,7 +28,7 @@ test('the report compares measured with predicted costs, and shows the share of 
   ]);
 });
 
-test('the report warns if many decisions of fast rounds were not fast', () => {
+test('the report warns if many decisions in fast rounds missed the fast path', () => {
   const disturbed = { ...measured, decisions: { fast: 89, classic: 11 } };
   expect(quorumReport(disturbed).join('\n')).toContain('less than 90 % of the decisions are fast');
   expect(quorumReport({ ...disturbed, kind: 'classic' }).join('\n')).not.toContain('less than');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { benchmarkRecording, type SlicePair } from './record-benchmark.ts';
 
-test('both clusters of a pair are loaded, and use processor time for what they commit', async () => {
+test('both clusters of a pair receive load and spend CPU time on their commits', async () => {
   const told: (readonly [string, readonly SlicePair[]])[] = [];
   await benchmarkRecording(
     {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { BenchUsageError } from './options.ts';
 import { parseRecordBenchOptions } from './record-options.ts';
 
-test('without options two protocols are measured, with clusters that are started anew', () => {
+test('by default two protocols are measured, on freshly started clusters', () => {
   expect(parseRecordBenchOptions([])).toEqual({
     protocols: ['classic', 'fast-flexible'],
     nodes: 3,
@@ -14,7 +14,7 @@ test('without options two protocols are measured, with clusters that are started
   });
 });
 
-test('everything can be asked for', () => {
+test('every option can be set', () => {
   const argv = '--protocols fast --nodes 5 --clients 8 --clusters 1 --pairs 2 --seconds 1 --warm-up 0.1'.split(' ');
   expect(parseRecordBenchOptions(argv)).toEqual({
     protocols: ['fast'],
@@ -28,7 +28,7 @@ test('everything can be asked for', () => {
 });
 
 test.each([[['--pairs', '0']], [['--clusters', '1.5']], [['--nodes', '4']], [['--protocols', 'raft']], [['node']]])(
-  '%j is refused',
+  '%j is rejected',
   (argv) => {
     expect(() => parseRecordBenchOptions(argv)).toThrow(BenchUsageError);
   },

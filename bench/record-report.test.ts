@@ -19,7 +19,7 @@ test('a row has both medians and both costs, aligned with their columns', () => 
   `);
 });
 
-test('a cost with a confidence interval below 10 % is under 10 %', () => {
+test('a cost whose confidence interval is below 10 % is reported as under 10 %', () => {
   const { sentence, exitStatus } = recordVerdict(pairsThatCost([7, -3, 4, 9]));
   expect(sentence).toBe(
     'Recording costs 5.5 % of throughput (95 %: -3.0 to 9.0) and 5.0 % more processor time (5.0 to 5.0), median of 4 pairs: under 10 %',
@@ -27,13 +27,13 @@ test('a cost with a confidence interval below 10 % is under 10 %', () => {
   expect(exitStatus).toBe(0);
 });
 
-test('a median cost above 10 % is over 10 %', () => {
+test('a median cost above 10 % is reported as over 10 %', () => {
   const { sentence, exitStatus } = recordVerdict(pairsThatCost([8, 10.5, 11]));
   expect(sentence).toMatch(/over 10 %$/);
   expect(exitStatus).toBe(1);
 });
 
-test('a confidence interval that includes 10 % gives no result', () => {
+test('a confidence interval that includes 10 % is inconclusive', () => {
   const { sentence, exitStatus } = recordVerdict(pairsThatCost([-20, 5, 30]));
   expect(sentence).toMatch(/too few pairs to tell whether it is under 10 %$/);
   expect(exitStatus).toBe(2);

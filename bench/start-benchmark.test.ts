@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startReport } from './start-benchmark.ts';
 
-test('starts are compared by their medians, and one that takes more than five times as long is too slow', () => {
+test('startup times are compared by median, and more than five times as long is too slow', () => {
   const base = { 'node -e 0': [40, 900, 41] };
   expect(startReport({ ...base, help: [82, 1, 5000] })).toEqual({
     lines: [

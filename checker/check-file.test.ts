@@ -26,7 +26,7 @@ test.each([
   ['register', 'unknown', event(0, 'invoke', 'write', '1') + event(0, 'fail', 'write', '1')],
   ['register', 'invalid', event(0, 'invoke', 'read') + event(0, 'ok', 'read', '5')],
   ['list-append', 'invalid', event(0, 'invoke', 'txn', '[[:r 1 nil]]') + event(0, 'ok', 'txn', '[[:r 1 [7]]]')],
-])('a history that speaks of a %s is judged as one, and is %s', async (model, kind, text) => {
+])('the %s model is inferred from the history, and the verdict is %s', async (model, kind, text) => {
   await writeFile(path, text);
   const { verdict, file } = await checkFile(path);
   expect(verdict).toMatchObject({ model, kind });
@@ -45,19 +45,19 @@ test.each([
     { name: 'ModelError' },
   ],
   ['an unknown consistency', 'w 0 1\n=====\nr 0 1\n', { consistency: 'serialisable' }, { name: 'ModelError' }],
-])('%s is refused, as if there were no thread between', async (_what, text, options, error) => {
+])('%s is rejected with the same error as without a worker thread', async (_what, text, options, error) => {
   await writeFile(path, text);
   await expect(checkFile(path, options)).rejects.toMatchObject(error);
 });
 
-test('a history of no transactions is refused with the file and the place in it', async () => {
+test('a history with malformed transactions is rejected with the file and position', async () => {
   await writeFile(path, event(0, 'invoke', 'txn', '[[:r 1 nil]]') + event(0, 'ok', 'txn', '7'));
   await expect(checkFile(path, { model: 'rw-register' })).rejects.toThrow(
     `${path}: event 0, counted from 0, of process 0`,
   );
 });
 
-test('a check that is stopped ends as unknown and says so', async () => {
+test('an aborted check returns unknown and says so', async () => {
   const hard = randomHistory({
     seed: 1,
     clients: 30,
@@ -77,7 +77,7 @@ test('a check that is stopped ends as unknown and says so', async () => {
   });
 });
 
-test('a history that cannot fit into the memory is refused before it is read', async () => {
+test('a history that cannot fit in memory is rejected before it is read', async () => {
   const value = (n: number): string => JSON.stringify([['append', n % 100, n]]);
   const lines = Array.from(
     { length: 20_000 },
@@ -92,7 +92,7 @@ test('a history that cannot fit into the memory is refused before it is read', a
   await expect(checkFile(path)).rejects.toMatchObject({ name: 'HistoryError' });
 });
 
-test('a history that does not fit into the memory is unknown, with what to do', async () => {
+test('a history that runs out of memory is unknown, with a suggested fix', async () => {
   const lines = Array.from({ length: 20_000 }, (_, process) => event(process, 'invoke', 'read'));
   await writeFile(path, gzipSync(lines.join(''))); // the size of a compressed history is not known in advance
   const { verdict, file } = await checkFile(path, { memoryLimitBytes: 2 ** 20 });

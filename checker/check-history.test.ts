@@ -13,7 +13,7 @@ const read = (process: number, value: number): HistoryEvent[] => [
   { process, type: 'ok', f: 'read', value },
 ];
 
-test('a list of events is checked in the order of the list', () => {
+test('a list of events is checked in list order', () => {
   expect(checkHistory([...write(0, 1), ...write(0, 2), ...read(1, 2)]).kind).toBe('valid');
   expect(checkHistory([...write(0, 1), ...read(1, 2), ...write(0, 2)]).kind).toBe('invalid');
 });
@@ -31,7 +31,7 @@ const press: HistoryEvent[] = [
   { process: 0, type: 'ok', f: 'press', value: null },
 ];
 
-test('a history is checked against a model of the caller, and a violation is explained', () => {
+test('a history is checked against a custom model, and a violation is explained', () => {
   expect(checkHistory([...press, ...press, ...read(1, 2)], { model: presses })).toMatchObject({
     kind: 'valid',
     model: 'bank',
@@ -42,7 +42,7 @@ test('a history is checked against a model of the caller, and a violation is exp
   });
 });
 
-test('options that do not fit the model are refused', () => {
+test('options that do not apply to the model are rejected', () => {
   const events = [...press, ...read(1, 1)];
   expect(() => checkHistory(events, { model: presses, initial: { 0: 1 } })).toThrow(ModelError);
   expect(() => checkHistory(events, { model: presses, consistency: 'serializable' })).toThrow(ModelError);
@@ -50,7 +50,7 @@ test('options that do not fit the model are refused', () => {
   expect(() => checkHistory(events, { model: presses, linearizableKeys: true })).toThrow(ModelError);
 });
 
-test('every refusal of a history by its model is a ModelError', () => {
+test('a model always rejects a history with a ModelError', () => {
   const notATransaction = [...write(0, 1)];
   expect(() => checkHistory(notATransaction, { model: 'list-append' })).toThrow(ModelError);
   const transaction: HistoryEvent[] = [

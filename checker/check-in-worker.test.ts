@@ -13,7 +13,7 @@ const hardShape = objectShapes['fifo-queue, repeated'];
 const hardHistory = hardShape ? randomObjectHistory(hardShape, extent, randomNumbers(5)) : [];
 const asQueue = { model: 'fifo-queue' };
 
-test('a worker gives the verdict of the checker', async () => {
+test('a worker returns the same verdict as the checker', async () => {
   const legal = historyOf('1 invoke write 1\n1 ok write 1\n2 invoke read\n2 ok read 1');
   const stale = historyOf('1 invoke write 1\n1 ok write 1\n2 invoke read\n2 ok read null');
   expect(await checkInWorker(legal, { model: 'register' })).toMatchObject({ kind: 'valid', model: 'register' });
@@ -23,13 +23,13 @@ test('a worker gives the verdict of the checker', async () => {
   });
 });
 
-test('what the checker refuses is refused', async () => {
+test('a worker rejects the same input as the checker', async () => {
   const foreign = historyOf('1 invoke append 1\n1 ok append 1');
   await expect(checkInWorker(foreign, { model: 'register' })).rejects.toMatchObject({ name: 'ModelError' });
   await expect(checkInWorker(historyOf('1 ok read 1'))).rejects.toMatchObject({ code: 'HISTORY_UNPAIRED' });
 });
 
-test('past the time limit the verdict is unknown; who waits is told how far it is', async () => {
+test('past the time limit the verdict is unknown, and the caller receives progress updates', async () => {
   const told: Progress[] = [];
   const verdict = await checkInWorker(hardHistory, {
     ...asQueue,
@@ -45,7 +45,7 @@ test('past the memory limit the verdict is unknown', async () => {
   expect(verdict).toMatchObject({ kind: 'unknown', reasons: [expect.stringContaining('memory')] });
 });
 
-test('a heap that is too small for the history is unknown, not a crash', async () => {
+test('a heap that is too small for the history gives unknown, not a crash', async () => {
   const large = Array.from({ length: 100_000 }, (_, write): readonly Op[] => {
     const op = { process: 0, f: 'write', value: `${write} `.repeat(100), timeNs: write };
     return [
@@ -60,12 +60,12 @@ test('a heap that is too small for the history is unknown, not a crash', async (
   });
 });
 
-test('a check that is stopped before it begins is unknown at once', async () => {
+test('a check aborted before it starts returns unknown immediately', async () => {
   const verdict = await checkInWorker(hardHistory, { signal: AbortSignal.abort() });
   expect(verdict).toMatchObject({ kind: 'unknown', reasons: ['The check was stopped before it finished.'] });
 });
 
-test('a check that is stopped in the middle is unknown, with its last progress and its model', async () => {
+test('a check aborted midway returns unknown, with its last progress and its model', async () => {
   const controller = new AbortController();
   const verdict = await checkInWorker(hardHistory, {
     timeLimitMs: 600_000,

@@ -22,7 +22,7 @@ const table = tableOfTransactions([
   },
 ]);
 
-test('a read of a value that was never written gets a hint to --initial', () => {
+test('a read of a value that was never written gets a hint about --initial', () => {
   const hint = `5 was read from x, but never written. If it is the initial value, add --initial '{"x":5}'.`;
   expect(checkHistory(table, { model: 'multi-register' })).toMatchObject({
     kind: 'invalid',

@@ -24,7 +24,7 @@ const events = (line: (n: number) => string): string =>
 test.each([
   ['JSON', (n: number): string => `{"process":${1e6 + n},"type":"ok","f":"write","value":${1e6 + n}}`],
   ['EDN', (n: number): string => `{:process ${1e6 + n}, :type :ok, :f :write, :value ${1e6 + n}}`],
-])('registers in %s need their columns', async (_format, line) => {
+])('registers in %s need memory for their columns', async (_format, line) => {
   const found = await least(events(line));
   expect((found?.columnBytes ?? 0) / (76 * operations)).toBeCloseTo(1, 1);
   expect(found?.heapBytes).toBe(0);

@@ -74,16 +74,16 @@ test.each<[string, readonly Done[]]>([
   ['unique-ids', [['generate', null, 1]]],
   ['rw-register', [['txn', [['w', 'x', 1]]]]],
   ['list-append', [['txn', [['r', 'x', [1]]]]]],
-])('a %s is known by what was asked and answered: %j', (model, operations) => {
+])('a %s is inferred from requests and responses: %j', (model, operations) => {
   expect(modelOf(...operations)).toBe(model);
 });
 
-test('sums and sets have the same functions, so one has to be named', () => {
+test('sums and sets share their functions, so the model must be specified', () => {
   expect(() => modelOf(['add', 1], ['read', null, 1])).toThrow('specify one: set, set-full or jepsen-set');
   expect(() => modelOf(['dance', 1])).toThrow('cannot infer the model from the functions dance; specify one');
 });
 
-test('a model goes by its own name, by aliases, and by the tool that has it', () => {
+test('a model can be selected by name, by alias or with a tool prefix', () => {
   for (const name of historyModels) expect(knownModel(name)).toBe(name);
   expect(['cas-register', 'knossos-mutex', 'elle-list-append', 'jepsen-bank', 'jepsen-set'].map(knownModel)).toEqual([
     'register',

@@ -20,16 +20,16 @@ describe.each([
     operation(1, 'txn', [['read', 'x', 2]]),
   ],
 ])('a read of null after a write, as %s', (model, write, nilRead, wrongRead) => {
-  test('is legal if null means that the answer is unknown', () => {
+  test('is legal if null means that the result is unknown', () => {
     expect(checkHistory([...write, ...nilRead], { model, nilReads: 'unknown' }).kind).toBe('valid');
   });
 
-  test('does not excuse another read', () => {
+  test('does not hide a violation by another read', () => {
     expect(checkHistory([...write, ...nilRead, ...wrongRead], { model, nilReads: 'unknown' }).kind).toBe('invalid');
   });
 });
 
-test('a read of null is a read of an empty register by default, and the verdict names the option', () => {
+test('by default a null read means an empty register, and the verdict mentions the option', () => {
   const verdict = checkHistory([...operation(0, 'write', 1), ...operation(1, 'read', null)], { model: 'register' });
   expect(verdict).toMatchObject({ kind: 'invalid', evidence: expect.arrayContaining([expect.stringMatching(hint)]) });
   const known = { model: 'register', nilReads: 'value' } as const;
@@ -40,7 +40,7 @@ test('a read of null is a read of an empty register by default, and the verdict 
   expect(JSON.stringify(checkHistory(stale, { model: 'register' }))).not.toMatch(hint);
 });
 
-test('only the null of a transaction over several registers is unknown', () => {
+test('in a transaction over several registers, only the null read is unknown', () => {
   const writes = operation(0, 'txn', [
     ['w', 'x', 1],
     ['w', 'y', 1],
@@ -55,7 +55,7 @@ test('only the null of a transaction over several registers is unknown', () => {
   expect(checkHistory([...writes, ...read(2)], options).kind).toBe('invalid');
 });
 
-test('transactions of Elle read null as the initial state, so the option is refused', () => {
+test('Elle transactions read null as the initial state, so the option is rejected', () => {
   const events = operation(0, 'txn', [['append', 'x', 1]]);
   expect(() => checkHistory(events, { nilReads: 'unknown' })).toThrow(ModelError);
   expect(checkHistory(events, { nilReads: 'value' }).kind).toBe('valid');

@@ -14,7 +14,7 @@ test.each([
   expect(amountIn(text, durationUnits)).toBe(ms);
 });
 
-test('an option with a wrong duration is refused with examples', () => {
+test('an option with an invalid duration is rejected with examples', () => {
   expect(durationMs('--time-limit', '2m')).toBe(120_000);
   expect(() => durationMs('--time-limit', '2')).toThrow('--time-limit takes a time such as 90s, 15m or 2h, not "2".');
 });

@@ -8,7 +8,7 @@ const file = new JsonReader(
   FileError,
 );
 
-test('values that fit are returned', () => {
+test('valid values are returned', () => {
   const field = file.fields(['name', 'sizes', 'limits', 'text']);
   expect(field('name').text()).toBe('a');
   expect(field('name').oneOf(['a', 'b'])).toBe('a');
@@ -42,7 +42,7 @@ test.each([
     'the file: sizes[1] must be a whole number from 0 to 9, not 2.5',
   ],
   [() => file.field('text').number(), `the file: text must be a number, not "${'x'.repeat(58)}…`],
-])('%s is refused with the place, what is expected and what was found', (read, message) => {
+])('%s is rejected with the position, the expected value and the actual value', (read, message) => {
   expect(read).toThrow(FileError);
   expect(read).toThrow(message);
 });

@@ -20,11 +20,11 @@ test.each([
   ['{"a":{"b":1},"c":"{","a":{}}', '"a"'],
   [String.raw`{"a":1,"\u0061":2}`, String.raw`"\u0061"`],
   [String.raw`{"\"":1,"\"":2}`, String.raw`"\""`],
-])('%s is refused because of a duplicate key', (text, key) => {
+])('%s is rejected because of a duplicate key', (text, key) => {
   expect(() => parseJsonText(text)).toThrow(SyntaxError);
   expect(() => parseJsonText(text)).toThrow(`duplicate key ${key} in one object`);
 });
 
-test('invalid JSON is refused', () => {
+test('invalid JSON is rejected', () => {
   expect(() => parseJsonText('{"a":1,}')).toThrow(SyntaxError);
 });

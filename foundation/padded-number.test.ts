@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { numberOfPadded, paddedBytesMin, paddedNumber } from './padded-number.ts';
 
-test('a number is padded to a size, and is found again', () => {
+test('a number is padded to a given size and parsed back', () => {
   expect(paddedNumber(17, 20)).toBe('17/20 17/20 17/20 17');
   for (const bytes of [paddedBytesMin, 100, 1024]) {
     const texts = [0, 1, 17, 123_456].map((number) => paddedNumber(number, bytes));
@@ -10,7 +10,7 @@ test('a number is padded to a size, and is found again', () => {
   }
 });
 
-test('values that are no texts stay as they are', () => {
+test('non-string values are unchanged', () => {
   expect([null, 17, undefined].map(numberOfPadded)).toEqual([null, 17, undefined]);
 });
 
@@ -25,7 +25,7 @@ test.each([
   ['one wrong byte at the end', `${whole.slice(0, -1)}x`, 'then from byte 1023 "x"'],
   ['a number without its padding', '17', 'damaged: 2 bytes of "17"'],
   ['an empty text', '', 'damaged: 0 bytes'],
-])('%s is damage, and is told in a few words', (_name, text, words) => {
+])('%s is reported as damage, with a short description', (_name, text, words) => {
   const found = numberOfPadded(text);
   expect(found).toContain(words);
   expect(String(found).length).toBeLessThan(120);

@@ -3,12 +3,12 @@ import { seededRng } from './seeded-rng.ts';
 
 const draws = (rng = seededRng(7), count = 20): number[] => Array.from({ length: count }, () => rng.int(0, 1000));
 
-test('the numbers depend on the seed alone', () => {
+test('the numbers depend only on the seed', () => {
   expect(draws(seededRng(7))).toEqual(draws(seededRng(7)));
   expect(draws(seededRng(7))).not.toEqual(draws(seededRng(8)));
 });
 
-test('a fork does not depend on draws of its parent or siblings', () => {
+test('a fork does not depend on draws by its parent or siblings', () => {
   const quiet = seededRng(7);
   const busy = seededRng(7);
   draws(busy);
@@ -16,12 +16,12 @@ test('a fork does not depend on draws of its parent or siblings', () => {
   expect(draws(busy.fork('schedule'))).toEqual(draws(quiet.fork('schedule')));
 });
 
-test('forks of different names draw different numbers', () => {
+test('forks with different names draw different numbers', () => {
   const rng = seededRng(7);
   expect(draws(rng.fork('ops'))).not.toEqual(draws(rng.fork('schedule')));
 });
 
-test('whole numbers cover the range including both ends, fractions stay below 1', () => {
+test('integers cover the range including both ends, and fractions stay below 1', () => {
   const rng = seededRng(1);
   const seen = new Set(Array.from({ length: 200 }, () => rng.int(3, 5)));
   expect([...seen].sort((a, b) => a - b)).toEqual([3, 4, 5]);

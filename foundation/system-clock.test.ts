@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { SystemClock } from './system-clock.ts';
 
 describe('the system clock', () => {
-  test('counts from its construction and sleeps at least for the given time', async () => {
+  test('counts from its construction and sleeps for at least the given time', async () => {
     const clock = new SystemClock();
     const before = clock.nowNs();
     await clock.sleep(20);
@@ -11,7 +11,7 @@ describe('the system clock', () => {
     expect(before).toBeLessThan(10e9);
   });
 
-  test('rejects a sleep with the reason of an abort', async () => {
+  test('rejects an aborted sleep with the abort reason', async () => {
     const clock = new SystemClock();
     const controller = new AbortController();
     const sleeping = clock.sleep(1_000_000, controller.signal);

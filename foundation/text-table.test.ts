@@ -15,7 +15,7 @@ test('a table without rows is empty', () => {
   expect(textTable([])).toEqual([]);
 });
 
-test('rows with fixed widths align all columns but the first right', () => {
+test('fixed-width rows right-align all columns except the first', () => {
   const widths = [8, 6, 5];
   expect([
     textTableRow(widths, ['name', 'writes', 'ratio']),

@@ -11,7 +11,7 @@ test.each([
   expect(visibleText(text)).toBe(visible);
 });
 
-test('lines, columns and letters of all scripts stay as they are', () => {
+test('newlines, tabs and letters of all scripts are unchanged', () => {
   const text = 'a\tb\nשלום, café, 東京, 🗳️\n';
   expect(visibleText(text)).toBe(text);
 });

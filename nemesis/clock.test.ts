@@ -6,7 +6,7 @@ import { parseFaultSpecs } from './fault-spec.ts';
 
 const specs = (list: string) => parseFaultSpecs(list, ['n1', 'n2', 'n3']);
 
-describe('the clock mode follows from the faults', () => {
+describe('the clock mode is derived from the faults', () => {
   test.each([
     ['kill,partition', null],
     ['none', null],
@@ -28,13 +28,13 @@ describe('the clock mode follows from the faults', () => {
     ['clock:rate,clock:back', null, '"clock:back" needs clock mode wall'],
     ['clock:rate', 'wall', '"clock:rate" needs clock mode rate'],
     ['kill', 'rate', 'a clock mode needs a clock fault'],
-  ] as const)('%s with %s is refused in one line', (list, asked, message) => {
+  ] as const)('%s with %s is rejected with a one-line error', (list, asked, message) => {
     expect(() => clockModeFor(specs(list), asked)).toThrow(message);
     expect(() => clockModeFor(specs(list), asked)).toThrow(/^[^\n]*$/);
   });
 });
 
-describe('a drawn clock fault', () => {
+describe('a random clock fault', () => {
   const draw = (variant: ClockVariant, seed: number) => drawClockSkew(variant, seededRng(seed));
   const seeds = fc.nat();
   const isJump = (ms: number): boolean => Number.isInteger(ms) && ms >= 200 && ms <= 60_000;

@@ -57,13 +57,13 @@ describe('the list of faults on the command line', () => {
     ['quorum:tight', 'unknown quorum fault "tight"; did you mean'],
     ['quorum:crash@n2', 'a quorum fault chooses its own targets; leave out "@n2"'],
     ['kill@one@two', 'not of the form KIND[:VARIANT][@TARGET]'],
-  ])('is refused in one line: %s', (text, message) => {
+  ])('is rejected with a one-line error: %s', (text, message) => {
     expect(() => parseFaultSpecs(text, nodes)).toThrow(message);
     expect(() => parseFaultSpecs(text, nodes)).toThrow(expect.objectContaining({ code: 'USAGE' }));
     expect(() => parseFaultSpecs(text, nodes)).toThrow(/^[^\n]*$/);
   });
 
-  test('is refused if the cluster is too small for a shape', () => {
+  test('is rejected if the cluster is too small for a shape', () => {
     expect(() => parseFaultSpecs('partition:ring', ['n1', 'n2', 'n3'])).toThrow(
       'needs at least 4 nodes, but there are 3',
     );
@@ -90,7 +90,7 @@ test('faults can hit one zone, any zone, or one link', () => {
   expect(() => parseFaultSpecs('kill@zone:uk', nodes, { zones })).toThrow('unknown zone "uk"; did you mean');
 });
 
-test('a fault that a definition adds goes by its own name, and is unknown without the definition', () => {
+test('a custom fault from a definition is accepted by name, and is unknown without the definition', () => {
   expect(parseFaultSpecs('replace@n2,kill', ['n1', 'n2'], { ownFaults: ['replace'] })).toMatchObject([
     { kind: 'own', name: 'replace', target: { kind: 'node', node: 'n2' } },
     { kind: 'kill' },

@@ -33,7 +33,7 @@ describe('a partition', () => {
     });
   });
 
-  test('into halves leaves a majority on one side, with even numbers too', () => {
+  test('into halves leaves a majority on one side, even with an even node count', () => {
     expect(heardBy(halves(five), five, 'n3')).toEqual(['n3', 'n4', 'n5']);
     expect(heardBy(halves(['n1', 'n2', 'n3', 'n4']), ['n1', 'n2', 'n3', 'n4'], 'n4')).toEqual(['n2', 'n3', 'n4']);
   });

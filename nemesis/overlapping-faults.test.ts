@@ -11,7 +11,7 @@ function overlapping(injector: SimInjector, clock = new SimClock()): Overlapping
   return new OverlappingFaults({ kind: 'overlap', faults: [kill, cut] }, { injector, clock, gapMs: 100 });
 }
 
-test('faults that overlap begin one after the other, and end one after the other, links first', async () => {
+test('overlapping faults start one at a time and end one at a time, links first', async () => {
   const clock = new SimClock();
   const injector = new SimInjector();
   const overlap = overlapping(injector, clock);
@@ -23,7 +23,7 @@ test('faults that overlap begin one after the other, and end one after the other
   expect([left, clock.wallMs()]).toEqual([[[kill, cut], [kill]], 200]);
 });
 
-test('they are in force if each of them is, and healed if none is left', async () => {
+test('overlapping faults are in force if all of them are, and healed if none remains', async () => {
   const injector = new SimInjector();
   const overlap = overlapping(injector);
   await overlap.begin(signal);

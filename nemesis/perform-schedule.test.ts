@@ -54,7 +54,7 @@ describe('performing a schedule', () => {
     expect(events.filter(({ phase }) => phase === 'inject')).toHaveLength(1);
   });
 
-  test('keeps a fault for at least half of its time, even if the leader was found late', async () => {
+  test('keeps a fault for at least half its duration, even if the leader was found late', async () => {
     const brief: FaultStep = { ...pauseLeader, atMs: 0, healAfterMs: 1_000 };
     let asked = 0;
     const { lines } = await perform({ schedule: [brief], roundLedBy: () => ((asked += 1) > 50 ? 4 : null) });
@@ -89,7 +89,7 @@ describe('performing a schedule', () => {
     expect(injector.inForce.size).toBe(0);
   });
 
-  test('records a failed healing, and heals again at the end', async () => {
+  test('records a failed heal, and heals again at the end', async () => {
     const { lines, injector } = await perform({ schedule: [killN1], sabotage: 'throws-on-heal' });
     expect(lines).toContain('1500 kill failed heal: the healer broke');
     expect(lines.at(-1)).toBe('1500 kill audit healed=true');

@@ -12,12 +12,12 @@ const split = (left: readonly string[], right: readonly string[]): Fault =>
     ...Object.fromEntries(right.map((node) => [node, left])),
   });
 
-test('with a minority killed or paused the rest must go on', () => {
+test('with a minority killed or paused, the rest must make progress', () => {
   expect(predictProgress([{ kind: 'kill', nodes: ['n1', 'n2'] }], nodes, family)).toBe('must');
   expect(predictProgress([{ kind: 'pause', nodes: ['n1', 'n2'] }], nodes, family)).toBe('must');
 });
 
-test('clocks that lie take no quorum away', () => {
+test('clock faults do not remove a quorum', () => {
   const skews = Object.fromEntries(nodes.map((node) => [node, { kind: 'rate', rate: 1.1 } as const]));
   expect(predictProgress([{ kind: 'clock', variant: 'rate', skews }], nodes, family)).toBe('must');
 });
@@ -26,18 +26,18 @@ test('with fewer live nodes than any phase-2 quorum nothing can be chosen', () =
   expect(predictProgress([{ kind: 'kill', nodes: ['n1', 'n2', 'n3'] }], nodes, family)).toBe('cannot');
 });
 
-test('enough for an old leader but not for a new one may go on', () => {
+test('progress is possible with enough nodes for the old leader but not for a new one', () => {
   const flexible = cardinalityFamily({ nodes: 4, phase1: 3, classic: 2, fast: null });
   expect(predictProgress([{ kind: 'kill', nodes: ['n1', 'n2'] }], nodes.slice(0, 4), flexible)).toBe('may');
 });
 
-test('a majority side must go on, halves of four cannot with quorums of three', () => {
+test('a majority side must make progress; halves of four nodes cannot with quorums of three', () => {
   expect(predictProgress([split(['n1', 'n2'], ['n3', 'n4', 'n5'])], nodes, family)).toBe('must');
   const four = cardinalityFamily({ nodes: 4, phase1: 3, classic: 3, fast: 3 });
   expect(predictProgress([split(['n1', 'n2'], ['n3', 'n4'])], nodes.slice(0, 4), four)).toBe('cannot');
 });
 
-test('a majorities ring may go on: each node hears a majority, but no majority hears each other', () => {
+test('a majorities ring may make progress: each node reaches a majority, but no majority is fully connected', () => {
   const ring = partition({ n1: ['n3', 'n4'], n2: ['n4', 'n5'], n3: ['n5', 'n1'], n4: ['n1', 'n2'], n5: ['n2', 'n3'] });
   expect(predictProgress([ring], nodes, family)).toBe('may');
 });
@@ -47,14 +47,14 @@ test('a one-way cut breaks both directions of an exchange', () => {
   expect(predictProgress([deaf], nodes, family)).toBe('cannot');
 });
 
-test('clients that reach no node succeed nowhere, and one reachable node of the majority is enough', () => {
+test('clients that reach no node always fail, and one reachable node of the majority is enough', () => {
   const all = partition(Object.fromEntries(nodes.map((node) => [node, ['clients']])));
   expect(predictProgress([all], nodes, family)).toBe('cannot');
   const allButOne = partition(Object.fromEntries(nodes.slice(1).map((node) => [node, ['clients']])));
   expect(predictProgress([allButOne], nodes, family)).toBe('must');
 });
 
-test('in a grid it matters which nodes live, not how many', () => {
+test('in a grid it matters which nodes are up, not how many', () => {
   // rows n1 n2 n3 and n4 n5 n6; columns n1 n4, n2 n5 and n3 n6
   const six = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
   const grid = quorumFamily({ kind: 'grid', rows: 2, columns: 3, fastColumns: 2 });
@@ -66,7 +66,7 @@ test('in a grid it matters which nodes live, not how many', () => {
   expect(predictProgress([split(['n1', 'n2', 'n3'], ['n4', 'n5', 'n6'])], six, grid)).toBe('cannot');
 });
 
-test('a fast quorum alone may choose, too', () => {
+test('a fast quorum alone may also choose a value', () => {
   const family = cardinalityFamily({ nodes: 5, phase1: 5, classic: 5, fast: 3 });
   expect(predictProgress([{ kind: 'kill', nodes: ['n1', 'n2'] }], nodes, family)).toBe('may');
 });

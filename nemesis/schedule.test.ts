@@ -20,7 +20,7 @@ describe('a schedule', () => {
     ]);
   });
 
-  test('depends on the seed alone', () => {
+  test('depends only on the seed', () => {
     expect(schedule('partition,kill,pause', 7)).toEqual(schedule('partition,kill,pause', 7));
     expect(schedule('partition,kill,pause', 7)).not.toEqual(schedule('partition,kill,pause', 8));
   });
@@ -37,7 +37,7 @@ describe('a schedule', () => {
     );
   });
 
-  test('makes links bad between nodes that live, whatever else happens to the nodes', () => {
+  test('degrades only links between live nodes, whatever other faults hit the nodes', () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom('kill', 'power', 'pause'), (seed, kind) => {
         for (const { plan } of schedule(`${kind}+link`, seed)) {
@@ -52,7 +52,7 @@ describe('a schedule', () => {
     );
   });
 
-  test('has no overlaps of faults that need the same processes', () => {
+  test('does not overlap faults that need the same processes', () => {
     expect(schedule('kill,pause', 7).every(({ plan }) => plan.on !== 'overlap')).toBe(true);
   });
 
@@ -78,7 +78,7 @@ describe('a schedule', () => {
     expect(new Set(targets)).toEqual(new Set(['one', 'minority', 'majority', 'all', 'leader']));
   });
 
-  test('uses every shape of partition', () => {
+  test('uses every partition shape', () => {
     const steps = schedule('partition', 7, 200_000);
     expect(new Set(steps.map(({ plan }) => shapeOf(plan)))).toEqual(
       new Set(['isolate', 'halves', 'random-halves', 'ring', 'bridge', 'deaf', 'mute', 'clients']),
@@ -105,7 +105,7 @@ describe('a schedule', () => {
     expect(variants('rate')).toEqual(new Set(['rate']));
   });
 
-  test('refuses a clock fault that needs another clock mode', () => {
+  test('rejects a clock fault that needs another clock mode', () => {
     expect(() => schedule('clock:rate')).toThrow('"clock:rate" is impossible in a cluster of 5 nodes.');
   });
 
@@ -125,13 +125,13 @@ describe('a schedule', () => {
     expect(schedule('none')).toEqual([]);
   });
 
-  test('is refused if there are fewer windows than faults', () => {
+  test('is rejected if there are fewer windows than faults', () => {
     expect(() => schedule('partition,kill,pause', 7, 29_000)).toThrow(
       '29 s is enough for 2 windows of 10 s, too few for 3 faults (partition, kill, pause); raise --time-limit to 30 s or lower --nemesis-interval.',
     );
   });
 
-  test('is refused if no shape fits the cluster', () => {
+  test('is rejected if no shape fits the cluster', () => {
     const request = { nodes: ['n1'], timeLimitMs: 10_000, intervalMs: 10_000, rng: seededRng(7) };
     const specs = parseFaultSpecs('partition:halves', nodes);
     expect(() => planSchedule({ ...request, specs })).toThrow(

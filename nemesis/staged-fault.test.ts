@@ -12,7 +12,7 @@ const second = { name: 'cut and asleep', faults: [cut, sleep], forMs: 10 };
 const third = { name: 'another cut', faults: [otherCut], forMs: null };
 const fault: QuorumFault = { kind: 'quorum', variant: 'test', stages: [first, second, third] };
 
-describe('a fault in stages', () => {
+describe('a staged fault', () => {
   test('keeps faults that the next stage shares, and ends the others', async () => {
     const injector = new SimInjector();
     const staged = new StagedFault(fault, injector);

@@ -15,14 +15,14 @@ test.each([
   [10, '3,3', '4,2'],
   [11, '3,3', '5,2'],
   [12, '3,3', '5,3'],
-])('the extreme choices of %i nodes are %s and %s', (nodes, mostFast, mostClassic) => {
+])('the extreme choices for %i nodes are %s and %s', (nodes, mostFast, mostClassic) => {
   const fast = largestFastCrashes(nodes);
   const classic = largestClassicCrashes(nodes);
   expect(`${fast.fastCrashes},${fast.classicCrashes}`).toBe(mostFast);
   expect(`${classic.classicCrashes},${classic.fastCrashes}`).toBe(mostClassic);
 });
 
-test('a setting in this form is safe exactly if N > 2eC and N > 2eF + eC', () => {
+test('a setting in this form is safe if and only if N > 2eC and N > 2eF + eC', () => {
   for (let nodes = 1; nodes <= 12; nodes += 1) {
     for (let fastCrashes = 0; fastCrashes < nodes; fastCrashes += 1) {
       for (let classicCrashes = 0; classicCrashes < nodes; classicCrashes += 1) {

@@ -13,7 +13,7 @@ test.each([
   [9, '9/9 8/9 7/8 6/8 5/7 4/7 3/6 2/6 1/5'],
   [10, '10/10 9/10 8/9 7/9 6/8 5/8 4/7 3/7 2/6 1/6'],
   [11, '11/11 10/11 9/10 8/10 7/9 6/9 5/8 4/8 3/7 2/7 1/6'],
-])('the smallest safe quorums of %i nodes are %s', (nodes, expected) => {
+])('the smallest safe quorums for %i nodes are %s', (nodes, expected) => {
   const sizes = Array.from(
     { length: nodes },
     (_, index) => `${smallestClassic(nodes, index + 1)}/${smallestFast(nodes, index + 1)}`,
@@ -21,7 +21,7 @@ test.each([
   expect(sizes.join(' ')).toBe(expected);
 });
 
-test('the smallest changes come by rising phase-1 quorum', () => {
+test('the smallest changes are sorted by phase-1 quorum size', () => {
   expect(nearestSafeSettings({ nodes: 10, phase1: 7, classic: 3, fast: 8 }).map(settingText)).toEqual([
     'N=10 L=7 R=4 F=8',
     'N=10 L=8 R=3 F=8',
@@ -36,12 +36,12 @@ test('the smallest changes come by rising phase-1 quorum', () => {
   ]);
 });
 
-test('a safe setting is its own and only answer', () => {
+test('a safe setting returns only itself', () => {
   const safe = { nodes: 5, phase1: 3, classic: 3, fast: 4 };
   expect(nearestSafeSettings(safe)).toEqual([safe]);
 });
 
-test('the answer agrees with trying every setting', () => {
+test('the result agrees with brute force', () => {
   for (const nodes of [1, 2, 3, 4, 5]) {
     const all = allSettings(nodes);
     for (const setting of all) {

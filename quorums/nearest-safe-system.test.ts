@@ -41,7 +41,7 @@ const arbitraryWeighted = fc
   });
 
 describe('the nearest safe system', () => {
-  test('of weights is safe, and no safe thresholds are less in sum', () => {
+  test('for weights is safe and has the smallest sum of thresholds', () => {
     fc.assert(
       fc.property(arbitraryWeighted, ({ system, total }) => {
         const nearest = nearestSafeSystem(system);
@@ -53,14 +53,14 @@ describe('the nearest safe system', () => {
     );
   });
 
-  test('of large weights is found, too', () => {
+  test('is also found for large weights', () => {
     const nearest = nearestSafeSystem(weighted([50_000, 30_000, 20_000], 50_000, 30_000, 30_000));
     expect(examineQuorums(nearest).safety).toBe('safe');
     const many = [90, 224, 598, 895, 408, 641, 937, 181, 630, 819, 536, 182];
     expect(examineQuorums(nearestSafeSystem(weighted(many, 3070, 2047, 3070))).safety).toBe('safe');
   });
 
-  test('of listed sets adds as few members as necessary', () => {
+  test('for listed sets adds as few members as possible', () => {
     const nodes = ['a', 'b', 'c', 'd'];
     const phase1 = [
       ['a', 'b'],
@@ -76,7 +76,7 @@ describe('the nearest safe system', () => {
     });
   });
 
-  test('of any unsafe sets is safe, and each set keeps its members', () => {
+  test('for any unsafe sets is safe, and each set keeps its members', () => {
     fc.assert(
       fc.property(randomSystem, (system) => {
         if (system.kind !== 'explicit' || examineQuorums(system).safety === 'safe') return;
@@ -93,7 +93,7 @@ describe('the nearest safe system', () => {
     );
   });
 
-  test('of too many sets to search has a common node', () => {
+  test('has a common node if there are too many sets to search', () => {
     const nodes = Array.from({ length: 12 }, (_, index) => `n${index + 1}`);
     const pairs = nodes.flatMap((one) => nodes.filter((other) => other > one).map((other) => [one, other]));
     const nearest = nearestSafeSystem({ kind: 'explicit', nodes, phase1: pairs, classic: pairs, fast: pairs });
@@ -113,7 +113,7 @@ describe('the nearest safe system', () => {
       classic: { zones: 1, members: [1, 1] },
       fast: { zones: 1, members: [2, 1] },
     },
-  ])('of other systems has the same nodes and kind: %o', (system) => {
+  ])('for other systems has the same nodes and kind: %o', (system) => {
     const nearest = nearestSafeSystem(system);
     expect(examineQuorums(system).safety).toBe('unsafe');
     expect(examineQuorums(nearest).safety).toBe('safe');

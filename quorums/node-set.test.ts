@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fullNodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';
 
-test('the size of a set is the number of its bits', () => {
+test('the size of a set is its bit count', () => {
   for (let set = 0; set < 4096; set += 1) expect(nodeSetSize(set)).toBe(bitsOneByOne(set));
   for (let node = 0; node < nodeSetNodesMax; node += 1) expect(nodeSetSize(1 << node)).toBe(1);
 });

@@ -18,7 +18,7 @@ test.each(unsafe.trim().split(/\s+/))('%s is unsafe', (sizes) => {
   expect(checkSetting(setting(...sizes.split(',').map(Number))).isSafe).toBe(false);
 });
 
-test('the number of safe settings of each N is the known one', () => {
+test('the number of safe settings for each N matches the known value', () => {
   const counts = Array.from({ length: 10 }, (_, index) => safeSettings(index + 1));
   expect(counts).toEqual([1, 3, 9, 17, 32, 50, 78, 110, 155, 205]);
 });
@@ -73,7 +73,7 @@ test('crashes survived are counted for each path, and collision recovery needs 2
   });
 });
 
-test('sizes that mean nothing get no report', () => {
+test('invalid sizes get no report', () => {
   expect(() => checkSetting(setting(5, 6, 3, 4))).toThrow('the phase-1 quorum');
 });
 

@@ -25,7 +25,7 @@ test.each([
   ['eu=n1,n2;eu=n3', 'two zones have the same name'],
   ['2,2', 'the sizes add up to 4 nodes, but there are 3'],
   ['3,0', 'a zone needs at least one node'],
-])('zones that make no sense are refused in one line: %j', (text, why) => {
+])('invalid zones are rejected with a one-line error: %j', (text, why) => {
   expect(() => parseZoneList(text, nodes)).toThrow(why);
   expect(() => parseZoneList(text, nodes)).toThrow(/^[^\n]*$/);
 });

@@ -31,7 +31,7 @@ function mayImport(folder: string, statement: string): boolean {
   return forbiddenImports(file, `${statement}\n`).length === 0;
 }
 
-test('the table of folders in docs/architecture.md holds what the import test permits', () => {
+test('the folder table in docs/architecture.md matches what the import test allows', () => {
   expect(rows.length).toBeGreaterThan(10);
   const others = (row: Row): Row[] => rows.filter(({ folder }) => folder !== row.folder && folder !== 'harness');
   const said = rows.map((row) => ({

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { entryGroups } from './bundle.mjs';
 import { projectRoot } from './run-program.mjs';
 
-test('every module that the program names as a file has a bundle', () => {
+test('every module that the program references by file name has a bundle', () => {
   const exclude = ['node_modules', 'dist', 'store'];
   const sources = globSync('**/*.ts', { cwd: projectRoot, exclude }).filter((path) => !path.includes('.test.'));
   const named = sources.flatMap((path) =>

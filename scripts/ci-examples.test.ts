@@ -80,7 +80,7 @@ test('only a pull request that changes the quorums is examined', async () => {
 });
 
 test.each([0, 1, 2])(
-  'the exit status %i of the command decides on the merge, with the answer in the summary',
+  'exit status %i of the command gates the merge, and the summary shows the result',
   async (status) => {
     await pullRequest({ 'quorums.json': 'new' });
     expect((await runStep(scriptWith('git diff'))).written).toBe('changed=yes\n');
@@ -99,7 +99,7 @@ test('the first quorum file of a repository is compared with the default', async
   expect(written).toBe('ballotproof quorum certify quorums.json --time-limit 20m\n');
 });
 
-test('the page is kept also if the command fails', () => {
+test('the page is kept even if the command fails', () => {
   const upload = steps.find(({ uses }) => uses?.startsWith('actions/upload-artifact'));
   expect(upload).toMatchObject({ if: expect.stringContaining('always()'), with: { path: 'store/certificates' } });
 });

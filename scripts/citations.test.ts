@@ -40,14 +40,14 @@ const headings = new Set(
     .flatMap((line) => /^#+ (\d+(?:\.\d+)?)\.? /.exec(line)?.[1] ?? []),
 );
 
-test('each section of docs/protocol.md that a comment cites is there', () => {
+test('every section of docs/protocol.md cited in a comment exists', () => {
   const missing = citations.flatMap(({ file, sections }) =>
     sections.filter((section) => !headings.has(section)).map((section) => `${file}: ${section}`),
   );
   expect(missing).toEqual([]);
 });
 
-test('comments do cite it, by section', () => {
+test('comments cite the document by section', () => {
   expect(citations.length).toBeGreaterThan(10);
   expect(citations.filter(({ sections }) => sections.length === 0)).toEqual([]);
 });

@@ -30,7 +30,7 @@ test.each([
   },
   { what: 'a file that does not import', files: { good, notImportable }, line: '1 passed, 1 failed', status: 1 },
   { what: 'an error outside its tests', files: { lateError }, line: '1 passed, 1 failed', status: 1 },
-])('a run with $what closes with: $line', async ({ files, line, status }) => {
+])('a run with $what ends with: $line', async ({ files, line, status }) => {
   for (const [name, source] of Object.entries(files)) writeFileSync(join(root, `${name}.test.js`), source);
   const run = await vitestRun();
   expect(run.lines.at(-1)).toBe(line);

@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 test.each(examples.map((example) => [`${example.file}:${example.line}`, example] as const))(
-  'the example at %s compiles, runs and prints what it says',
+  'the example at %s compiles, runs and prints the documented output',
   (_place, example) => {
     expect(complaints.filter((complaint) => complaint.startsWith(fileOf(example)))).toEqual([]);
     const { error, printed } = outcomes.get(fileOf(example)) ?? { error: 'did not run', printed: [] };
@@ -98,7 +98,7 @@ for (const file of process.argv.slice(2)) {
 process.stdout.write(JSON.stringify(outcomes));
 `;
 
-test('examples are found in documents and in doc comments, with their lines', () => {
+test('examples are found in documents and doc comments, with line numbers', () => {
   const block = ['```ts', 'const one = 1;', 'console.log(one); // → 1', '```'];
   const expected = { code: block.slice(1, 3).join('\n'), prints: ['1'] };
   expect(examplesOf('a.md', ['# Title', ...block].join('\n'))).toEqual([{ file: 'a.md', line: 3, ...expected }]);
@@ -107,7 +107,7 @@ test('examples are found in documents and in doc comments, with their lines', ()
   expect(() => examplesOf('a.md', '```ts\nconst one = 1;')).toThrow('a.md:1: the example is not closed');
 });
 
-test('functions are found with and without examples, and errors are none', () => {
+test('functions with and without examples are found, and error classes are skipped', () => {
   const source = [
     '/** Says. */',
     'export type A = string;',

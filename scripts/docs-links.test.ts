@@ -16,7 +16,7 @@ function complaint(file: string, { line, path, heading }: DocumentLink): string 
   return `${file}:${line}: ${path} has no heading #${heading}`;
 }
 
-test('links between documents lead to a file and a heading', () => {
+test('links between documents point to an existing file and heading', () => {
   const links = documents.flatMap((file) =>
     linksOf(read(file)).map((link) => ({
       file,
@@ -27,7 +27,7 @@ test('links between documents lead to a file and a heading', () => {
   expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
 });
 
-test('pages that sources name exist', () => {
+test('pages referenced in source files exist', () => {
   const named = sources
     .filter((file) => !file.startsWith('scripts/docs-links'))
     .flatMap((file) => pagesNamedIn(read(file)).map((link) => ({ file, link })));
@@ -41,7 +41,7 @@ test('every page under docs is linked from the README', () => {
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test('links and headings are found as GitHub makes them', () => {
+test('links and heading anchors are parsed the way GitHub does', () => {
   const text =
     '# Why `no` snapshots?\n[a](b.md#c) [d](https://e.f) [g](#h)\n```\n# [i](j)\n```\n## 2.3 PICK: what\n## 2.3 PICK: what';
   expect(headingsOf(text)).toEqual(['why-no-snapshots', '23-pick-what', '23-pick-what-1']);

@@ -23,17 +23,17 @@ test('a checkout without node_modules is not installed', () => {
   expect(whyNotInstalled(root)).toBe('node_modules is missing');
 });
 
-test('packages of other platforms need not be there', () => {
+test('packages for other platforms may be missing', () => {
   install({ 'node_modules/commander': { version: '15.1.0' }, [runtimePath]: { version: '24.21.0' } });
   expect(whyNotInstalled(root)).toBeNull();
 });
 
-test('a package in another version is not the one of the lock file', () => {
+test('a package whose version differs from the lock file is not installed', () => {
   install({ 'node_modules/commander': { version: '14.0.0' }, [runtimePath]: { version: '24.21.0' } });
   expect(whyNotInstalled(root)).toBe('node_modules/commander 15.1.0 is missing');
 });
 
-test('the Node of this platform is needed although npm calls it optional', () => {
+test('the Node package for this platform is required even though npm marks it optional', () => {
   install({ 'node_modules/commander': { version: '15.1.0' } });
   expect(whyNotInstalled(root)).toBe(`${runtimePath} 24.21.0 is missing`);
 });

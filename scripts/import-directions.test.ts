@@ -5,7 +5,7 @@ import { forbiddenImports, importsOf } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '..');
 
-test('every import of the project goes along an arrow of the architecture', () => {
+test('every import follows a dependency direction allowed by the architecture', () => {
   // This file is skipped, because it contains deliberate violations.
   const exclude = ['node_modules/**', 'store/**', 'dist/**', 'scripts/import-directions.test.ts'];
   const paths = globSync('**/*.ts', { cwd: root, exclude });
@@ -50,7 +50,7 @@ test.each([
   ['checker/check-history.ts', `import { generateRegisters } from './testing/generate-registers.ts';`],
   ['checker/check-history.test.ts', `import { generateRegisters } from '#checker/testing';`],
   ['helpers/text.ts', ''],
-])('%s must not say: %s', (path, source) => {
+])('%s must not contain: %s', (path, source) => {
   expect(forbiddenImports(path, source)).toHaveLength(1);
 });
 
@@ -69,11 +69,11 @@ test.each([
   ['bench/measure-cell.ts', `import { generateRegisters } from '#checker/testing';`],
   ['checker/deprecated.ts', `export { modelLaws } from './testing/index.ts';`],
   ['vitest.config.ts', `import { defineConfig } from 'vitest/config';`],
-])('%s may say: %s', (path, source) => {
+])('%s may contain: %s', (path, source) => {
   expect(forbiddenImports(path, source)).toEqual([]);
 });
 
-test('imports are found over several lines and with their kind, and not in comments', () => {
+test('imports are found across lines and with their kind, but not in comments', () => {
   const source = [
     '/** Users write',
     ` * import { a } from './in-a-comment.ts';`,

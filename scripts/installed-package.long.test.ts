@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 test(
-  'npm installs the packed file, which brings no Node of its own',
+  'npm installs the tarball, which does not bundle Node',
   async () => {
     const project = newProject('npm');
     await run('npm', ['install', tarball], project);
@@ -35,7 +35,7 @@ test(
 );
 
 test(
-  'npm installs a git address',
+  'npm installs from a git URL',
   async () => {
     const project = newProject('npm-git');
     await run('npm', ['install', `git+file://${projectRoot}`], project);
@@ -45,7 +45,7 @@ test(
 );
 
 test(
-  'pnpm installs the packed file',
+  'pnpm installs the tarball',
   async () => {
     const project = newProject('pnpm');
     const pnpm = join(directory, 'managers/node_modules/.bin/pnpm');
@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "Yarn installs the packed file, with Plug'n'Play",
+  "Yarn installs the tarball, with Plug'n'Play",
   async () => {
     const project = newProject('yarn');
     writeFileSync(join(project, 'yarn.lock'), ''); // makes it a separate project

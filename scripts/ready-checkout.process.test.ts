@@ -18,7 +18,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
-test('a command runs the sources as they are, and makes bundles only when one has changed', async () => {
+test('a command runs the current sources, and rebuilds bundles only when a source has changed', async () => {
   expect(await run('bin/ballotproof.mjs', 'list')).toMatch(/^register /m);
   const record = join(checkout, 'dist/sources.json');
   const madeMs = statSync(record).mtimeMs;

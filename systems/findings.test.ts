@@ -25,7 +25,7 @@ test.each(findings.map((finding) => [finding.name, finding] as const))(
   },
 );
 
-test('every finding has a name of its own and a system that comes along', () => {
+test('every finding has a unique name and a bundled system', () => {
   expect(new Set(findings.map(({ name }) => name)).size).toBe(findings.length);
   const systems = findings.map(({ options }) => String(options['system']));
   expect(systems.filter((system) => !Object.hasOwn(knownSystems, system))).toEqual([]);

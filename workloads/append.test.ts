@@ -39,7 +39,7 @@ test('no element is appended to a list twice', () => {
   expect(new Set(appended).size).toBe(appended.length);
 });
 
-test('a list is replaced after its appends, and the number in use stays the same', () => {
+test('a list is replaced after its quota of appends, and the number of active lists stays constant', () => {
   const ops = run();
   const byKey = Object.groupBy(appends(ops), ([, key]) => key);
   expect(Object.values(byKey).every((ofKey) => (ofKey?.length ?? 0) <= 50)).toBe(true);
@@ -54,7 +54,7 @@ test('some lists are contended, and all are used', () => {
   expect((sorted[0] ?? 0) / micros(run()).length).toBeCloseTo(0.5, 1);
 });
 
-test('the share of transactions that read every list in use can be chosen', () => {
+test('the share of transactions that read every active list is configurable', () => {
   const isScan = ({ value }: PlannedOp): boolean => {
     const all = value as Micro[];
     return new Set(all.map(([, key]) => key)).size === 10 && all.length === 10 && all.every(([f]) => f === 'r');

@@ -25,7 +25,7 @@ function driven(ops: number): readonly Readonly<{ op: PlannedOp; token: number |
   return done;
 }
 
-test('clients write with the token of their lock, and sometimes with the one that they had before', () => {
+test('clients write with the token of their lock, and sometimes with their previous token', () => {
   const done = driven(2000);
   const newest = new Map<number, number>();
   let late = 0;

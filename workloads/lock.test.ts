@@ -6,7 +6,7 @@ import { lockOps } from './lock.ts';
 
 const asked = { processes: 3, rng: seededRng(5), opTimeNs: 5e6, opsMax: 100 };
 
-test('a client releases the lock that it has before it acquires it again, and keeps it for a while', () => {
+test('a client holds its lock for a while and releases it before acquiring it again', () => {
   const ops = drive(lockOps(), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
   for (const ofClient of Map.groupBy(ops, ({ process }) => process).values()) {
     expect(ofClient.map(({ f }) => f)).toEqual(ofClient.map((_op, place) => (place % 2 === 0 ? 'acquire' : 'release')));
@@ -16,7 +16,7 @@ test('a client releases the lock that it has before it acquires it again, and ke
   }
 });
 
-test('a release that failed is tried again, and an acquire that failed gives nothing to release', () => {
+test('a failed release is retried, and a failed acquire is not followed by a release', () => {
   const failing = drive(lockOps(), {
     ...asked,
     outcome: ({ f }) => ({ type: f === 'release' ? 'fail' : 'ok', value: null }),

@@ -5,7 +5,7 @@ import { keyedQueueFinalDequeues, queueFinalDrains, queueOps } from './queue.ts'
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 1000 };
 
-test('more elements go in than come out, each of its own', () => {
+test('more elements are enqueued than dequeued, and each is unique', () => {
   const ops = drive(queueOps(), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
   const { enqueue = [], dequeue = [] } = Object.groupBy(ops, ({ f }) => f);
   expect(new Set(enqueue.map(({ value }) => value)).size).toBe(enqueue.length);
@@ -21,7 +21,7 @@ test('at the end the queue is drained through every node', () => {
   ]);
 });
 
-test('at the end elements are taken out of each queue until it is empty', () => {
+test('at the end each queue is dequeued until it is empty', () => {
   let left = 3;
   const ops = drive(keyedQueueFinalDequeues(['queue0'], ['n1']), {
     ...asked,

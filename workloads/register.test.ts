@@ -21,7 +21,7 @@ const written = (op: PlannedOp): unknown => (Array.isArray(op.value) ? op.value[
 const writesOf = (ops: readonly PlannedOp[], key: string): unknown[] =>
   ops.filter((op) => op.key === key && op.f !== 'read').map(written);
 
-test('about half of the ops read, a quarter each write and cas', () => {
+test('about half of the ops are reads, a quarter writes and a quarter cas', () => {
   const counts = Object.groupBy(run(), (op) => op.f);
   expect(counts['read']?.length).toBeGreaterThan(900);
   expect(counts['read']?.length).toBeLessThan(1100);
@@ -31,7 +31,7 @@ test('about half of the ops read, a quarter each write and cas', () => {
   }
 });
 
-test('a key is replaced after its ops, and several are in use at once', () => {
+test('a key is replaced after its quota of ops, and several keys are active at once', () => {
   const ops = run();
   const byKey = Object.groupBy(ops, keyOf);
   expect(Object.values(byKey).every((ofKey) => (ofKey?.length ?? 0) <= 100)).toBe(true);

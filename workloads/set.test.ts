@@ -5,7 +5,7 @@ import { setFinalReads, setOps } from './set.ts';
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 200 };
 
-test('every operation adds an element of its own', () => {
+test('every operation adds a unique element', () => {
   const ops = drive(setOps(), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
   expect(new Set(ops.map(({ value }) => value)).size).toBe(200);
   expect(new Set(ops.map(({ f }) => f))).toEqual(new Set(['add']));

@@ -24,7 +24,7 @@ setInterval(() => {}, 1000);
 require('node:fs').writeFileSync(${JSON.stringify(ready)}, '');
 `;
 
-test('a program that ends at the second signal ends with the test', async () => {
+test('a program that exits only on the second signal is stopped when the test ends', async () => {
   const interrupt = new AbortController();
   const { shell, directory, runningDirectory } = newShell(interrupt.signal);
   const ready = join(directory, 'ready');
@@ -42,7 +42,7 @@ test('nothing is started once the test has ended', () => {
   expect(() => shell.start([process.execPath, '--version'])).toThrow(reason);
 });
 
-test('the result of a program has its exit status and its output', async () => {
+test('the result of a program includes its exit status and output', async () => {
   const { shell } = newShell(never);
   const result = await shell.run([process.execPath, '--eval', 'console.log("out"); process.exitCode = 3;']);
   expect(result).toMatchObject({ status: 3, stdout: 'out', stderr: '' });

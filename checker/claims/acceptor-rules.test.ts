@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkAcceptorRules } from './acceptor-rules.ts';
 import { RunStory } from './testing/run-story.ts';
 
-test('an acceptor that goes upwards keeps to the rules, and may repeat itself', () => {
+test('an acceptor whose rounds never decrease is valid, even with repeated records', () => {
   const story = new RunStory()
     .record('n1', { kind: 'promise', round: 10 })
     .record('n1', { kind: 'promise', round: 10 })
@@ -54,7 +54,7 @@ test.each([
     (story: RunStory) => story.vote('n2', { round: 20 }).vote('n2'),
     'n2, record 1: voted a for instance 1 in round 10, although it had voted in round 20.',
   ],
-])('%s is convicted, with node and record', (_what, tell, sentence) => {
+])('%s is reported as a violation, with node and record', (_what, tell, sentence) => {
   expect(checkAcceptorRules(tell(new RunStory()).run())).toMatchObject({
     kind: 'invalid',
     evidence: [sentence],
@@ -62,14 +62,14 @@ test.each([
   });
 });
 
-test('a violation does not make the acceptor forget what it voted before', () => {
+test('earlier votes of an acceptor are still tracked after a violation', () => {
   const story = new RunStory().vote('n2', { round: 20 }).vote('n2').vote('n2', { round: 20, value: 'b' });
   expect(checkAcceptorRules(story.run())).toMatchObject({
     evidence: [expect.any(String), 'n2, record 2: voted b for instance 1 in round 20, where it had voted a.'],
   });
 });
 
-test('a missing journal is unknown, and so are journals without a record', () => {
+test('the verdict is unknown if a journal is missing or all journals are empty', () => {
   expect(checkAcceptorRules(new RunStory().vote('n1').run(['n5']))).toMatchObject({
     kind: 'unknown',
     reasons: [expect.stringContaining('n5 is missing')],
@@ -77,7 +77,7 @@ test('a missing journal is unknown, and so are journals without a record', () =>
   expect(checkAcceptorRules(new RunStory().run())).toMatchObject({ kind: 'unknown' });
 });
 
-test('after many violations the rest is counted', () => {
+test('violations beyond the display limit are only counted', () => {
   const story = new RunStory().record('n1', { kind: 'promise', round: 20 });
   for (let instance = 1; instance <= 25; instance++) story.vote('n1', { instance });
   const verdict = checkAcceptorRules(story.run());

@@ -3,7 +3,7 @@ import { cardinalityFamily } from '#quorums';
 import { checkAgreement } from './agreement.ts';
 import { RunStory } from './testing/run-story.ts';
 
-test('one value per instance is agreement, whatever its rounds, and whatever minorities voted', () => {
+test('one chosen value per instance is valid, regardless of rounds and minority votes', () => {
   const story = new RunStory()
     .vote('n1 n2', { round: 11, value: 'a' })
     .vote('n3 n4 n5', { round: 11, value: 'b' })
@@ -19,7 +19,7 @@ test('one value per instance is agreement, whatever its rounds, and whatever min
   });
 });
 
-test('two values with a quorum each are convicted, with instance, rounds, values and voters', () => {
+test('two values with a quorum each are a violation, reported with instance, rounds, values and voters', () => {
   const story = new RunStory()
     .vote('n1 n2 n3', { instance: 7, value: 'a' })
     .vote('n3 n4 n5', { instance: 7, round: 20, value: 'b' });
@@ -38,7 +38,7 @@ test('a fast round needs a fast quorum, a classic round a classic one', () => {
   expect(checkAgreement(beside.vote('n2', { round: 21, value: 'b' }).run()).kind).toBe('invalid');
 });
 
-test('votes of several rounds do not add up to a quorum, nor do two votes of one acceptor', () => {
+test('votes from different rounds do not add up to a quorum, nor do two votes from one acceptor', () => {
   const story = new RunStory()
     .vote('n1 n2 n3')
     .vote('n4 n5 n5', { round: 20, value: 'b' })
@@ -46,7 +46,7 @@ test('votes of several rounds do not add up to a quorum, nor do two votes of one
   expect(checkAgreement(story.run()).kind).toBe('valid');
 });
 
-test('two values in one classic round are convicted though none is chosen; a fast round may carry several', () => {
+test('two values in one classic round are a violation even if neither is chosen; a fast round may have several', () => {
   const divided = (round: number) =>
     new RunStory().vote('n1', { round, value: 'a' }).vote('n2', { round, value: 'b' }).run();
   expect(checkAgreement(divided(11)).kind).toBe('valid');
@@ -58,7 +58,7 @@ test('two values in one classic round are convicted though none is chosen; a fas
   });
 });
 
-test('a missing journal is unknown, and names the instances that hang on it', () => {
+test('a missing journal gives unknown and lists the affected instances', () => {
   const story = new RunStory()
     .vote('n1 n2 n3', { instance: 1 })
     .vote('n1 n2 n3', { instance: 2 })
@@ -77,7 +77,7 @@ test('a missing journal is unknown, and names the instances that hang on it', ()
   });
 });
 
-test('the records of a damaged journal before the damage still convict', () => {
+test('the intact records of a damaged journal can still prove a violation', () => {
   const run = new RunStory().vote('n1 n2 n3').vote('n3 n4 n5', { round: 20, value: 'b' }).run();
   const journals = run.journals.map((journal) =>
     journal.node === 'n5' ? { ...journal, state: 'damaged' as const } : journal,
@@ -85,11 +85,11 @@ test('the records of a damaged journal before the damage still convict', () => {
   expect(checkAgreement({ ...run, journals }).kind).toBe('invalid');
 });
 
-test('journals without a vote are unknown', () => {
+test('journals without votes give unknown', () => {
   expect(checkAgreement(new RunStory().run())).toMatchObject({ kind: 'unknown' });
 });
 
-test('fifty thousand instances with five votes each are judged in well under the time that a person notices', () => {
+test('fifty thousand instances with five votes each are checked without noticeable delay', () => {
   const story = new RunStory();
   for (let instance = 1; instance <= 50_000; instance++)
     story.vote('n1 n2 n3 n4 n5', { instance, round: 11, value: `v${instance}` });
@@ -100,7 +100,7 @@ test('fifty thousand instances with five votes each are judged in well under the
   expect(performance.now() - start).toBeLessThan(5_000);
 });
 
-test('rounds are named as the run names them', () => {
+test('rounds are reported with the names used by the run', () => {
   const story = new RunStory().vote('n1 n2 n3').vote('n3 n4 n5', { round: 20, value: 'b' });
   const verdict = checkAgreement({ ...story.run(), roundText: (round) => `round ${round / 10} of n3` });
   expect(verdict.kind === 'invalid' && verdict.evidence).toEqual([
@@ -108,7 +108,7 @@ test('rounds are named as the run names them', () => {
   ]);
 });
 
-test('a round is judged by its own quorums', () => {
+test('each round is checked against its own quorums', () => {
   const singleton = cardinalityFamily({ nodes: 5, phase1: 5, classic: 1, fast: 3 });
   const run = new RunStory().vote('n1', { value: 'a' }).vote('n1 n2 n3', { round: 20, value: 'b' }).run();
   expect(checkAgreement(run).kind).toBe('valid');
@@ -120,7 +120,7 @@ test('a round is judged by its own quorums', () => {
   });
 });
 
-test('unread journals that are a quorum of any round may have chosen anything', () => {
+test('unread journals that form a quorum in any round may have chosen any value', () => {
   const singleton = cardinalityFamily({ nodes: 5, phase1: 5, classic: 1, fast: 3 });
   const run = new RunStory().vote('n1 n2 n3', { round: 20 }).run(['n5']);
   const reason = 'n5 are a quorum by themselves: their votes could choose a second value in every instance.';

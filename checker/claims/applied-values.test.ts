@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkAppliedValues } from './applied-values.ts';
 import { RunStory } from './testing/run-story.ts';
 
-test('the same, chosen value at each instance is valid, also when a node executes it again after a start', () => {
+test('executing the same chosen value at each instance is valid, even if a node re-executes it after a restart', () => {
   const story = new RunStory().vote('n1 n2 n3').apply('n1').apply('n2').apply('n1');
   expect(checkAppliedValues(story.run())).toEqual({
     kind: 'valid',
@@ -10,7 +10,7 @@ test('the same, chosen value at each instance is valid, also when a node execute
   });
 });
 
-test('two nodes that execute different values are convicted', () => {
+test('two nodes executing different values is a violation', () => {
   const story = new RunStory()
     .vote('n1 n2 n3')
     .vote('n1 n2 n3', { round: 20, value: 'b' })
@@ -22,7 +22,7 @@ test('two nodes that execute different values are convicted', () => {
   });
 });
 
-test('a value that nobody chose is convicted, and unknown where a journal is missing that may hold the votes', () => {
+test('executing an unchosen value is a violation, or unknown if a missing journal may hold the votes', () => {
   const story = new RunStory().vote('n1 n2').apply('n1');
   expect(checkAppliedValues(story.run())).toMatchObject({
     kind: 'invalid',
@@ -36,6 +36,6 @@ test('a value that nobody chose is convicted, and unknown where a journal is mis
   });
 });
 
-test('traces without an execution are unknown', () => {
+test('traces without executions give unknown', () => {
   expect(checkAppliedValues(new RunStory().vote('n1 n2 n3').run())).toMatchObject({ kind: 'unknown' });
 });

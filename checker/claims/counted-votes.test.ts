@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkCountedVotes } from './counted-votes.ts';
 import { RunStory } from './testing/run-story.ts';
 
-test('decisions on votes that are in the journals are valid', () => {
+test('decisions backed by journaled votes are valid', () => {
   const story = new RunStory()
     .vote('n1 n2 n3 n4')
     .vote('n1 n2 n3 n4 n5', { instance: 2, round: 11 })
@@ -70,14 +70,14 @@ test.each([
       .record('n4', { kind: 'chosen', instance: 2, value: 'a' }),
     'Instance 2: n4 knows a to be chosen, but no quorum of journals voted for it in one round.',
   ],
-])('%s is convicted', (_what, story, sentence) => {
+])('%s is reported as a violation', (_what, story, sentence) => {
   expect(checkCountedVotes(story.run())).toMatchObject({
     kind: 'invalid',
     evidence: expect.arrayContaining([sentence]),
   });
 });
 
-test('counted votes of a missing journal are unknown, with node and instances', () => {
+test('counted votes from a missing journal give unknown, with node and instances', () => {
   const story = new RunStory()
     .vote('n1 n2 n3')
     .decide('n1', 'n1 n2 n3')
@@ -93,7 +93,7 @@ test('counted votes of a missing journal are unknown, with node and instances', 
   });
 });
 
-test('a damaged trace is unknown, and so are traces without a decision', () => {
+test('the verdict is unknown if a trace is damaged or no trace has a decision', () => {
   const run = new RunStory().vote('n1 n2 n3').decide('n1', 'n1 n2 n3').run();
   const traces = run.traces.map((trace) => (trace.node === 'n2' ? { ...trace, state: 'damaged' as const } : trace));
   expect(checkCountedVotes({ ...run, traces })).toMatchObject({

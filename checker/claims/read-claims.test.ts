@@ -13,7 +13,7 @@ afterEach(() => rmSync(join(file, '..'), { recursive: true }));
 const lines = (...events: readonly object[]): void =>
   writeFileSync(file, events.map((event) => `${JSON.stringify(event)}\n`).join('\n'));
 
-test('promises and votes are those of an acceptor, choices those of a learner', async () => {
+test('promises and votes are attributed to acceptors, choices to learners', async () => {
   const ballot = { instance: 7, round: 3, kind: 'fast', value: { set: 'x' } };
   lines(
     { event: 'promise', node: 'a', round: 3 },
@@ -42,12 +42,12 @@ test.each([
   [{ event: 'promise', node: 'a', round: 0 }, /line 1: round must be a whole number from 1/],
   [{ event: 'vote', node: 'a', instance: 1, round: 1 }, /line 1: value is missing/],
   [{ event: 'promise', node: 'a', raund: 1 }, /unknown key "raund"; did you mean "round"/],
-])('%o is refused with its line', async (event, message) => {
+])('%o is rejected with its line number', async (event, message) => {
   lines(event);
   await expect(readClaims(file)).rejects.toThrow(message);
 });
 
-test('a file without events is refused', async () => {
+test('a file without events is rejected', async () => {
   lines();
   await expect(readClaims(file)).rejects.toThrow('has no events');
 });

@@ -35,7 +35,7 @@ function run(story: RunStory, claims: readonly TimedClaim[], lost: readonly stri
 const votes = ({ decided, voters }: Story): RunStory => new RunStory().vote(voters, { round: decided });
 
 describe('a tight event', () => {
-  test('is a pick that sees no more of a decision than it must, by the kind of the round', () => {
+  test('is a pick that sees the minimum evidence of a decision, counted by round kind', () => {
     expect(countTightEvents(run(votes(classic), timed(classic)))).toEqual({ classic: 1, fast: 0 });
     expect(countTightEvents(run(votes(fast), timed(fast)))).toEqual({ classic: 0, fast: 1 });
   });
@@ -54,30 +54,30 @@ describe('a tight event', () => {
     ['the reporters share more with the fast voters than they must', { ...fast, reporters: 'n2 n3 n4' }],
     ['the reporters are no quorum', { ...classic, reporters: 'n3 n4' }],
     ['the voters are no quorum', { ...classic, voters: 'n1 n3' }],
-  ])('is none when %s', (_, story) => {
+  ])('is not counted when %s', (_, story) => {
     expect(countTightEvents(run(votes(story), timed(story)))).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('is none when another acceptor voted too, though no learner counted it', () => {
+  test('is not counted when another acceptor also voted, even if no learner saw that vote', () => {
     const story = votes(classic).vote('n5', { round: classic.decided });
     expect(countTightEvents(run(story, timed(classic)))).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('is none when those votes were for another value', () => {
+  test('is not counted when the votes were for another value', () => {
     const story = new RunStory().vote(classic.voters, { round: classic.decided, value: 'b' });
     expect(countTightEvents(run(story, timed(classic)))).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('is none when the decision came after the pick, or in a higher round', () => {
+  test('is not counted when the decision came after the pick, or in a higher round', () => {
     expect(countTightEvents(run(votes(classic), timed(classic, { decidedAtMs: 3 })))).toEqual({ classic: 0, fast: 0 });
     expect(countTightEvents(run(votes(classic), timed(classic, { pickIn: 9 })))).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('is none while a journal is missing that may hold another vote', () => {
+  test('is not counted when a missing journal may hold another vote', () => {
     expect(countTightEvents(run(votes(classic), timed(classic), ['n5']))).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('is none when the quorums were changed in between', () => {
+  test('is not counted when the quorums changed in between', () => {
     const tight = run(votes(classic), timed(classic));
     const same = { ...family };
     expect(countTightEvents({ ...tight, familyOf: () => same })).toEqual({ classic: 1, fast: 0 });
@@ -85,7 +85,7 @@ describe('a tight event', () => {
     expect(countTightEvents({ ...tight, familyOf })).toEqual({ classic: 0, fast: 0 });
   });
 
-  test('needs quorums without a member to spare, whatever the quorums are', () => {
+  test('requires minimal quorums, in any quorum system', () => {
     const grid = quorumFamily({ kind: 'grid', rows: 2, columns: 3, fastColumns: null });
     const count = (voters: string, reporters: string): number => {
       const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];

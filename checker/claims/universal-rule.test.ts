@@ -6,11 +6,11 @@ function reports(...given: readonly (UniversalReport | undefined)[]): Map<number
 }
 
 describe('the universal picking rule', () => {
-  test('is free when every quorum of every lower round has a member who never voted', () => {
+  test('allows a free pick when every quorum of every lower round has a member that never voted', () => {
     expect(possiblyChosen([{ round: 1, quorums: anyOf(3, 2) }], reports(null, null))).toEqual(new Set());
   });
 
-  test('allows anything as long as some quorum is silent', () => {
+  test('treats any value as possibly chosen while some quorum is silent', () => {
     expect(possiblyChosen([{ round: 1, quorums: anyOf(3, 2) }], reports(null))).toBe('anything');
     expect(possiblyChosen([{ round: 1, quorums: anyOf(3, 1) }], reports(null, null))).toBe('anything');
   });
@@ -21,13 +21,13 @@ describe('the universal picking rule', () => {
     );
   });
 
-  test('keeps a value of an older round although the newest round cannot have chosen it', () => {
+  test('keeps a value from an older round even though the newest round cannot have chosen it', () => {
     // N=2, L=R=2: both acceptors choose x in round 1, and only one votes for it again in round 2
     const below = [1, 2].map((round) => ({ round, quorums: anyOf(2, 2) }));
     expect(possiblyChosen(below, reports({ round: 1, value: 'x' }, { round: 2, value: 'x' }))).toEqual(new Set(['x']));
   });
 
-  test('sees two values when two fast quorums may both have completed', () => {
+  test('returns two values when two fast quorums may both have completed', () => {
     // N=5 with fast quorums of 3: 3+2*3 > 10 does not hold
     const given = reports(
       { round: 1, value: 'x' },
@@ -39,7 +39,7 @@ describe('the universal picking rule', () => {
     expect(possiblyChosen([{ round: 1, quorums: anyOf(5, 4) }], given)).toEqual(new Set());
   });
 
-  test('takes two votes of one round for different values as proof that nothing older was chosen', () => {
+  test('treats two votes for different values in one round as proof that nothing older was chosen', () => {
     const given = reports({ round: 2, value: 'x' }, { round: 2, value: 'y' });
     const below = [
       { round: 1, quorums: anyOf(3, 2) },
@@ -48,7 +48,7 @@ describe('the universal picking rule', () => {
     expect(possiblyChosen(below, given)).toEqual(new Set());
   });
 
-  test('looks at the quorums that are listed, whatever their sizes', () => {
+  test('uses the listed quorums, regardless of their sizes', () => {
     const quorums = [[0], [1, 2, 3]];
     const below = [{ round: 1, quorums }];
     const x = { round: 1, value: 'x' };

@@ -8,18 +8,18 @@ test.each([
   [100, [3, 97]],
   [1000, [0, 1, 500, 998, 999]],
   [7, upTo(7)],
-])('of %i items only those are left that are needed', (count, needed) => {
+])('%i items are reduced to the required ones', (count, needed) => {
   expect(ddmin(upTo(count), (part) => needed.every((item) => part.includes(item)))).toEqual(needed);
 });
 
-test('where what is left depends on what was left out, no single item of it can be left out', () => {
+test('the result is 1-minimal even if the failure is not monotonic', () => {
   const fails = (part: readonly number[]): boolean => part.length % 3 === 1 || (part.includes(5) && part.includes(6));
   const found = ddmin(upTo(40), fails);
   expect(fails(found)).toBe(true);
   for (const item of found) expect(found.length === 1 || !fails(found.filter((other) => other !== item))).toBe(true);
 });
 
-test('when the time is over the best so far is given back', () => {
+test('on timeout the best result so far is returned', () => {
   let asked = 0;
   const found = ddmin(
     upTo(64),

@@ -22,7 +22,7 @@ function historyOf(operations: readonly Done[], keys: 1 | 2 = 1): OperationTable
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, place) => place);
 
-describe('a violation that a plain checker finds', () => {
+describe('a violation found by a plain checker', () => {
   const adds = numbers(100).map((n): Done => ['add', n]);
   const others = numbers(100).filter((n) => n !== 77);
   const balances = (a: number, b: number): Done => ['read', null, { a, b }];
@@ -52,7 +52,7 @@ describe('a violation that a plain checker finds', () => {
     ['sequential', [...numbers(30).map((): Done => ['read', null, [1, 1]]), ['read', null, [2, null]]], 1, /^bad: /],
     ['monotonic', numbers(30).map((n): Done => ['read', null, n === 20 ? 3 : n]), 2, /^regressions: /],
     ['jepsen-counter', [...numbers(30).map((): Done => ['add', 1]), ['read', null, 3]], 5, /^errors: \[\[4,3,4\]\]$/],
-  ])('of %s is shown by few operations, for the same reason', (model, operations, size, told) => {
+  ])('of %s shrinks to a few operations that fail for the same reason', (model, operations, size, told) => {
     const { explanations } = checkHistory(historyOf(operations), { model, explain: true });
     expect(explanations).toMatchObject([{ kind: 'plain', model, isMinimal: true }]);
     const [explanation] = explanations ?? [];
@@ -60,13 +60,13 @@ describe('a violation that a plain checker finds', () => {
     expect(explanation?.kind === 'plain' && explanation.sentences).toContainEqual(expect.stringMatching(told));
   });
 
-  test('of a counter keeps all that was added, where too much was read', () => {
+  test('of a counter keeps every add when the read was too high', () => {
     const table = historyOf([...numbers(30).map((): Done => ['add', 1]), ['read', null, 31]]);
     const { explanations } = checkHistory(table, { model: 'jepsen-counter', explain: true });
     expect(explanations).toMatchObject([{ operations: { length: 31 } }]);
   });
 
-  test('has a page of words, and no picture', () => {
+  test('gets a text page without a diagram', () => {
     const table = historyOf([
       ['add', '<b>'],
       ['read', null, []],
@@ -112,7 +112,7 @@ const vocabularies: readonly (readonly [model: string, Vocabulary])[] = [
   ['monotonic', (random) => ['read', null, random(9)]],
 ];
 
-test.each(vocabularies)('every violation of %s, made small and read again, is a violation', (model, done) => {
+test.each(vocabularies)('every violation of %s is still a violation after shrinking and re-reading', (model, done) => {
   let violations = 0;
   for (let seed = 1; seed <= 200; seed += 1) {
     const random = randomNumbers(seed);

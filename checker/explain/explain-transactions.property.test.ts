@@ -31,7 +31,7 @@ describe.each(['list-append', 'rw-register'] as const)('%s', (workload) => {
   };
 
   test.each(plantableAnomalies(workload))(
-    'a planted %s is shown by few transactions, which show it alone',
+    'a planted %s shrinks to a few transactions that reproduce it on their own',
     (anomaly) => {
       const table = randomTransactions({ ...shape, seed: 11, workload, plant: [anomaly] });
       const verdict = judgeTransactions(table, question);

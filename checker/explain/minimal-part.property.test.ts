@@ -35,7 +35,7 @@ describe.each(Object.entries(objectShapes))('%s', (_name, shape) => {
     }
   }
 
-  test('every minimal sub-history, read again, is a violation', () => {
+  test('every minimal sub-history is still a violation when re-read', () => {
     expect(explanations.length).toBeGreaterThan(3);
     for (const [seed, { operations }] of explanations) {
       const again = checkLinearizability(readBack(minimalHistory(operations)), shape.model, unhurried);
@@ -43,13 +43,13 @@ describe.each(Object.entries(objectShapes))('%s', (_name, shape) => {
     }
   });
 
-  test('is proved to be to blame, and shown with the origin of each value', () => {
+  test('is proven to be the cause, and shown with the origin of each value', () => {
     for (const [seed, { proof, isClosed, operations }] of explanations) {
       expect([proof, isClosed, operations.length <= 12], `seed ${seed}`).toEqual(['core', true, true]);
     }
   });
 
-  test('is shown with legal orders, at whose end the misfit is tried in vain wherever real time allows', () => {
+  test('is shown with legal orders, in which the offending operation fails at every position real time allows', () => {
     for (const [seed, { orders, operations }] of explanations) {
       const [first] = orders;
       expect(first, `seed ${seed}`).toBeDefined();

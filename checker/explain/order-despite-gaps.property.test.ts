@@ -35,7 +35,7 @@ function hasOrderByTrial(
   return extend(model.initial, rows, -1);
 }
 
-test.each(Object.entries(objectShapes))('%s: an order is found exactly where trying all finds one', (_name, shape) => {
+test.each(Object.entries(objectShapes))('%s: an order is found exactly when brute force finds one', (_name, shape) => {
   let none = 0;
   for (let seed = 1; seed <= 60; seed++) {
     const random = randomNumbers(seed);

@@ -3,7 +3,7 @@ import { checkHistory } from '../check-history.ts';
 import { tableOfTransactions } from '../transactions/table-of-transactions.ts';
 import { explanationForms } from './explanation.ts';
 
-test('the first sentence about transactions names those of the page and of the minimal history', () => {
+test('the headline names the same transactions as the page and the minimal history', () => {
   const table = tableOfTransactions([
     { process: 0, type: 'ok', value: [['append', 'x', 1]] },
     { process: 1, type: 'ok', value: [['r', 'x', null]] },

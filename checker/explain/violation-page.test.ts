@@ -28,7 +28,7 @@ const staleRead = explained(
    5 ok read 1`,
 );
 
-test('a stale read is shown with the write that it missed, with the origin of its value, and with nothing else', () => {
+test('a stale read is shown with only the write it missed and the origin of its value', () => {
   expect(staleRead.operations.map(({ label, role }) => `${label} ${role}`)).toEqual([
     'write 1 origin',
     'write 2 blamed',
@@ -42,7 +42,7 @@ test('a stale read is shown with the write that it missed, with the origin of it
   );
 });
 
-test('of a fresh and a stale read that contradict each other, the stale one is at fault', () => {
+test('when a fresh and a stale read conflict, the stale one is blamed', () => {
   const explanation = explained(
     'register',
     `1 invoke write 1
@@ -61,13 +61,13 @@ test('of a fresh and a stale read that contradict each other, the stale one is a
   );
 });
 
-test('a value that nobody wrote contradicts no other operation', () => {
+test('a read of a value that was never written conflicts with no other operation', () => {
   expect(headline(explained('register', '1 invoke write 1\n1 ok write 1\n2 invoke read\n2 ok read 7'))).toBe(
     'Key "x" is not linearizable: read 7 by process 2 on n2 (position 2 to 3, 0.002 to 0.003 s) is impossible, whatever the other operations did.',
   );
 });
 
-test('a write that would excuse a read is not left out, so that it is not what is shown', () => {
+test('shrinking does not create a false violation by dropping a write that explains a read', () => {
   const { operations } = explained(
     'register',
     `1 invoke write 1
@@ -86,7 +86,7 @@ test('a write that would excuse a read is not left out, so that it is not what i
   expect(operations.map(({ label }) => label)).toEqual(['write 2', 'write 3', 'read 2']);
 });
 
-test('the page has one row a process, the misfit in red, and an order to choose', () => {
+test('the page has one row per process, the offending operation in red, and an order selector', () => {
   const page = violationPage([staleRead]);
   for (const process of [1, 2, 5]) expect(page).toContain(`>process ${process} (n${process})</text>`);
   expect(page).toContain('class="box misfit"');
@@ -96,7 +96,7 @@ test('the page has one row a process, the misfit in red, and an order to choose'
   expect(page).not.toMatch(/(?:src|href)=/);
 });
 
-test('several legal orders can be chosen between', () => {
+test('the page offers a choice between several legal orders', () => {
   const explanation = explained(
     'fifo-queue',
     `1 invoke enqueue 1
@@ -127,7 +127,7 @@ test('an operation that never returned stays open', () => {
   expect(timelineSvg({ ...staleRead, operations: open, orders })).toContain('no answer →');
 });
 
-test('text from a history cannot become markup', () => {
+test('text from a history cannot inject markup', () => {
   const value = JSON.stringify('</text><script>alert("x")</script>&\u0007');
   const page = violationPage([
     explained('register', `1 invoke write ${value}\n1 ok write ${value}\n2 invoke read\n2 ok read "<i>"`),

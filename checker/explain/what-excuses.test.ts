@@ -10,7 +10,7 @@ import { orderDespiteGaps } from './order-despite-gaps.ts';
 
 const limits = { stepsMax: 10_000, opensMax: 10_000, isOver: () => false };
 
-test('a write that is still running when the others begin takes effect once, before them or among them', () => {
+test('a write still in flight when the others start takes effect once, before or among them', () => {
   const table = tableOfOps(
     historyOf(`1 invoke write 1
       2 invoke read
@@ -26,7 +26,7 @@ test('a write that is still running when the others begin takes effect once, bef
   expect(orderDespiteGaps(object, [1, 2], false, limits).kind).toBe('order');
 });
 
-test('a write that crashed excuses a read ever after', () => {
+test('a crashed write can explain any later read', () => {
   const table = tableOfOps(
     historyOf(`1 invoke write 1
       1 info write 1
@@ -39,7 +39,7 @@ test('a write that crashed excuses a read ever after', () => {
   expect(orderDespiteGaps(object, [1, 2], false, limits).kind).toBe('order');
 });
 
-test('what saw several values stays only where all of them do', () => {
+test('an operation that saw several values is kept only if all of them are kept', () => {
   const text = `2 invoke read
     1 invoke add 1
     1 ok add null

@@ -46,7 +46,7 @@ const twoWrites = (answer: string, line: (op: string) => string): string =>
     .map((op) => `${line(op)}\n`)
     .join('');
 
-describe('what Jepsen prints', () => {
+describe('Jepsen output', () => {
   test.each<[string, (op: string) => string]>([
     ['history.txt', (op) => op],
     ['history.txt with spaces for tabs', (op) => op.replaceAll('\t', '   ')],
@@ -60,18 +60,18 @@ describe('what Jepsen prints', () => {
     expect(await kindOf(twoWrites('6', line))).toBe('valid');
   });
 
-  test('messages of other loggers and stack traces are left out', async () => {
+  test('messages from other loggers and stack traces are skipped', async () => {
     const log = twoWrites('6', (op) => `INFO\t[jepsen worker 3] jepsen.util: ${op}`);
     const trace =
       'WARN\t[w] jepsen.core: Process 3 crashed {:type :invoke, :f :read}\njava.io.IOException: x\n\tat a.b(C.java:1)\n';
     expect(await kindOf(`INFO\t[main] jepsen.os: setting up\n${trace}${log}${trace}`)).toBe('valid');
   });
 
-  test('a line of history.txt that is no operation is refused', async () => {
+  test('a line of history.txt that is not an operation is rejected', async () => {
     await expect(check(`0\t:invoke\t:write\t1\nwrite 1 done\n`)).rejects.toThrow(':2:1: expected a line of Jepsen');
   });
 
-  test('the log of another program is refused, because it has no operations', async () => {
+  test('the log of another program is rejected because it has no operations', async () => {
     await expect(check('2024-05-01 INFO app - started\n2024-05-01 INFO app - write 1 ok\n')).rejects.toThrow(
       "expected a line of Jepsen's log or history.txt",
     );
@@ -82,7 +82,7 @@ describe('what Jepsen prints', () => {
     expect((await check(text)).verdict).toMatchObject({ kind: 'valid', model: 'list-append' });
   });
 
-  test('the directory of a run, and the one above with its link, hold a history', async () => {
+  test('a history is found in a run directory, or in its parent through the link', async () => {
     const run = join(directory, 'store', 'register', '20240501');
     await mkdir(run, { recursive: true });
     await writeFile(join(run, 'history.txt'), '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n');
@@ -93,7 +93,7 @@ describe('what Jepsen prints', () => {
   });
 });
 
-describe('without a success there is no verdict', () => {
+describe('there is no verdict without a successful operation', () => {
   test.each([
     ['no operation', '[]'],
     ['faults alone', edn(':nemesis', 'info', 'start', 'nil')],
@@ -104,7 +104,7 @@ describe('without a success there is no verdict', () => {
   });
 });
 
-describe('operations with start and end', () => {
+describe('operations with start and end times', () => {
   const porcupine = (client: number, input: object, output: object, [call, end]: readonly [number, number]): string =>
     `${JSON.stringify({ ClientId: client, Input: input, Call: call, Output: output, Return: end }, null, 2)}\n`;
   const put = (value: string): object => ({
@@ -125,7 +125,7 @@ describe('operations with start and end', () => {
     expect(await kindOf(porcupine(2, range, found(answer), [5, 6]) + written)).toBe(kind);
   });
 
-  test('etcd: a write with an error may have happened, and a read with one tells nothing', async () => {
+  test('etcd: a failed write may have taken effect, and a failed read carries no information', async () => {
     const lost =
       porcupine(1, put('a'), { Error: 'timeout' }, [1, 2]) + porcupine(3, range, { Error: 'timeout' }, [1, 2]);
     expect(await kindOf(lost + porcupine(2, range, found('a'), [5, 6]))).toBe('valid');
@@ -136,15 +136,15 @@ describe('operations with start and end', () => {
     ['conditions', { ...put('a'), Txn: { Conditions: [{ Key: 'k' }] } }, 'conditions in'],
     ['a range of keys', { Type: 'range', Range: { Start: 'a', End: 'b' } }, 'a range of keys in'],
     ['a lease', { Type: 'leaseRevoke', LeaseRevoke: {} }, '"leaseRevoke" in'],
-  ])('etcd: %s are refused by name', async (_what, input, message) => {
+  ])('etcd: %s are rejected by name', async (_what, input, message) => {
     await expect(check(porcupine(1, input, {}, [1, 2]))).rejects.toThrow(message);
   });
 
-  test('etcd: the file of one client is not the history', async () => {
+  test('etcd: the file of a single client is not a complete history', async () => {
     await expect(check(porcupine(4, range, found('a'), [5, 6]))).rejects.toThrow('found only those of client 4');
   });
 
-  test('operations by number, as in the labs of MIT 6.824', async () => {
+  test('numeric operation codes, as in the MIT 6.824 labs', async () => {
     const store = (answer: string): string =>
       porcupine(0, { Op: 1, Key: 'k', Value: 'x' }, { Value: '' }, [1, 4]) +
       porcupine(1, { Op: 2, Key: 'k', Value: 'y' }, { Value: '' }, [5, 6]) +
@@ -191,7 +191,7 @@ describe('operations with start and end', () => {
   });
 });
 
-describe('completions alone', () => {
+describe('completions without invocations', () => {
   test('of transactions are checked without real time', async () => {
     const ok = (process: number, value: string): string => `{:process ${process}, :type :ok, :value ${value}}\n`;
     const circular = ok(0, '[[:append :x 1] [:r :y [1]]]') + ok(1, '[[:append :y 1] [:r :x [1]]]');
@@ -202,12 +202,12 @@ describe('completions alone', () => {
     );
   });
 
-  test('of registers are refused, with a remedy', async () => {
+  test('of registers are rejected, with a suggested fix', async () => {
     await expect(check(edn(0, 'ok', 'write', '1'))).rejects.toThrow('record when each operation begins');
   });
 });
 
-describe('fields that no checker reads do not matter', () => {
+describe('fields that no checker reads are ignored', () => {
   test.each([
     ':time -1',
     ':time 1714550000123456789',
@@ -242,7 +242,7 @@ describe('clients', () => {
     });
   });
 
-  test('may go on after a timeout, and the write may still happen', async () => {
+  test('may continue after a timeout, and the write may still take effect', async () => {
     const lost = json(4, 'invoke', 'write', 1) + json(4, 'info', 'write', 1);
     const read = (value: number | null): string => json(4, 'invoke', 'read', null) + json(4, 'ok', 'read', value);
     expect((await check(lost + read(null) + read(1))).notes).toContain('process 4 is process 5 from event 2 on');
@@ -267,7 +267,7 @@ describe('values', () => {
     expect(await kindOf(written(one, other, one), { explain: true })).toBe('invalid');
   });
 
-  test('that are read as text and written as numbers are told apart, and the message says so', async () => {
+  test('read as strings but written as numbers are different, and the message says so', async () => {
     const { verdict } = await check(written('8', '9', '"9"'));
     expect(verdict).toMatchObject({
       kind: 'invalid',
@@ -283,20 +283,20 @@ describe('values', () => {
   });
 });
 
-describe('answers are compared with their calls', () => {
+describe('responses are compared with their invocations', () => {
   test.each([
     ['shorter', '[[:r 1 nil]]'],
     ['in another order', '[[:append 2 5] [:r 1 nil]]'],
     ['about another key', '[[:r 3 nil] [:append 2 5]]'],
     ['with another element', '[[:r 1 nil] [:append 2 6]]'],
-  ])('an answer that is %s is refused', async (_what, answer) => {
+  ])('a response that is %s is rejected', async (_what, answer) => {
     const call = '[[:r 1 nil] [:append 2 5]]';
     await expect(check(edn(7, 'invoke', 'txn', call) + edn(7, 'ok', 'txn', answer))).rejects.toThrow(
       ':2:1: expected process 7 to answer its txn (event 0, counted from 0) with the same micro-operations',
     );
   });
 
-  test('the first answer without its key is named', async () => {
+  test('the first response without its key is reported', async () => {
     const operations = edn(0, 'invoke', 'write', '["x" 1]') + edn(0, 'ok', 'write', '["x" 1]');
     const read = (answer: string): string => edn(1, 'invoke', 'read', '["x" nil]') + edn(1, 'ok', 'read', answer);
     await expect(check(operations + read('["x" 1]') + read('1'))).rejects.toThrow(
@@ -308,7 +308,7 @@ describe('answers are compared with their calls', () => {
 test.each([
   ['functions', edn(0, 'invoke', 'poll', '[[:poll]]') + edn(0, 'ok', 'poll', '[[:poll {}]]')],
   ['micro-operations', edn(0, 'invoke', 'txn', '[[:send 1 2]]') + edn(0, 'ok', 'txn', '[[:send 1 [0 2]]]')],
-])('Kafka is named by its %s', async (_what, text) => {
+])('a Kafka history is recognized by its %s', async (_what, text) => {
   await expect(check(text)).rejects.toThrow('Kafka histories (send and poll) cannot be checked');
 });
 
@@ -320,7 +320,7 @@ test.each([
   expect(await kindOf(changed(json(0, 'invoke', 'write', 1) + json(0, 'ok', 'write', 1)))).toBe('valid');
 });
 
-describe('a file that was cut inside its last event', () => {
+describe('a file truncated inside its last event', () => {
   const start = json(0, 'invoke', 'write', 1) + json(0, 'ok', 'write', 1);
   const events = start.trimEnd().split('\n');
   test.each([
@@ -328,11 +328,11 @@ describe('a file that was cut inside its last event', () => {
     ['a list', `[${events.join(',\n')},\n{"process":1,"type":"inv`],
     ['a list, between two events', `[${events.join(',\n')}`],
     ['EDN', `${edn(0, 'invoke', 'write', '1')}${edn(0, 'ok', 'write', '1')}{:process 1, :type :ok, :f "a`],
-  ])('is checked without it: %s', async (_form, text) => {
+  ])('is checked without that event: %s', async (_form, text) => {
     expect(await check(text)).toMatchObject({ verdict: { kind: 'valid' }, tornTail: true });
   });
 
-  test('is not one in which a bracket is missing in the middle', async () => {
+  test('is distinguished from a file with a missing bracket in the middle', async () => {
     const broken = edn(0, 'invoke', 'write', '[1') + edn(0, 'ok', 'write', '1') + edn(1, 'invoke', 'read', 'nil');
     await expect(check(edn(2, 'invoke', 'read', 'nil') + broken)).rejects.toThrow(':2:');
   });
@@ -343,14 +343,14 @@ describe('text around a history', () => {
   test.each([
     ['a title', `Run 5 (ok)\n===\n${history}`, 'The text above line 3'],
     ['a code block', `See "run 5":\n\`\`\`json\n${history}\`\`\`\nthanks\n`, 'Only the code block'],
-  ])('%s is left out, and that is noted', async (_what, text, note) => {
+  ])('%s is skipped, with a note', async (_what, text, note) => {
     expect(await check(text)).toMatchObject({ verdict: { kind: 'valid' }, notes: expect.stringContaining(note) });
   });
 
   test.each([
     ['the rest of an event', `rite","value":1}\n${history}`, 'expected a history in one of'],
     ['a second code block', `\`\`\`\n${history}\`\`\`\n\`\`\`\n${history}\`\`\`\n`, 'expected one code block'],
-  ])('%s is refused', async (_what, text, message) => {
+  ])('%s is rejected', async (_what, text, message) => {
     await expect(check(text)).rejects.toThrow(message);
   });
 });

@@ -68,7 +68,7 @@ const changes: readonly (readonly [string, (text: string) => string | Uint8Array
   ['colours', (text) => text.replaceAll('INFO', '\u001b[32mINFO\u001b[0m')],
 ];
 
-test('300 random histories have one verdict in all forms, whatever editors and shells did to the file', async () => {
+test('300 random histories get the same verdict in every format, even if altered by editors or shells', async () => {
   const verdicts = { valid: 0, invalid: 0, unknown: 0 };
   for (let seed = 0; seed < 300; seed += 1) {
     const ops = randomHistory({

@@ -55,18 +55,18 @@ test.each([
   expect(found).toContain(isName ? `${large} is process 0` : `${large}"`);
 });
 
-test.each(['-1', large, '"2024-01-31T10:00:00.5Z"', 'null', '{}'])('any time is read: %s', async (time) => {
+test.each(['-1', large, '"2024-01-31T10:00:00.5Z"', 'null', '{}'])('any timestamp is accepted: %s', async (time) => {
   expect((await readTable(await fileOf(operation(`"value":1,"time":${time}`)))).table.size).toBe(1);
 });
 
-test('a number and the text of its digits are not one value', async () => {
+test('a number and a string of the same digits are different values', async () => {
   const both = operation(`"value":${large}`) + operation(`"value":"${large}"`).replace('0', '1');
   await expect(readTable(await fileOf(both))).rejects.toThrow(
     `:2:1: expected one type for each value, found ${large} as a number and as a string`,
   );
 });
 
-test('as a name it is exact: of a field, of a key of a map, of a transaction', async () => {
+test('a large number stays exact as a field name, map key or transaction id', async () => {
   const { table } = await readTable(await fileOf(operation(`"value":{"${large}":1}`)));
   expect(table.values).toEqual([{ [large]: 1 }]);
   const edn = await readTable(await fileOf(form(`:value {${large} 1}`)));
@@ -79,7 +79,7 @@ test.each([
   ['a fraction with more digits than a double', '123456789012.12345678901'],
   ['more than the greatest double', '1e400'],
   ['less than the least double', '1e-400'],
-])('a number that a double would not print back is refused: %s', async (_what, number) => {
+])('a number that does not round-trip through a double is rejected: %s', async (_what, number) => {
   for (const content of [
     operation(`"value":${number}`),
     `[${operation(`"value":${number}`)}]`,
@@ -90,7 +90,7 @@ test.each([
     );
 });
 
-test('EDN knows no octal numbers, so that 017 is neither 15 nor 17', async () => {
+test('EDN has no octal numbers, so 017 is neither 15 nor 17', async () => {
   await expect(readTable(await fileOf(form(':value 017')))).rejects.toThrow(
     'an exactly representable number, found 017',
   );

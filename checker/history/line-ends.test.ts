@@ -26,7 +26,7 @@ test.each([
   ['call-log', '# @object atomic-queue\n[0] call enq(7)\n\n[0] return\n'],
   ['sessions', 'w 0 7\n-----\nr 0 7\n'],
   ['plume', 'w(0,7,0,0)\nr(0,7,0,1)\n'],
-])('a byte order mark, line ends of Windows and empty lines change nothing: %s', async (_form, text) => {
+])('a byte order mark, Windows line endings and empty lines are ignored: %s', async (_form, text) => {
   const read = async (content: string) => {
     await writeFile(path, content);
     return readTable(path);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { historyOf } from '../testing/history-of.ts';
 import { pairOps } from './pair-ops.ts';
 
-test('an operation has what was asked, what was answered, and when, in the order of invocations', () => {
+test('operations have their request, response and times, and are in invocation order', () => {
   const operations = pairOps(historyOf('1 invoke write 3\n2 invoke read\n2 ok read 3\n1 ok write 3'));
   expect(operations).toMatchObject([
     {
@@ -31,12 +31,12 @@ test('an operation has what was asked, what was answered, and when, in the order
   ]);
 });
 
-test('an operation that is open at the end is info without completion', () => {
+test('an operation still open at the end is info, with no completion', () => {
   const [operation] = pairOps(historyOf('1 invoke write 3'));
   expect(operation).toMatchObject({ type: 'info', completeIndex: null, completeNs: null, output: undefined });
 });
 
-test('lines of the nemesis are no operations', () => {
+test('nemesis lines are not operations', () => {
   const [invoke, ok] = historyOf('1 invoke read\n1 ok read 3');
   const nemesis = { index: 1, process: 'nemesis', type: 'info', f: 'partition', value: {}, timeNs: 0 } as const;
   expect(invoke && ok && pairOps([invoke, nemesis, { ...ok, index: 2 }])).toHaveLength(1);
@@ -74,6 +74,6 @@ test.each([
     '1 invoke x:read\n1 ok y:read 3',
     'op 1 (ok read): process 1 invoked read of key "x" at 0, and completes read of key "y"',
   ],
-])('%s is refused', (_what, text, message) => {
+])('%s is rejected', (_what, text, message) => {
   expect(() => pairOps(historyOf(text))).toThrow(expect.objectContaining({ code: 'HISTORY_UNPAIRED', message }));
 });

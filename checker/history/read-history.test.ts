@@ -21,11 +21,11 @@ async function fileOf(text: string | Uint8Array): Promise<string> {
 const ops = historyOf('1 invoke write 3\n1 ok write 3\n2 invoke read');
 const lines = ops.map((op) => `${JSON.stringify(op)}\n`);
 
-test('what was written is read back', async () => {
+test('a written history round-trips', async () => {
   expect(await readHistory(await fileOf(lines.join('')))).toEqual({ ops, tornTail: false });
 });
 
-test('a history longer than one chunk of the file is read back', async () => {
+test('a history longer than one file chunk round-trips', async () => {
   const long = randomHistory({ seed: 7, clients: 5, keys: 3, operations: 2000, values: 'unique', crashPercent: 2 });
   const file = await fileOf(long.map((op) => `${JSON.stringify(op)}\n`).join(''));
   expect((await readHistory(file)).ops).toEqual(JSON.parse(JSON.stringify(long)));
@@ -40,7 +40,7 @@ test.each([
   ['cut in the middle', lines.join('').slice(0, -20)],
   ['cut inside a character', Buffer.from(`${lines.join('').slice(0, -20)}é`).subarray(0, -1)],
   ['cut in the middle, with a newline', `${lines.join('').slice(0, -20)}\n`],
-])('a last line %s is left out, and said to be', async (_how, text) => {
+])('a last line %s is dropped and reported', async (_how, text) => {
   expect(await readHistory(await fileOf(text))).toEqual({ ops: ops.slice(0, 2), tornTail: true });
 });
 
@@ -69,7 +69,7 @@ test.each([
   ['an error that is no text', edited({ error: 1 }), 1, 'expected "error": a string'],
   ['a node that is no text', edited({ node: 1 }), 1, 'expected "node": a string'],
   ['final that is no truth value', edited({ final: 1 }), 1, 'expected "final": true or false'],
-])('%s is refused with file, line and what was expected', async (_what, text, line, message) => {
+])('%s is rejected with file, line and what was expected', async (_what, text, line, message) => {
   const file = await fileOf(text);
   const start = `${file}:${line}:1: ${message}, found `;
   await expect(readHistory(file)).rejects.toMatchObject({
@@ -79,7 +79,7 @@ test.each([
   });
 });
 
-test('a file that is not there is unreadable', async () => {
+test('a missing file is reported as unreadable', async () => {
   await expect(readHistory(join(directory, 'none'))).rejects.toMatchObject({ code: 'HISTORY_UNREADABLE', line: null });
 });
 

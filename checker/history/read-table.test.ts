@@ -111,7 +111,7 @@ test.each([
   expect(told(await read(text))).toBe(expected);
 });
 
-test('transactions of sessions are read, and that nothing is known of real time', async () => {
+test('session transactions are read and marked as having no real-time order', async () => {
   const expected =
     '0:txn([["w",0,1]]) 0=[["w",0,1]] 0:txn([["r",0,null],["w",1,2]]) 0=[["r",0,1],["w",1,2]] 1:txn([["r",1,null]]) 1=[["r",1,2]]';
   const sessions = await read('w 0 1\n-----\nr 0 1\nw 1 2\n=====\nr 1 2\n');
@@ -124,7 +124,7 @@ test('transactions of sessions are read, and that nothing is known of real time'
   ]);
 });
 
-test('in the form of Plume transaction -1 is all that was aborted, and 0 is there before anybody writes it', async () => {
+test('in the Plume format, transaction -1 holds all aborted writes, and 0 is the initial value', async () => {
   const text = 'w(0,1,0,-1)\nr(0,0,0,0)\nr(1,0,0,0)\nw(2,5,3,-1)\nw(2,6,0,-1)\nw(1,0,1,1)\n';
   const { table } = await read(text);
   expect([...opsOfTable(table)].map(({ process, type, value }) => [process, type, JSON.stringify(value)])).toEqual([
@@ -141,13 +141,13 @@ test('in the form of Plume transaction -1 is all that was aborted, and 0 is ther
   ]);
 });
 
-test('micro-operations need no name of a function', async () => {
+test('micro-operations need no function name', async () => {
   const text =
     '{:type :invoke :process 1 :value [[:append 3 1] [:r 4 nil]]}{:type :ok :process 1 :value [[:append 3 1] [:r 4 [1 2]]]}';
   expect(told(await read(text))).toBe('1:txn([["append",3,1],["r",4,null]]) 1=[["append",3,1],["r",4,[1,2]]]');
 });
 
-test('pairs become keys when that is asked for, or when every value is one', async () => {
+test('pairs are split into keys on request, or when every value is a pair', async () => {
   const pairs = '{:process 0 :type :invoke :f :write :value [:x 3]}{:process 0 :type :ok :f :write :value [:x 3]}';
   expect(told(await read(pairs))).toBe('0:write(["x",3]) 0=["x",3]');
   expect(told(await read(pairs, { byKey: 'auto' }))).toBe('0:x.write(3) 0=3');
@@ -157,15 +157,15 @@ test('pairs become keys when that is asked for, or when every value is one', asy
   await expect(read(others, { byKey: true })).rejects.toThrow('expected a pair of a key and a value');
 });
 
-test('what gzip packed is read', async () => {
+test('gzipped files are read', async () => {
   expect(told(await read(gzipSync('[0] call push(1)\n[0] return')))).toBe('0:push(1) 0=1');
 });
 
-test('a mark of the byte order, and characters of several bytes, are read', async () => {
+test('a byte order mark and multi-byte characters are read', async () => {
   expect(told(await read('\uFEFF{"process":0,"type":"invoke","f":"write","value":"é😀"}'))).toBe('0:write("é😀")');
 });
 
-describe('a history longer than many pieces of the file', () => {
+describe('a history that spans many file chunks', () => {
   const ops = randomHistory({ seed: 7, clients: 9, keys: 5, operations: 20_000, values: 'unique', crashPercent: 1 });
   const table = tableOfOps(ops.map((op) => ({ ...op, key: `é${op.key}` })));
   const renumbered = tableOfOps([...opsOfTable(table)]);
@@ -210,7 +210,7 @@ describe('the history of a run', () => {
   const invoke = line(0, '"type":"invoke","f":"read","value":null');
   const ok = line(1, '"type":"ok","f":"read","value":3');
 
-  test('keeps a last line that is complete without its newline', async () => {
+  test('keeps a complete last line that lacks its newline', async () => {
     const file = await read(`${invoke}\n${ok}`);
     expect([file.tornTail, told(file)]).toEqual([false, '0:read(null) 0=3']);
   });
@@ -218,7 +218,7 @@ describe('the history of a run', () => {
   test.each([
     ['cut in the middle', `${invoke}\n${ok.slice(0, 20)}`],
     ['cut in the middle, with a newline', `${invoke}\n${ok.slice(0, 20)}\n`],
-  ])('loses a last line that is %s, and says so', async (_how, text) => {
+  ])('drops a last line that is %s, and reports it', async (_how, text) => {
     const file = await read(text);
     expect(file.tornTail).toBe(true);
     expect(told(file)).toBe('0:read(null)');
@@ -238,7 +238,7 @@ describe("Jepsen's log", () => {
     'INFO  jepsen.util - 0\t:ok\t:read\t1',
     'INFO  jepsen.util - 0\t:o',
     'INFO  jepsen.util - 0\t:ok\t:read\t[1 2',
-  ])('loses a last line that may go on, and says so: %j', async (cut) => {
+  ])('drops a last line that may be incomplete, and reports it: %j', async (cut) => {
     const file = await read(begin + cut);
     expect([file.tornTail, told(file)]).toEqual([true, '1:write(12) 0:read(null)']);
   });
@@ -248,7 +248,7 @@ describe("Jepsen's log", () => {
     ['12', '12'],
     ['2', '2'],
     ['nil', 'null'],
-  ])('keeps a last line without a newline that is no beginning of another: %s', async (value, answer) => {
+  ])('keeps a last line without a newline if it cannot be a prefix of another: %s', async (value, answer) => {
     const file = await read(`${begin}INFO  jepsen.util - 0\t:ok\t:read\t${value}`);
     expect([file.tornTail, told(file)]).toEqual([false, `1:write(12) 0:read(null) 0=${answer}`]);
   });
@@ -257,7 +257,7 @@ describe("Jepsen's log", () => {
 test.each([
   ['calls', '[1] call pop\n[1] return 7', '1:pop(null) 1=7'],
   ['sessions', 'w 0 1', '0:txn([["w",0,1]]) 0=[["w",0,1]]'],
-])('a last line of %s without a newline is taken as it stands', async (_what, text, expected) => {
+])('a last line of %s without a newline is accepted as is', async (_what, text, expected) => {
   const file = await read(text);
   expect([file.tornTail, told(file)]).toEqual([false, expected]);
 });
@@ -373,14 +373,14 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
     '2:12: expected text in UTF-8, found invalid bytes',
     'auto',
   ],
-])('%s is refused with file, line, column and what was expected', async (_what, content, message, format) => {
+])('%s is rejected with file, line, column and what was expected', async (_what, content, message, format) => {
   await expect(read(content, { format })).rejects.toMatchObject({
     name: 'HistoryError',
     message: expect.stringContaining(`${path}:${message}`),
   });
 });
 
-test('a file that is not there, or is no file, or is badly packed, is unreadable', async () => {
+test('a missing file, a non-file or a corrupt archive is reported as unreadable', async () => {
   await expect(readTable(join(directory, 'none'))).rejects.toMatchObject({ code: 'HISTORY_UNREADABLE' });
   execFileSync('mkfifo', [join(directory, 'pipe')]);
   for (const unending of [directory, '/dev/zero', join(directory, 'pipe')]) {
@@ -392,6 +392,6 @@ test('a file that is not there, or is no file, or is badly packed, is unreadable
   });
 });
 
-test('found text is told without control characters', async () => {
+test('input quoted in errors has no control characters', async () => {
   await expect(read('\u001b[31mred\u0007\n')).rejects.toThrow('found red\\u0007\\n');
 });

@@ -42,7 +42,7 @@ test.each<[string, OperationTable]>([
   ],
   ['an answer that is a whole set', tableOf(['add', [0, 1], [0, 1]], ['read', [0, null], [1, 2, 3]])],
   ['nothing at all', tableOf()],
-])('%s is no pair of a key and a value', (_what, table) => {
+])('%s is not a key-value pair', (_what, table) => {
   expect(canSplitByKey(table)).toBe(false);
 });
 
@@ -54,15 +54,15 @@ test.each([
     tableOf(['read', ['x', null], 7]),
     'as answer to read ["x",null], with the same key, found 7',
   ],
-])('%s is refused when pairs are asked for', (_what, table, message) => {
+])('%s is rejected when pairs are required', (_what, table, message) => {
   expect(() => splitByKey(table, 'file')).toThrow(message);
 });
 
-test('registers whose reads name a key are independent, even if an answer lost its key', () => {
+test('registers whose reads name a key are independent, even if a response lacks its key', () => {
   expect(canSplitByKey(tableOf(['write', ['x', 1], ['x', 1]], ['read', ['x', null], null]))).toBe(true);
 });
 
-test('a write may answer nothing, or that it went well', () => {
+test('the response to a write may be empty or a success flag', () => {
   const split = splitByKey(tableOf(['write', ['x', 1], null], ['write', ['y', 2], true]), 'file');
   expect([0, 1].map((row) => operationOfRow(split, row).output)).toEqual([1, 2]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { neverReturned } from './operation-table.ts';
 import { TableBuilder } from './table-builder.ts';
 
-test('rows stand in the order of invocations, and functions, keys and values are held once', () => {
+test('rows are in invocation order, and functions, keys and values are stored once', () => {
   const builder = new TableBuilder();
   builder.invoke({ process: 1, f: 'write', key: 'x', value: 3, timeNs: 10 });
   builder.skip();
@@ -30,7 +30,7 @@ test('rows stand in the order of invocations, and functions, keys and values are
   expect(builder.events).toBe(7);
 });
 
-test('an operation that is still running at the end is info, and a table without times says so', () => {
+test('an operation still running at the end is info, and a table without times is marked as such', () => {
   const builder = new TableBuilder();
   builder.invoke({ process: 1, f: 'read', value: null });
   expect(builder.build()).toMatchObject({
@@ -41,7 +41,7 @@ test('an operation that is still running at the end is info, and a table without
   });
 });
 
-test('where no process is named, an answer goes to the running operation with its function', () => {
+test('a response without a process is matched to the running operation with the same function', () => {
   const builder = new TableBuilder();
   builder.invoke({ process: null, f: 'read', value: null });
   builder.invoke({ process: null, f: 'write', value: 1 });
@@ -53,7 +53,7 @@ test('where no process is named, an answer goes to the running operation with it
   expect(new Set(process).size).toBe(3);
 });
 
-test('a table that was built does not change with the builder', () => {
+test('a built table is not affected by later changes to the builder', () => {
   const builder = new TableBuilder();
   builder.invoke({ process: 1, f: 'read', value: null });
   const table = builder.build();
@@ -114,7 +114,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
     },
     'a completion has no process, and 2 read without a process are running; record the processes',
   ],
-])('%s is refused', (_what, go, fact) => {
+])('%s is rejected', (_what, go, fact) => {
   const builder = new TableBuilder();
   builder.invoke(read);
   expect(() => go(builder)).toThrow(
@@ -125,7 +125,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
   );
 });
 
-test('a process that goes on after info is a new one, and that is noted', () => {
+test('a process that continues after info is treated as a new process, with a note', () => {
   const builder = new TableBuilder();
   builder.invoke(read);
   builder.complete({ process: 1, type: 'info', value: null });
@@ -139,7 +139,7 @@ test('a process that goes on after info is a new one, and that is noted', () => 
   ]);
 });
 
-test('processes may be names and numbers of any size', () => {
+test('processes may be names or numbers of any size', () => {
   const builder = new TableBuilder();
   for (const process of ['client-a', -1, 2n ** 63n, 7, 'client-a (2)']) builder.invoke({ ...read, process });
   builder.complete({ process: 'client-a', type: 'ok', value: 3 });
@@ -148,7 +148,7 @@ test('processes may be names and numbers of any size', () => {
   expect(ret[0]).toBe(5);
 });
 
-test('more functions than a column has room for are refused', () => {
+test('more functions than a column can hold are rejected', () => {
   const builder = new TableBuilder();
   for (let process = 0; process < 256; process += 1) builder.invoke({ process, f: `f${process}`, value: null });
   expect(() => builder.invoke({ process: 256, f: 'one more', value: null })).toThrow(
@@ -156,7 +156,7 @@ test('more functions than a column has room for are refused', () => {
   );
 });
 
-test('columns that would take more memory than they may are not made', () => {
+test('columns that would exceed the memory limit are not allocated', () => {
   const fill = (memoryLimitBytes: number): number => {
     const builder = new TableBuilder({ memoryLimitBytes });
     for (let process = 0; process < 2000; process += 1) builder.invoke({ process, f: 'read', value: null });
@@ -168,13 +168,13 @@ test('columns that would take more memory than they may are not made', () => {
   expect(() => fill(150_000)).toThrow(expect.objectContaining({ code: 'HISTORY_TOO_LARGE' }));
 });
 
-describe('what is asked for is what is done', () => {
+describe('a completion must match its invocation', () => {
   test.each([
     ['write', 1, 2],
     ['add', 1, '1'],
     ['enqueue', 'a', 'b'],
     ['push', 1, 2],
-  ])('a %s that is completed with another value is refused', (f, value, other) => {
+  ])('a %s that completes with a different value is rejected', (f, value, other) => {
     const builder = new TableBuilder();
     builder.invoke({ process: 3, f, value });
     expect(() => builder.complete({ process: 3, type: 'ok', value: other })).toThrow(
@@ -182,7 +182,7 @@ describe('what is asked for is what is done', () => {
     );
   });
 
-  test('an answer may be empty or say whether it went well, and does not count unless it is ok', () => {
+  test('a response may be empty or a success flag, and is ignored unless it is ok', () => {
     const builder = new TableBuilder();
     builder.invoke({ process: 0, f: 'write', value: 1 });
     builder.complete({ process: 0, type: 'ok', value: null });

@@ -5,7 +5,7 @@ import { operationOfRow, opsOfTable, tableOfOps } from './table-rows.ts';
 
 const shape = { clients: 5, keys: 3, operations: 300, values: 4, crashPercent: 5 } as const;
 
-test('rows are the operations that pairing makes, but for what a table does not hold', () => {
+test('rows match the paired operations, except for fields that a table does not store', () => {
   for (let seed = 0; seed < 20; seed += 1) {
     const ops = randomHistory({ ...shape, seed });
     const table = tableOfOps(ops);
@@ -18,7 +18,7 @@ test('rows are the operations that pairing makes, but for what a table does not 
   }
 });
 
-test('the ops of a table are those it was made of, without completions of which nothing is known', () => {
+test('ops round-trip through a table, except for info completions', () => {
   for (let seed = 0; seed < 20; seed += 1) {
     const ops = randomHistory({ ...shape, seed });
     const expected = ops
@@ -28,7 +28,7 @@ test('the ops of a table are those it was made of, without completions of which 
   }
 });
 
-test('lines of the nemesis take a position, so that positions are indices of ops', () => {
+test('nemesis lines occupy a position, so positions match op indices', () => {
   const nemesis = { process: 'nemesis', type: 'info', f: 'kill', value: null, timeNs: 0 } as const;
   const read = { process: 1, f: 'read', value: null, timeNs: 0 };
   const table = tableOfOps([

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ColumnMemory } from './column-memory.ts';
 import { areEqual, ValueInterner } from './value-interner.ts';
 
-test('equal values have one place, and others have none in common', () => {
+test('equal values share an index, and different values do not', () => {
   const interner = new ValueInterner();
   const values = [
     null,
@@ -31,7 +31,7 @@ test('equal values have one place, and others have none in common', () => {
   expect(interner.values).toEqual(values);
 });
 
-test('lists keep their places while the table of hashes grows', () => {
+test('lists keep their indices when the hash table grows', () => {
   const interner = new ValueInterner();
   const lists = Array.from({ length: 5000 }, (_, number) => [number, number % 7]);
   const places = lists.map((list) => interner.place(list));
@@ -39,7 +39,7 @@ test('lists keep their places while the table of hashes grows', () => {
   expect(lists.map((list) => interner.place([...list]))).toEqual(places);
 });
 
-test('two values of JSON have one place exactly when they are written alike', () => {
+test('two JSON values share an index exactly when they serialize identically', () => {
   const value = fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.array(fc.integer({ min: 0, max: 2 }), { maxLength: 3 }));
   const written = (parsed: unknown): string => JSON.stringify(sorted(parsed));
   fc.assert(
@@ -58,7 +58,7 @@ test.each([
   ['a bigint', [10n ** 20n], /found 100000000000000000000$/],
   ['no number', Number.NaN, /found NaN$/],
   ['endless nesting', JSON.parse(`${'['.repeat(200)}${']'.repeat(200)}`), /^expected values nested at most 100 deep/],
-])('%s is refused', (_what, value, message) => {
+])('%s is rejected', (_what, value, message) => {
   expect(() => new ValueInterner().place(value)).toThrow(
     expect.objectContaining({ code: 'HISTORY_MALFORMED', message: expect.stringMatching(message) }),
   );
@@ -80,7 +80,7 @@ function sorted(value: unknown): unknown {
   return ['object', ...fields.sort(([a], [b]) => (a < b ? -1 : 1))];
 }
 
-test('what the index of values holds is accounted for, and given up when it has grown', () => {
+test('the memory of the value index is accounted for, and the old index is released on growth', () => {
   const room = 3 * 2 * 4 * 4096; // the old index beside one of twice its size
   const interner = new ValueInterner(new ColumnMemory(room));
   for (let value = 0; value < 2048; value += 1) interner.place(value);

@@ -22,7 +22,7 @@ test('EDN completes crashed and unfinished operations with info, which Elle need
 `);
 });
 
-test('a minimal history becomes EDN, but lines of sessions do not', () => {
+test('a minimal history can be written as EDN, but session lines cannot', () => {
   const lines = [
     '{"process":3,"type":"invoke","f":"write","key":"x","value":1}\n',
     '{"process":3,"type":"ok","f":"write","key":"x","value":1}\n',

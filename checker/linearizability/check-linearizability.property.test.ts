@@ -35,7 +35,7 @@ function smallShape(seed: number): HistoryShape {
   };
 }
 
-test(`on ${historyCount} small histories every decider says what trying every order says`, () => {
+test(`on ${historyCount} small histories every decider agrees with brute force`, () => {
   const counts = { valid: 0, invalid: 0, unknown: 0 };
   for (let seed = firstSeed; seed < firstSeed + historyCount; seed++) {
     const shape = smallShape(seed);
@@ -53,7 +53,7 @@ test(`on ${historyCount} small histories every decider says what trying every or
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(historyCount / 10);
 });
 
-test('on longer histories, which no brute force ends, the deciders of registers say what the search says', () => {
+test('on histories too long for brute force, the register deciders agree with the search', () => {
   const counts = { valid: 0, invalid: 0, unknown: 0 };
   for (let seed = firstSeed; seed < firstSeed + 300; seed++) {
     const shape: HistoryShape = {

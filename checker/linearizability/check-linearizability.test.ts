@@ -27,22 +27,22 @@ test.each([
   ['etcd-cas', '1 invoke cas [1,2]\n1 fail cas [1,2]\n1 invoke read\n1 ok read null', 'just-in-time'],
   ['key-value', '1 invoke put "a"\n1 ok put "a"\n1 invoke get\n1 ok get "a"', 'search'],
   ['fifo-queue', '1 invoke enqueue 1\n1 ok enqueue 1\n2 invoke enqueue 1\n2 ok enqueue 1', 'search'],
-])('%s is judged by the decider that is named', (model, text, decider) => {
+])('%s is checked by the expected decider', (model, text, decider) => {
   expect(judge(model, text)).toMatchObject({ kind: 'valid', model, deciders: [{ name: decider, parts: 1 }] });
 });
 
-test('why a faster decider would not answer is told', () => {
+test('the reason a faster decider declined is reported', () => {
   const text = '1 invoke enqueue 1\n1 ok enqueue 1\n2 invoke enqueue 1\n2 ok enqueue 1';
   expect(judge('fifo-queue', text).deciders[0]?.declined).toEqual(['queue-intervals: a value is put twice']);
 });
 
-test('a cas that failed has seen another value where the model says so, and nowhere else', () => {
+test('a failed cas implies a different value only in models that say so', () => {
   const text = '1 invoke write 1\n1 ok write 1\n2 invoke cas [1,2]\n2 fail cas [1,2]\n3 invoke read\n3 ok read 1';
   expect(judge('etcd-cas', text).kind).toBe('invalid');
   expect(judge('register', text).kind).toBe('valid');
 });
 
-test('each key is a queue of its own, and the one with a violation is named with what passed what', () => {
+test('each key is a separate queue, and a violation names the key and the reordered operations', () => {
   const result = judge(
     'fifo-queue',
     `1 invoke x:enqueue 1
@@ -60,7 +60,7 @@ test('each key is a queue of its own, and the one with a violation is named with
   );
 });
 
-test('the general search names the call that fits nowhere, and the last calls of the longest order', () => {
+test('the general search reports the call that cannot be linearized and the last calls of the longest order', () => {
   const result = judge(
     'key-value',
     '1 invoke put "a"\n1 ok put "a"\n1 invoke append "b"\n1 ok append "b"\n2 invoke get\n2 ok get "ba"\n2 invoke get\n2 ok get "ab"',
@@ -72,7 +72,7 @@ test('a history in which nothing succeeded is unknown', () => {
   expect(judge('mutex', '1 invoke acquire\n1 info acquire').kind).toBe('unknown');
 });
 
-test('a model of one’s own is searched, and divides its operations as it says', () => {
+test('a custom model is searched and partitions its own operations', () => {
   const doors = defineModel<{ isOpen: boolean }, { door: string }, never>({
     name: 'doors',
     initial: { isOpen: false },
@@ -102,7 +102,7 @@ const hard = tableOfOps(
     : [],
 );
 
-test('past the memory limit the verdict is unknown, and says how far it came, where it is widest, and what to do', () => {
+test('past the memory limit the verdict is unknown and reports progress, peak concurrency and a suggested fix', () => {
   const memoryLimitBytes = 4 * 2 ** 20;
   const result = checkLinearizability(hard, 'fifo-queue', { ...atOnce, memoryLimitBytes });
   expect(result).toMatchObject({
@@ -118,11 +118,11 @@ test('past the memory limit the verdict is unknown, and says how far it came, wh
   );
 });
 
-test('a table that is larger than the memory limit is unknown before it is searched', () => {
+test('a table larger than the memory limit gives unknown without a search', () => {
   expect(checkLinearizability(hard, 'fifo-queue', { ...atOnce, memoryLimitBytes: 1000 }).kind).toBe('unknown');
 });
 
-test('past the time limit the verdict is unknown; who waits is told how far it is', () => {
+test('past the time limit the verdict is unknown, and the caller receives progress updates', () => {
   let nowMs = 0;
   const told: Progress[] = [];
   const result = checkLinearizability(hard, 'fifo-queue', {
@@ -137,7 +137,7 @@ test('past the time limit the verdict is unknown; who waits is told how far it i
 });
 
 /** 300 sequential operations, or 300 concurrent reads, on a model whose step takes 20 ms. */
-test.each(['write', 'look'])('a slow model does not outlast the time limit: %s', (f) => {
+test.each(['write', 'look'])('a slow model does not overrun the time limit: %s', (f) => {
   let nowMs = 0;
   const told: Progress[] = [];
   const slow = defineModel<{ last: unknown }, { f: string; value: unknown }, unknown>({
@@ -165,7 +165,7 @@ test.each(['write', 'look'])('a slow model does not outlast the time limit: %s',
   expect(told.length).toBeGreaterThan(0);
 });
 
-test('a violation in one key is found although another key is beyond every limit', () => {
+test('a violation in one key is found even if another key exceeds every limit', () => {
   const easy = historyOf('9001 invoke y:dequeue\n9001 ok y:dequeue 7').map((op) => ({ ...op, index: 0 }));
   const ops = randomObjectHistory(
     hardShape ?? {
@@ -208,7 +208,7 @@ test.each([
   ['a failed cas has no effect', '1 invoke cas [5,6]\n1 fail cas [5,6]\n2 invoke read\n2 ok read null'],
   ['a crashed read saw anything', '1 invoke read\n1 info read\n2 invoke read\n2 ok read null'],
   ['each key is a register of its own', '1 invoke x:write 1\n1 ok x:write 1\n2 invoke y:read\n2 ok y:read null'],
-])('a legal history of registers: %s', (_what, text) => {
+])('a legal register history: %s', (_what, text) => {
   expect(judge('register', text).kind).toBe('valid');
 });
 
@@ -233,7 +233,7 @@ test.each([
     '1 invoke write 1\n1 ok write 1\n1 invoke write 2\n1 ok write 2\n2 invoke read\n2 ok read 1\n1 invoke write 1\n1 ok write 1\n2 invoke read\n2 ok read 1',
     4,
   ],
-])('an illegal history of registers, and the operation that fits nowhere: %s', (_what, text, misfitIndex) => {
+])('an illegal register history and its offending operation: %s', (_what, text, misfitIndex) => {
   const [violation] = judge('register', text).violations;
   expect(violation?.operations[0]).toMatchObject({ key: 'x', invokeIndex: misfitIndex });
 });
@@ -247,7 +247,7 @@ test.each([
     ['At the same time: write 3 by process 4 on n4 (position 6 to 9, 0.006 to 0.009 s).'],
   ],
 ])(
-  '%s tells who did what on which node, before, beside and after the operation that fits nowhere',
+  '%s reports the process and node of the operations before, during and after the offending one',
   (decider, last, why, beside) => {
     const result = judge(
       'register',
@@ -275,14 +275,14 @@ test.each([
   },
 );
 
-test('every key with a violation is named', () => {
+test('every key with a violation is reported', () => {
   const violation = (key: string): string => `1 invoke ${key}:read\n1 ok ${key}:read 1\n`;
   const result = judge('register', ['a', 'b', 'c', 'd', 'e'].map(violation).join(''));
   expect(result.violations.map(({ key }) => key)).toEqual(['a', 'b', 'c', 'd', 'e']);
   expect(result.kind === 'invalid' && result.evidence.at(-1)).toBe('Also not linearizable: the keys "d", "e".');
 });
 
-test('an operation that the model does not know is refused, not passed over', () => {
+test('an operation unknown to the model is rejected, not skipped', () => {
   expect(() => judge('register', '1 invoke append 1\n1 ok append 1')).toThrow(
     expect.objectContaining({ code: 'MODEL_REFUSES_OPERATION' }),
   );

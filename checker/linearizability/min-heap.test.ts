@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { MinHeap } from './min-heap.ts';
 
-test('what has the least key leaves first, whatever came and went before', () => {
+test('the smallest key is popped first after any sequence of pushes and pops', () => {
   const random = randomNumbers(3);
   const keys = new Int32Array(500).map(() => random(1000));
   const heap = new MinHeap(keys);

@@ -8,13 +8,13 @@ test.each([
   ['without one, if the history has none', 17, 21, ''],
   ['without one, if the history numbers its steps', 4, 5, ''],
   ['without one, if the history has the time of day', 1.7e18, 1.7e18, ''],
-])('an operation is told %s', (_how, invokeNs, completeNs, time) => {
+])('an operation is formatted %s', (_how, invokeNs, completeNs, time) => {
   expect(operationText('read 3', { ...read, invokeNs, completeNs })).toBe(
     `read 3 by process 4 on n2 (position 17 to 21${time})`,
   );
 });
 
-test('an operation without an answer has the time of its call', () => {
+test('an operation without a response shows its invocation time', () => {
   const open = { ...read, completeIndex: null, invokeNs: 3_512_000_000, completeNs: null };
   expect(operationText('write 3', open)).toBe('write 3 by process 4 on n2 (position 17, outcome unknown, 3.512 s)');
 });

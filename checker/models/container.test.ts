@@ -15,13 +15,13 @@ test.each<[ModelName, string, string]>([
   ['stack', '1 invoke pop\n1 ok pop "empty"', 'pop nothing'],
   ['priority-queue', '1 invoke insert 1\n1 ok insert 1', 'insert 1'],
   ['priority-queue', '1 invoke delete-min\n1 ok delete-min 1', 'delete-min 1'],
-])('the model of a %s tells operations in the words of the history: %s', (name, text, told) => {
+])('the %s model describes operations with the names used in the history: %s', (name, text, told) => {
   const { model } = namedModels[name];
   const { input, output } = model.parse(attemptOf(tableOfOps(historyOf(text)), 0));
   expect(model.describe(input, output)).toBe(told);
 });
 
-test('a violation of a queue is told in the words of the history', () => {
+test('a queue violation is described with the names used in the history', () => {
   const history = historyOf(
     '1 invoke offer 1\n1 ok offer 1\n1 invoke offer 2\n1 ok offer 2\n1 invoke poll\n1 ok poll 2',
   );
@@ -32,13 +32,13 @@ test('a violation of a queue is told in the words of the history', () => {
   ]);
 });
 
-test('one value put under two words is one value', () => {
+test('a value enqueued under two function names is a duplicate', () => {
   const history = historyOf('1 invoke offer 1\n1 ok offer 1\n2 invoke add 1\n2 ok add 1\n1 invoke poll\n1 ok poll 1');
   const [decider] = checkLinearizability(history, 'fifo-queue', { now: () => 0 }).deciders;
   expect(decider?.declined).toEqual(['queue-intervals: a value is put twice']);
 });
 
-test('a taking of the greatest is refused, and the takings of the least are named', () => {
+test('delete-max is rejected, and the error lists the supported delete-min functions', () => {
   const history = historyOf('1 invoke delete-max\n1 ok delete-max 1');
   expect(() => checkLinearizability(history, 'priority-queue')).toThrow(/delete-min, extract-min; found delete-max/);
 });

@@ -55,19 +55,19 @@ test.each<[string, (value: unknown) => unknown]>([
   ['a function', (value) => () => value],
   ['a symbol', (value) => Symbol(String(value))],
   ['undefined in a list', () => [undefined]],
-])('a state that holds %s is refused where JSON would have to tell it apart', (what, hold) => {
+])('a state that holds %s is rejected when states are compared as JSON', (what, hold) => {
   expect(() => judgeUntyped(registerIn(hold))).toThrow(
     new ModelError(`the state of the mine model holds ${what}, which JSON cannot represent; give the model a \`key\``),
   );
 });
 
-test('a state that is JSON needs no key: lists, plain objects of any making, undefined in a field', () => {
+test('a JSON state needs no key: lists, plain objects however created, undefined fields', () => {
   const hold = (value: unknown): object =>
     Object.assign(Object.create(null), { list: [value, null, 'a', [true]], nothing: undefined });
   expect(() => judgeUntyped(registerIn(hold))).not.toThrow();
 });
 
-test('with a key a state may be a Map, and is held to the laws', () => {
+test('with a key, a state may be a Map and is checked against the laws', () => {
   type Values = Readonly<{ values: ReadonlyMap<string, unknown> }>;
   const definition = {
     name: 'map-register',
@@ -123,11 +123,11 @@ test.each<[string, object]>([
     'op 0: `parse` of the mine model must return { input, output }, but returned null',
     { ...whole, parse: () => null, partition: () => 'x' },
   ],
-])('a model that is not whole is refused in one line: %s', (complaint, definition) => {
+])('an incomplete model is rejected with a one-line error: %s', (complaint, definition) => {
   expect(() => judgeUntyped(definition)).toThrow(new ModelError(complaint));
 });
 
-test.each([undefined, null, 7])('a check without a model is refused: %s', (model) => {
+test.each([undefined, null, 7])('a check without a model is rejected: %s', (model) => {
   expect(() => {
     Reflect.apply(checkLinearizability, undefined, [staleRead, model]);
   }).toThrow(new ModelError(`a model, or the name of one, is needed; found ${String(model)}`));

@@ -6,7 +6,7 @@ import { historyOf } from '../testing/history-of.ts';
 import { etcdCasModel } from './etcd-cas.ts';
 import { type RegisterValue, registerModel } from './register.ts';
 
-test('a register starts with null, holds what was written, and swaps only from what it holds', () => {
+test('a register starts as null, holds the last write, and swaps only from its current value', () => {
   const holding = (value: RegisterValue) => ({ value });
   const key = 'x';
   expect(registerModel.step(registerModel.initial, { f: 'read', key }, null)).toEqual(holding(null));
@@ -50,7 +50,7 @@ test('the outline of an operation agrees with its steps', () => {
 });
 
 test.each(['1 invoke append 3', '1 invoke cas 3', '1 invoke cas [1,2,3]'])(
-  'what is no operation of a register is refused: %s',
+  'an invalid register operation is rejected: %s',
   (text) => {
     const [operation] = pairOps(historyOf(text));
     expect(() => operation && registerModel.parse(operation)).toThrow(/op 0: the register model expects/);
@@ -62,12 +62,12 @@ test.each([
   ['1 invoke write 3\n1 ok write 3', 'write 3'],
   ['1 invoke cas [1,2]\n1 ok cas [1,2]', 'cas 1 to 2'],
   ['1 invoke cas [1,2]\n1 fail cas [1,2]', 'failed cas 1 to 2'],
-])('etcd-cas tells operations as registers do: %s', (text, told) => {
+])('etcd-cas describes operations like a register: %s', (text, told) => {
   const { input, output } = etcdCasModel.parse(attemptOf(tableOfOps(historyOf(text)), 0));
   expect(etcdCasModel.describe(input, output)).toBe(told);
 });
 
-test('a register holds lists and objects, which are equal by content', () => {
+test('a register holds lists and objects, compared by content', () => {
   const { initial } = registerModel;
   const step: typeof registerModel.step = (...args) => registerModel.step(...args);
   const document = { a: 1, b: [2] };

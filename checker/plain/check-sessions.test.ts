@@ -59,7 +59,7 @@ test.each<readonly [string, readonly Line[], string]>([
   expect(judged(...lines).kind).toBe(kind);
 });
 
-test('the first regression is told in a sentence', () => {
+test('the first regression is described in a sentence', () => {
   const verdict = judged([1, 'increment', 4], [1, 'read', 3]);
   expect(verdict.kind === 'invalid' && verdict.evidence[0]).toBe(
     'Key x: Process 1 got 3 at 3, although it had incremented the number to 4 at 1.',

@@ -28,30 +28,30 @@ function history(...operations: readonly Done[]): OperationTable {
 }
 
 describe('a set', () => {
-  test('has lost what was added and is not read', () => {
+  test('reports an added element that is not read as lost', () => {
     const result = checkSet(history(['add', 1], ['add', 2], ['add', 3, 3, 'info'], ['read', null, [2, 3, 9]]));
     expect(result).toMatchObject({ kind: 'invalid', lost: [1], recovered: [3], unexpected: [9], okCount: 2 });
   });
 
-  test('is fine with all of it, and unknown when nobody reads', () => {
+  test('is valid if every element is read, and unknown without a read', () => {
     expect(checkSet(history(['add', 1], ['read', null, [1]])).kind).toBe('valid');
     expect(checkSet(history(['add', 1])).kind).toBe('unknown');
   });
 });
 
-describe('a set that is read over and over', () => {
-  test('loses what a later read misses for good', () => {
+describe('a set that is read repeatedly', () => {
+  test('reports an element that disappears permanently as lost', () => {
     const result = checkSetFull(history(['add', 1], ['add', 2], ['read', null, [1, 2]], ['read', null, [2]]));
     expect(result).toMatchObject({ kind: 'invalid', lost: [1], stableCount: 1 });
   });
 
-  test('is stale when a read misses what comes back, which is wrong only if it promises linearizability', () => {
+  test('reports an element that reappears as stale, a violation only if linearizability is required', () => {
     const table = history(['add', 1], ['read', null, []], ['read', null, [1]]);
     expect(checkSetFull(table)).toMatchObject({ kind: 'valid', stale: [1] });
     expect(checkSetFull(table, { linearizable: true }).kind).toBe('invalid');
   });
 
-  test('duplicates what one read has twice', () => {
+  test('reports an element that appears twice in one read as duplicated', () => {
     expect(checkSetFull(history(['add', 1], ['read', null, [1, 1]]))).toMatchObject({
       kind: 'invalid',
       duplicated: [1],
@@ -59,7 +59,7 @@ describe('a set that is read over and over', () => {
   });
 });
 
-test('a counter is read between what surely and what possibly was added', () => {
+test('a counter read must lie between the sums of definite and possible adds', () => {
   expect(checkCounter(history(['add', 2], ['add', 3, 3, 'info'], ['read', null, 5])).kind).toBe('valid');
   expect(checkCounter(history(['add', 2], ['add', 3, 3, 'fail'], ['read', null, 5])).errors).toEqual([[2, 5, 2]]);
   expect(checkCounter(history(['add', 2], ['add', -1], ['read', null, 2])).errors).toEqual([[1, 2, 1]]);
@@ -70,7 +70,7 @@ function events(...lines: readonly (readonly [process: number, type: 'invoke' | 
   return tableOfOps(lines.map(([process, type, f, value]) => ({ process, type, f, value })));
 }
 
-describe('a change of a counter that runs during a read', () => {
+describe('a counter update concurrent with a read', () => {
   test.each([
     [-2, 0, true],
     [-2, -2, true],
@@ -96,7 +96,7 @@ describe('a change of a counter that runs during a read', () => {
     for (const table of [endsFirst, endsLast]) expect(checkCounter(table).kind).toBe(isLegal ? 'valid' : 'invalid');
   });
 
-  test('counts for every read that begins later', () => {
+  test('is visible to every read that begins later', () => {
     const table = history(['add', 5], ['decrement', 2], ['inc', null], ['read', null, 4], ['read', null, 5]);
     expect(checkCounter(table)).toMatchObject({
       reads: [
@@ -108,7 +108,7 @@ describe('a change of a counter that runs during a read', () => {
   });
 });
 
-test('a queue with a crashed drain is unknown, unless an element came out that never went in', () => {
+test('a queue with a crashed drain is unknown, unless a dequeued element was never enqueued', () => {
   const crashed: Done = ['drain', null, null, 'info'];
   const drain = plainCheckerNamed('total-queue');
   for (const table of [history(['enqueue', 1], crashed), history(['enqueue', 1], ['dequeue', null, 1], crashed)]) {
@@ -121,7 +121,7 @@ test('a queue with a crashed drain is unknown, unless an element came out that n
   expect(checkTotalQueue(history(['enqueue', 1], ['drain', null, null, 'fail'])).kind).toBe('invalid');
 });
 
-test('a queue loses nothing that was acknowledged, and makes nothing up', () => {
+test('a queue must not lose acknowledged elements or invent new ones', () => {
   const result = checkTotalQueue(
     history(
       ['enqueue', 1],
@@ -135,7 +135,7 @@ test('a queue loses nothing that was acknowledged, and makes nothing up', () => 
   expect(checkTotalQueue(history(['enqueue', 1], ['dequeue', null, 1], ['dequeue', null, 1])).kind).toBe('valid');
 });
 
-test('identifiers are handed out once', () => {
+test('identifiers must be unique', () => {
   expect(checkUniqueIds(history(['generate', null, 1], ['generate', null, 2])).kind).toBe('valid');
   expect(checkUniqueIds(history(['generate', null, 1], ['generate', null, 1])).duplicated).toEqual([[1, 2]]);
 });
@@ -152,12 +152,12 @@ describe('a bank', () => {
     expect(checkBank(history(read({ 0: 10, 1: 5 })), { accounts: ['0', '1'], total: 20 }).kind).toBe('invalid');
   });
 
-  test('is read as a map, and not as a register', () => {
+  test('is read as a map, not as a register', () => {
     expect(() => checkBank(history(['write', 3], read(3)))).toThrow('the bank model expects reads that return a map');
     expect(checkBank(history(read(null))).kind).toBe('unknown');
   });
 
-  test('has no other accounts, none without a balance, and none below zero unless that is allowed', () => {
+  test('has no unexpected accounts, no missing balances, and no negative balances unless allowed', () => {
     const table = history(
       read({ 0: 10, 1: 5 }),
       read({ 0: 10, 2: 5 }),
@@ -179,29 +179,29 @@ describe('reads of two keys', () => {
     ],
   ];
 
-  test('fork when each misses what the other saw', () => {
+  test('fork when each misses a write that the other saw', () => {
     expect(checkLongFork(history(read(1, null), read(null, 1))).forks).toHaveLength(1);
   });
 
-  test('say nothing when a key is written twice', () => {
+  test('are inconclusive when a key is written twice', () => {
     const twice = history(['write', [['w', 'x', 1]]], ['write', [['w', 'x', 2]]], read(1, null), read(null, 1));
     expect(checkLongFork(twice)).toMatchObject({ kind: 'unknown', multipleWrites: 'x' });
   });
 
-  test('do not fork when one saw all that the other did', () => {
+  test('do not fork when one saw everything the other saw', () => {
     const result = checkLongFork(history(read(1, null), read(1, 1), read(null, null)));
     expect(result).toMatchObject({ kind: 'valid', readsCount: 3, earlyReadCount: 1, lateReadCount: 1 });
   });
 });
 
-test('a number that only grows is never read as less than before', () => {
+test('reads of a monotonic number must never decrease', () => {
   expect(checkMonotonic(history(['read', null, 1], ['read', null, 2])).kind).toBe('valid');
   const result = checkMonotonic(history(['read', null, { x: 2, y: 1 }], ['read', null, { x: 1, y: 1 }]));
   expect(result.regressions).toMatchObject([{ key: 'x', from: 2, to: 1 }]);
 });
 
 describe('comments', () => {
-  test('are wrong when one is read without what was over before it began', () => {
+  test('are invalid when one is visible without another that completed before it began', () => {
     const table = history(['write', 1], ['write', 2], ['read', null, [2]], ['read', null, [1, 2]], ['read', null, []]);
     const { kind, errors } = checkComments(table);
     expect([kind, errors.map(({ missing, expectedCount }) => [missing, expectedCount])]).toEqual([
@@ -210,7 +210,7 @@ describe('comments', () => {
     ]);
   });
 
-  test('may be missing when they crashed, or ran at the same time', () => {
+  test('may be missing if they crashed or were concurrent', () => {
     const builder = new TableBuilder();
     builder.invoke({ process: 0, f: 'write', value: 1 });
     builder.invoke({ process: 1, f: 'write', value: 2 });
@@ -223,7 +223,7 @@ describe('comments', () => {
   });
 });
 
-test('values that one client wrote in turn are there once a later one is', () => {
+test('if a write is visible, all earlier writes by the same client must be too', () => {
   const read = (...values: readonly unknown[]): Done => ['read', null, values];
   const fine = checkSequential(history(read('c', 'b', 'a'), read(null, 'b', 'a'), read(null, null)));
   expect(fine).toMatchObject({ kind: 'valid', allCount: 1, someCount: 2, noneCount: 1, badCount: 0 });
@@ -234,7 +234,7 @@ describe('as a verdict', () => {
   const bank = plainCheckerNamed('bank');
   const setFull = plainCheckerNamed('set-full');
 
-  test('a result has the names that Jepsen gives', () => {
+  test('a result uses the same field names as Jepsen', () => {
     const verdict = bank && plainVerdict(history(['read', null, { a: 1 }]), bank, { a: 1, b: 1 });
     expect(verdict?.details).toMatchObject({
       'valid?': false,
@@ -243,7 +243,7 @@ describe('as a verdict', () => {
     });
   });
 
-  test('a history of many keys is judged key by key', () => {
+  test('a multi-key history is checked key by key', () => {
     const builder = new TableBuilder();
     for (const [process, [key, f, value]] of (
       [

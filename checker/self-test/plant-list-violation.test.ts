@@ -70,7 +70,7 @@ describe.each([
   ['a lost append', plantLostAppend, /^(?!.*incompatible-order)/],
   ['swapped appends', plantSwappedAppends, /incompatible-order/],
 ] as const)('%s', (_, plant, anomaly) => {
-  test('that is planted in a sound history is convicted, and nothing was wrong before', () => {
+  test('planted in a valid history is detected, and the original passes', () => {
     let planted = 0;
     for (let seed = 1; seed <= 60; seed++) {
       const ops = soundHistory(seed);
@@ -84,7 +84,7 @@ describe.each([
     expect(planted).toBeGreaterThan(55);
   });
 
-  test('changes only the answers that it names', () => {
+  test('changes only the responses it reports', () => {
     const ops = soundHistory(1);
     const planting: Planting = plant(ops, choiceOf(1));
     if (planting.kind === 'no-place') throw new Error(planting.reason);
@@ -94,7 +94,7 @@ describe.each([
     expect(planting.sentence).toMatch(/^Key "a\d": the (read|append) .*\.$/);
   });
 
-  test('finds no place where nothing was read', () => {
+  test('cannot be planted if nothing was read', () => {
     const ops = soundHistory(1).map((op) => ({ ...op, value: [] }));
     expect(plant(ops, choiceOf(1)).kind).toBe('no-place');
   });

@@ -36,14 +36,14 @@ describe.each<readonly [string, readonly Op[], (ops: readonly Op[], choose: Choi
 ])('a violation of a %s', (model, ops, plant) => {
   const judged = (lines: readonly Op[]): string => checkHistory(tableOfOps(lines), { model }).kind;
 
-  test.each([0, 1])('that is planted at place %i is convicted, and nothing was wrong before', (place) => {
+  test.each([0, 1])('planted at position %i is detected, and the original passes', (place) => {
     expect(judged(ops)).toBe('valid');
     const planting = plant(ops, (count) => place % count);
     expect(planting.kind).toBe('planted');
     if (planting.kind === 'planted') expect(judged(planting.ops), planting.sentence).toBe('invalid');
   });
 
-  test('finds no place in a history without answers', () => {
+  test('cannot be planted in a history without responses', () => {
     expect(
       plant(
         ops.filter(({ type }) => type === 'invoke'),

@@ -22,7 +22,7 @@ function linesChanged(one: readonly Op[], other: readonly Op[]): readonly number
 }
 
 test.each(Object.entries(plants))(
-  '%s makes a violation of every ordinary history, and changes nothing else',
+  '%s turns every ordinary history into a violation and changes nothing else',
   (_name, plant) => {
     for (let seed = firstSeed; seed < firstSeed + 200; seed++) {
       const values = seed % 2 === 0 ? 'unique' : 40;
@@ -43,7 +43,7 @@ test.each(Object.entries(plants))(
 );
 
 test.each(Object.entries(plants))(
-  '%s: trying every order agrees that the small copy is not linearizable',
+  '%s: brute force confirms that the small copy is not linearizable',
   (_name, plant) => {
     let plantedCount = 0;
     for (let seed = firstSeed; seed < firstSeed + 3_000; seed++) {
@@ -64,7 +64,7 @@ test.each(Object.entries(plants))(
   },
 );
 
-test('a planted stale read returns what was overwritten before it began', () => {
+test('a planted stale read returns a value overwritten before the read began', () => {
   const history = historyOf(
     '1 invoke write 1\n1 ok write 1\n1 invoke write 2\n1 ok write 2\n2 invoke read\n2 ok read 2',
   );
@@ -75,7 +75,7 @@ test('a planted stale read returns what was overwritten before it began', () => 
   });
 });
 
-test('a planted lost write is seen by no read', () => {
+test('no read sees a planted lost write', () => {
   const history = historyOf(
     '1 invoke write 1\n1 ok write 1\n1 invoke write 2\n3 invoke read\n3 ok read 2\n1 ok write 2\n2 invoke read\n2 ok read 2',
   );
@@ -97,7 +97,7 @@ test.each([
     'a crashed write may bring the old value back',
     '3 invoke write 1\n3 info write 1\n4 invoke write null\n4 info write null\n1 invoke write 1\n1 ok write 1\n1 invoke write 2\n1 ok write 2\n2 invoke read\n2 ok read 2',
   ],
-])('no place for a violation is said, not forced: %s', (_why, text) => {
+])('a history with no place for a violation is reported as such: %s', (_why, text) => {
   expect(plantStaleRead(historyOf(text), () => 0)).toMatchObject({ kind: 'no-place', reason: expect.any(String) });
   expect(plantLostWrite(historyOf(text), () => 0)).toMatchObject({ kind: 'no-place', reason: expect.any(String) });
 });
@@ -105,7 +105,7 @@ test.each([
 test.each([
   ['that somebody else writes too', '3 invoke write 2\n3 ok write 2'],
   ['that somebody swapped for another', '3 invoke cas [2,3]\n3 ok cas [2,3]'],
-])('a write is not lost of a value %s, because more than one violation would be planted', (_what, others) => {
+])('no lost write is planted for a value %s, because that would cause several violations', (_what, others) => {
   const history = historyOf(`1 invoke write 2\n1 ok write 2\n2 invoke read\n2 ok read 2\n${others}`);
   expect(plantLostWrite(history.slice(0, 4), () => 0).kind).toBe('planted');
   expect(plantLostWrite(history, () => 0).kind).toBe('no-place');

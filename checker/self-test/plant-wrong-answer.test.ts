@@ -87,20 +87,20 @@ describe.each<readonly [string, string, readonly Op[], (ops: readonly Op[], choo
 ])('%s', (_name, model, ops, plant) => {
   const judged = (lines: readonly Op[]): string => checkHistory(tableOfOps(lines), { model }).kind;
 
-  test.each([0, 1, 2])('that is planted at place %i is convicted, and nothing was wrong before', (place) => {
+  test.each([0, 1, 2])('planted at position %i is detected, and the original passes', (place) => {
     expect(judged(ops)).toBe('valid');
     const planting = plant(ops, (count) => place % count);
     expect(planting.kind).toBe('planted');
     if (planting.kind === 'planted') expect(judged(planting.ops), planting.sentence).toBe('invalid');
   });
 
-  test('finds no place in a history without answers', () => {
+  test('cannot be planted in a history without responses', () => {
     const asked = ops.filter(({ type }) => type === 'invoke').map((op, process) => ({ ...op, process }));
     expect(plant(asked, () => 0).kind).toBe('no-place');
   });
 });
 
-test('no element is lost from a queue of which a crashed dequeue may have taken it', () => {
+test('no lost element is planted in a queue if a crashed dequeue may have taken it', () => {
   const crashed = (['invoke', 'info'] satisfies OpType[]).map((type, place): Op => {
     const index = queue.length + place;
     return { index, process: 9, type, f: 'dequeue', key: 'queue0', value: null, timeNs: index };

@@ -11,6 +11,6 @@ test.each([
   ['txn', [read], { reads: true, writes: false }],
   ['txn', [append], { reads: false, writes: true }],
   ['txn', [read, append], { reads: true, writes: true }],
-])('what %s of %j does', (f, input, expected) => {
+])('the reads and writes of %s with input %j', (f, input, expected) => {
   expect(readsAndWrites({ f, input })).toEqual(expected);
 });

@@ -24,7 +24,7 @@ function windowOf(startMs: number, endMs: number, name = 'w'): TimeWindow {
   return { name, kind: 'kill', startNs: startMs * 1e6, endNs: endMs * 1e6 };
 }
 
-test('operations are counted by how they ended, in all and per function', () => {
+test('operations are counted by outcome, in total and per function', () => {
   const summary = summarizeOperations(operations);
   expect(summary.total).toEqual({ ok: 3, fail: 1, info: 1 });
   expect(summary.byFunction['cas']?.counts).toEqual({ ok: 1, fail: 1, info: 0 });
@@ -34,7 +34,7 @@ test('operations are counted by how they ended, in all and per function', () => 
   });
 });
 
-test('latencies are those of successes, by nearest rank', () => {
+test('latencies cover successful operations only and use nearest-rank percentiles', () => {
   const [write] = operations;
   if (write === undefined) throw new Error('the history begins with a write');
   const timed = Array.from({ length: 100 }, (_, place) => ({ ...write, invokeNs: 0, completeNs: (100 - place) * 1e6 }));
@@ -49,7 +49,7 @@ test('an operation counts in the window in which it began and ended', () => {
   expect(whole).toMatchObject({ counts: { ok: 3, fail: 1, info: 1 }, okReads: 1, okWrites: 2 });
 });
 
-test('the longest gap without a success reaches from edge to edge of the window', () => {
+test('the longest gap without a success extends to the edges of the window', () => {
   const gaps = measureAvailability(operations, [windowOf(0, 9), windowOf(0, 30), windowOf(5, 8)]).map(
     (one) => one.longestGapMs,
   );

@@ -7,7 +7,7 @@ const seed = Number(process.env['TEST_SEED'] ?? 1);
 const historiesPerFamily = 2_000;
 
 test.each(Object.keys(objectShapes))(
-  `every decider says of 2000 small histories of a %s what trying every order says, from seed ${seed}`,
+  `every decider agrees with brute force on 2000 small %s histories, from seed ${seed}`,
   (family) => {
     const counts = fuzzDeciders({ seed, count: historiesPerFamily, families: [family] })[family];
     expect(Math.min(counts?.valid ?? 0, counts?.invalid ?? 0)).toBeGreaterThan(historiesPerFamily / 20);

@@ -5,7 +5,7 @@ const seed = Number(process.env['TEST_SEED'] ?? 1);
 const count = 15_000;
 
 test.each([seed, seed + count])(
-  'on 15000 small histories every decider of registers says what trying every order says, from seed %d',
+  'every register decider agrees with brute force on 15000 small histories, from seed %d',
   (first) => {
     const { linearizable, notLinearizable, decided } = fuzzRegisters(first, count);
     expect(Math.min(linearizable, notLinearizable)).toBeGreaterThan(count / 10);

@@ -5,7 +5,7 @@ const seed = Number(process.env['TEST_SEED'] ?? 1);
 const count = 4_000;
 
 test.each([0, 1, 2, 3].map((part) => seed + part * count))(
-  'on 4000 small histories of transactions the search for cycles says what trying every course says, from seed %d',
+  'the cycle search agrees with brute force on 4000 small transaction histories, from seed %d',
   (first) => {
     const counts = fuzzTransactions({ seed: first, count });
     for (const workload of ['list-append', 'rw-register']) {

@@ -37,12 +37,12 @@ function samplesOf(name: string): readonly Sample<unknown, unknown>[] {
   );
 }
 
-test.each(Object.keys(objectShapes))('the model of %s keeps the laws', (name) => {
+test.each(Object.keys(objectShapes))('the %s model obeys the laws', (name) => {
   const shape = objectShapes[name];
   expect(shape && modelLaws(shape.model, samplesOf(name))).toEqual([]);
 });
 
-test('every model with a name is held to the laws', () => {
+test('every named model is checked against the laws', () => {
   const held = new Set(Object.values(objectShapes).map(({ model }) => model.name));
   expect(modelNames.filter((name) => !held.has(name))).toEqual([]);
 });
@@ -87,7 +87,7 @@ test.each<[string, AnyModel]>([
       outline: () => ({ leaves: { count: 3 } }),
     }),
   ],
-])('a model that breaks a law is found out: %s', (complaint, model) => {
+])('a model that breaks a law is detected: %s', (complaint, model) => {
   const broken = modelLaws(model, [
     { input: 1, output: undefined },
     { input: 1, output: 2 },
@@ -100,13 +100,13 @@ function alternating(): (state: Count) => Count {
   return ({ count }) => ({ count: (count + 1 + (calls++ % 2)) % 5 });
 }
 
-test('models are found by name and by alias, and a name that nobody has is refused', () => {
+test('models are found by name and by alias, and an unknown name is rejected', () => {
   expect(modelNamed('cas-register')).toBe(namedModels.register.model);
   expect(modelNamed('kv').name).toBe('key-value');
   expect(() => modelNamed('tree')).toThrow(/unknown model "tree"; known: register, /);
 });
 
-test.each(modelNames)('what no %s knows is refused, with its place', (name) => {
+test.each(modelNames)('an operation unknown to the %s model is rejected with its position', (name) => {
   const table = tableOfOps(historyOf('1 invoke dance 3\n1 ok dance 3'));
   expect(() => modelNamed(name).parse(attemptOf(table, 0))).toThrow(/op 0: the .* model expects/);
 });

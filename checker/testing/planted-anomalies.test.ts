@@ -27,18 +27,18 @@ function planted(workload: TransactionWorkload, plant: readonly string[]): reado
 }
 
 describe.each(['list-append', 'rw-register'] as const)('%s', (workload) => {
-  test.each(plantableAnomalies(workload))('a planted %s is found and named', (anomaly) => {
+  test.each(plantableAnomalies(workload))('a planted %s is detected and identified', (anomaly) => {
     expect(planted(workload, [anomaly])).toContain(anomaly);
   });
 
-  test('all of them are found in one history', () => {
+  test('all anomalies planted in one history are detected', () => {
     const plant = plantableAnomalies(workload).filter(
       (name) => !name.endsWith('-process') && !['G0', 'cyclic-versions'].includes(name),
     );
     expect(planted(workload, plant)).toEqual(expect.arrayContaining([...plant]));
   });
 
-  test('nothing is found where nothing is planted', () => {
+  test('no anomaly is reported if none is planted', () => {
     for (let seed = 0; seed < 40; seed++) {
       const options: TransactionCheckOptions = {
         workload,

@@ -37,7 +37,7 @@ test.each(workloads)('%s: after the time limit, the result contains only anomali
   expect([...stopped]).toEqual([...stages]);
 });
 
-test.each(workloads)('%s: without memory for its arrays the verdict is unknown and says what to change', (workload) => {
+test.each(workloads)('%s: without memory for the arrays, the verdict is unknown and suggests a fix', (workload) => {
   const table = randomTransactions({ ...shape, workload });
   const limits: readonly EffortOptions[] = [1_000, 1e6, 3e6, 4e6].map((memoryLimitBytes) => ({ memoryLimitBytes }));
   for (const limit of limits) {
@@ -49,7 +49,7 @@ test.each(workloads)('%s: without memory for its arrays the verdict is unknown a
   expect(checkTransactions(table, { workload, memoryLimitBytes: 2 ** 24 }).kind).toBe('valid');
 });
 
-test('the progress is reported', () => {
+test('progress is reported', () => {
   const told: Progress[] = [];
   const table = randomTransactions({ ...shape, workload: 'list-append' });
   let looks = 0;

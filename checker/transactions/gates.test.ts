@@ -19,7 +19,7 @@ function reached({ start, to }: Digraph, from: number): ReadonlySet<number> {
   return found;
 }
 
-test('a walk leads from each reader to each writer but itself, and nowhere else', () => {
+test('each reader has a path to every writer except itself, and to nothing else', () => {
   for (let seed = 0; seed < 300; seed++) {
     const random = randomNumbers(seed);
     const draw = (): Int32Array => Int32Array.from({ length: 1 + random(30) }, () => random(transactions)).sort();
@@ -35,7 +35,7 @@ test('a walk leads from each reader to each writer but itself, and nowhere else'
   }
 });
 
-test('the edges of many readers and many writers are as many as both together', () => {
+test('the edge count is linear in the number of readers plus writers', () => {
   const edges = new EdgeList();
   const even = Int32Array.from({ length: 10_000 }, (_, place) => 2 * place);
   const odd = even.map((transaction) => transaction + 1);

@@ -18,7 +18,7 @@ const levels: Readonly<Record<string, TrialLevel>> = {
 const seeds = 2000;
 
 test.each(['strict-serializable', 'strong-snapshot-isolation'])(
-  'versions in real time: no history that satisfies %s is accused, and no satisfied model is ruled out',
+  'real-time versions: no history that satisfies %s is reported invalid, and no satisfied model is ruled out',
   (consistency) => {
     const counts = { right: 0, convicted: 0, missed: 0 };
     for (let seed = 0; seed < seeds; seed++) {

@@ -25,9 +25,9 @@ const goingBack = [done(0, w('x', 1)), done(0, w('x', 2)), done(1, r('x', 2)), d
 /** Write skew: each transaction reads the old version of the register that the other one writes. All processes differ. */
 const skew = [done(0, w('x', 0), w('y', 0)), done(1, r('x', 0), w('y', 1)), done(2, r('y', 0), w('x', 1))];
 
-describe('registers with real time are also checked for the order of sessions', () => {
+describe('registers with real time are also checked for session order', () => {
   test.each(['strict-serializable', 'strong-snapshot-isolation', 'strong-session-snapshot-isolation'])(
-    'by %s',
+    'under %s',
     (consistency) => {
       expect(judge(goingBack, { consistency })).toMatchObject({
         kind: 'invalid',
@@ -36,11 +36,11 @@ describe('registers with real time are also checked for the order of sessions', 
     },
   );
 
-  test.each(['serializable', 'snapshot-isolation', 'strong-read-committed'])('and not by %s', (consistency) => {
+  test.each(['serializable', 'snapshot-isolation', 'strong-read-committed'])('but not under %s', (consistency) => {
     expect(judge(goingBack, { consistency }).kind).toBe('valid');
   });
 
-  test('if only serializability is broken, snapshot models are not ruled out', () => {
+  test('if only serializability is violated, snapshot models are not ruled out', () => {
     const overlapping = skew.map((row, place) => (place === 0 ? row : { ...row, call: 1 + place, ret: 8 + place }));
     expect(judge(overlapping)).toMatchObject({
       kind: 'invalid',
@@ -49,14 +49,14 @@ describe('registers with real time are also checked for the order of sessions', 
     expect(judge(overlapping, { consistency: 'strong-snapshot-isolation' }).kind).toBe('valid');
   });
 
-  test('a value that may be the initial one is no violation', () => {
+  test('a value that may be the initial one is not a violation', () => {
     const rows = [done(0, r('x', 7)), done(1, r('x', 7), w('x', 1)), done(2, r('x', 1))];
     expect(judge(rows).kind).toBe('valid');
     expect(judge(rows, { consistency: 'causal' }).kind).toBe('valid');
     expect(judge(rows, { consistency: 'causal', unwrittenReads: 'garbage-read' }).kind).toBe('invalid');
   });
 
-  test('a limit that ends this is reported, and the result of the search for cycles stands', () => {
+  test('hitting a limit in this check is reported, and the result of the cycle search stands', () => {
     const chain = Array.from({ length: 100 }, (_, n) => done(n % 3, r('x', n === 0 ? null : n), w('x', n + 1)));
     const table = tableOfTransactions(chain);
     const question = {
@@ -76,7 +76,7 @@ describe('registers with real time are also checked for the order of sessions', 
   });
 });
 
-test('too many transactions times sessions are not checked in this way, and the verdict says so', () => {
+test('this check is skipped if transactions times sessions is too large, and the verdict says so', () => {
   const many = Array.from({ length: 2100 }, (_, n) => done(n, w('x', n)));
   expect(judge(many)).toMatchObject({
     kind: 'valid',
@@ -85,19 +85,19 @@ test('too many transactions times sessions are not checked in this way, and the 
 });
 
 describe('the weaker models of the lattice with real time', () => {
-  test('read atomic is as in Elle, without the order of sessions', () => {
+  test('read atomic matches Elle and ignores session order', () => {
     const forgotten = [done(0, w('x', 1)), done(0, r('x', null))];
     expect(judge(forgotten, { consistency: 'read-atomic' }).kind).toBe('valid');
     expect(judge(forgotten, { consistency: 'read-atomic', hasRealTime: false }).kind).toBe('invalid');
     expect(judge([done(0, r('x', 1), w('x', 1))], { consistency: 'read-atomic' }).kind).toBe('invalid');
   });
 
-  test('causal is that of sessions', () => {
+  test('causal includes session order', () => {
     expect(judge(goingBack, { consistency: 'causal' }).kind).toBe('invalid');
   });
 });
 
-test('no small history with a legal order of commits is accused', () => {
+test('no small history with a legal commit order is reported invalid', () => {
   const kinds = { valid: 0, invalid: 0, unknown: 0 };
   for (let seed = 0; seed < 1500; seed++) {
     const rows = serialRegisters(randomNumbers(seed));
@@ -142,7 +142,7 @@ describe('if no transaction depends on another', () => {
     ],
     ['one committed and the others failed later', [committed, { ...failed, call: 6, ret: 7 }]],
     ['two committed at the same time', [committed, { ...done(1, w('y', 1)), call: 3, ret: 4 }]],
-  ])('and %s, the verdict is valid and says how little it shows', (_what, rows) => {
+  ])('and %s, the verdict is valid with a warning that it shows little', (_what, rows) => {
     for (const consistency of ['strict-serializable', 'serializable'])
       expect(judge(rows, { consistency })).toMatchObject({
         kind: 'valid',
@@ -162,7 +162,7 @@ describe('if no transaction depends on another', () => {
   });
 });
 
-describe('the versions of registers follow real time', () => {
+describe('register versions follow real time', () => {
   const stale = [done(1, w('x', 1)), done(2, w('x', 2)), done(3, r('x', 1))];
 
   test.each(['strict-serializable', 'strong-snapshot-isolation'])('under %s', (consistency) => {
@@ -191,7 +191,7 @@ describe('the versions of registers follow real time', () => {
     expect(judge([done(0, w('x', 2)), done(1, r('x', 3)), done(2, r('x', 2))]).kind).toBe('valid');
   });
 
-  test('also if two writes overlap and later reads disagree about their order', () => {
+  test('even if two writes overlap and later reads disagree about their order', () => {
     const writes = [
       { ...done(1, w('x', 1)), call: 0, ret: 2 },
       { ...done(2, w('x', 2)), call: 1, ret: 3 },
@@ -210,7 +210,7 @@ describe('the versions of registers follow real time', () => {
   });
 });
 
-describe('keys with an unknown order of versions are counted', () => {
+describe('keys with an unknown version order are counted', () => {
   const rows = [done(0, w('x', 1), w('y', 1)), done(0, r('x', 1)), done(0, w('x', 2)), done(1, r('x', 2), r('y', 1))];
   const isTold = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('The version order of 1 key');
 
@@ -221,7 +221,7 @@ describe('keys with an unknown order of versions are counted', () => {
     expect(isTold(verdict)).toBe(isUnknown);
   });
 
-  test('and a transaction that reads and writes a key gives no order without the assumption', () => {
+  test('and a transaction that reads and writes a key implies no order without the assumption', () => {
     const updated = [done(0, w('x', 1)), done(1, r('x', 1), w('x', 2))];
     expect(judge(updated, { consistency: 'serializable' })).toMatchObject({ details: { unorderedKeyCount: 1 } });
     expect(judge(updated, { consistency: 'serializable', writesFollowReads: true })).toMatchObject({

@@ -50,7 +50,7 @@ describe('two transactions that read a list and append to it', () => {
     ['contradict each other', [1, 2], [2]],
     ['contradict a third one', [1, 2], [5, 2]],
     ['repeat an element', [1, 2, 1], [1]],
-  ])('lose none if they read different lists with the same end that %s', (_how, one, other) => {
+  ])('lose no update if they read different lists with the same last element that %s', (_how, one, other) => {
     expect(updates(one, other)).not.toContain('lost-update');
   });
 

@@ -8,7 +8,7 @@ const r = (value: unknown): MicroOperation => ['r', 'x', value];
 const w = (value: unknown): MicroOperation => ['w', 'x', value];
 const written: TransactionRow = { process: 0, type: 'ok', value: [['w', 'x', 2]] };
 
-describe('a value of a register that was read though nobody wrote it', () => {
+describe('a read of a register value that was never written', () => {
   test.each([
     ['may be the initial state', [3], 'initial-state', [], ['possible-initial-read']],
     ['may be read again', [3, 2, 3], 'initial-state', [], ['possible-initial-read']],
@@ -41,7 +41,7 @@ test.each([
   expect(anomalyTypes.filter((each) => each.startsWith('G1'))).toEqual(anomalies);
 });
 
-describe('a transaction over registers that contradicts itself', () => {
+describe('a register transaction that contradicts itself', () => {
   const check = (...value: readonly MicroOperation[]): readonly string[] =>
     checkTransactions(tableOfTransactions([{ process: 0, type: 'ok', value }]), {
       workload: 'rw-register',
@@ -60,5 +60,5 @@ describe('a transaction over registers that contradicts itself', () => {
     ['reads what it wrote before', [w(1), r(1)]],
     ['writes the same value twice', [w(1), r(1), w(1)]],
     ['reads nothing before it writes', [r(null), w(1), r(1)]],
-  ] as const)('does not when it %s', (_name, value) => expect(check(...value)).toEqual([]));
+  ] as const)('is not reported when it %s', (_name, value) => expect(check(...value)).toEqual([]));
 });

@@ -48,7 +48,7 @@ describe.each(systems.map((system) => [system.kind, system] as const))('of a %s 
     ['fast', (set: number) => family.isFast(set)],
     ['classic', (set: number) => family.isClassic(set)],
     ['leader-change', (set: number) => family.isPhase1(set)],
-  ] as const)('a smallest %s quorum with a node is found if and only if there is one', (path, isQuorum) => {
+  ] as const)('a smallest %s quorum containing a node is found if and only if one exists', (path, isQuorum) => {
     const all = namedMinimalSets(family, isQuorum, nodes);
     for (const member of nodes) {
       const wanted = all.filter((quorum) => quorum.includes(member));
@@ -64,16 +64,16 @@ describe.each(systems.map((system) => [system.kind, system] as const))('of a %s 
 test.each([
   [7, true], // 2(N - F) + 1
   [6, false],
-])('the recovery of a collision with %s of 10 nodes: %s', (size, isOpen) => {
+])('collision recovery with %s of 10 nodes: %s', (size, isOpen) => {
   const quorums = namedQuorums([10, 8, 3, 7]);
   expect(quorums.hold('collision-recovery', quorums.nodes.slice(0, size))).toBe(isOpen);
 });
 
-test('without fast rounds there is no collision to recover', () => {
+test('without fast rounds there is no collision recovery', () => {
   expect(namedQuorums([3, 2, 2, null]).has('collision-recovery')).toBe(false);
 });
 
-test('a minimal quorum with a node leaves out the preferred nodes', () => {
+test('a minimal quorum containing a node leaves out the preferred nodes', () => {
   const [system] = systems;
   if (system === undefined) return expect.fail('there is a first system');
   const nodes = Array.from({ length: 10 }, (_, place) => `n${place + 1}`);

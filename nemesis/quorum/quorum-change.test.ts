@@ -6,14 +6,14 @@ import { drawQuorumsFault, otherQuorums, quorumChangeDeck } from './quorum-chang
 const five: CardinalitySystem = { kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: 4 };
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-describe('the other quorums', () => {
+describe('the alternative quorums', () => {
   test.each<QuorumSystem>([
     five,
     { ...five, fast: null },
     { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 },
     { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 },
     { kind: 'cardinality', nodes: 31, phase1: 16, classic: 16, fast: 24 },
-  ])('are safe, different, and keep the kinds of rounds: %o', (system) => {
+  ])('are safe, different, and keep the round kinds: %o', (system) => {
     const others = otherQuorums(system);
     const texts = others.map(systemText);
     expect(others.length).toBeGreaterThan(0);
@@ -33,13 +33,13 @@ describe('the other quorums', () => {
     ]);
   });
 
-  test('of a single node do not exist', () => {
+  test('do not exist for a single node', () => {
     const alone = { ...five, nodes: 1, phase1: 1, classic: 1, fast: 1 };
     expect(quorumChangeDeck(alone, ['quorums'], seededRng(1))).toBeNull();
   });
 });
 
-test('changes begin under the other faults of the run', () => {
+test('changes start during the other faults of the run', () => {
   const during = (kinds: Parameters<typeof quorumChangeDeck>[1]) => {
     const deck = quorumChangeDeck(five, kinds, seededRng(1)) ?? expect.fail('there are other quorums');
     const faults = Array.from({ length: 10 }, () => drawQuorumsFault(deck.deal(), nodes, seededRng(2)));

@@ -23,7 +23,7 @@ describe.each(settings)('with N/L/R/F = %s/%s/%s/%s', (...sizes) => {
   const order = seededRng(0).fork(String(sizes)).shuffled(quorums.nodes);
   const stagesOf = (choice: QuorumChoice) => quorumStages(choice, quorums, { leader, order });
 
-  test.each(crashChoices)('the number of crashes is the one that the path survives, or one more: %o', (choice) => {
+  test.each(crashChoices)('the crash count is the maximum that the path survives, or one more: %o', (choice) => {
     if (choice.variant !== 'crash') return;
     const survived = {
       fast: n - (f ?? n),
@@ -45,7 +45,7 @@ describe.each(settings)('with N/L/R/F = %s/%s/%s/%s', (...sizes) => {
     ['lose-fast', Math.max(l, r), Math.max(l, r) < (f ?? n)],
     ['keep-classic', r, r < l && r < (f ?? n)],
   ] as const)(
-    '%s leaves exactly %s nodes together, the leader among them, where that loses what it is to lose',
+    '%s leaves exactly %s nodes connected, including the leader, if that removes the targeted quorum',
     (variant, size, isPossible) => {
       const stages = stagesOf({ variant });
       if (!isPossible) return expect(stages).toBeNull();
@@ -75,7 +75,7 @@ describe.each(settings)('with N/L/R/F = %s/%s/%s/%s', (...sizes) => {
   });
 
   test.each(['classic', 'fast'] as const)(
-    'the tight sets of a %s round are smallest quorums that share as few as they must',
+    'the tight sets of a %s round are smallest quorums with minimal overlap',
     (path) => {
       const sets = tightSets(quorums, path, { leader, order });
       const size = path === 'classic' ? r : (f ?? 0);
@@ -134,7 +134,7 @@ test('if phase 1 needs every node, the next leader knows every decision', () => 
   expect(quorumStages({ variant: 'tight-fast' }, quorums, moment)).toBeNull();
 });
 
-test('without fast rounds there are no faults along fast quorums, and no stage that ends fast rounds', () => {
+test('without fast rounds there are no fast-quorum faults, and no stage that ends fast rounds', () => {
   const quorums = namedQuorums([5, 3, 3, null]);
   const moment = { leader, order: quorums.nodes };
   for (const variant of ['tight-fast', 'collide', 'lose-phase1', 'lose-fast'] as const) {
@@ -196,7 +196,7 @@ test('there are no tight faults for quorums that do not intersect', () => {
 });
 
 test.each(['n1', 'n2', 'n3', 'n4', 'n5', 'n6'])(
-  'in a grid the tight sets around %s are its own column and a row, whatever node is taken first',
+  'in a grid the tight sets around %s are its own column and a row, whichever node comes first',
   (leader) => {
     // rows n1 n2 n3 and n4 n5 n6; columns n1 n4, n2 n5 and n3 n6
     const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];

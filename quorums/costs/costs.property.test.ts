@@ -16,7 +16,7 @@ import { quorumsBySize } from './quorums-by-size.ts';
 
 const paths: readonly QuorumPath[] = ['fast', 'classic', 'leaderChange', 'collisionRecovery'];
 
-test('crashes survived and the set that blocks are those of trying all sets', () => {
+test('crash tolerance and the blocking set match brute force', () => {
   fc.assert(
     fc.property(randomSystem, (system) => {
       const tolerance = crashTolerance(system);
@@ -35,7 +35,7 @@ test('crashes survived and the set that blocks are those of trying all sets', ()
   );
 });
 
-test('a path is open for the same sets of live nodes as by trying all pairs of quorums', () => {
+test('a path is available for the same sets of live nodes as found by trying all quorum pairs', () => {
   fc.assert(
     fc.property(randomSystem, (system) => {
       for (const path of paths) {
@@ -47,7 +47,7 @@ test('a path is open for the same sets of live nodes as by trying all pairs of q
   );
 });
 
-test('reports of a phase-1 quorum of a safe system settle every collision', () => {
+test('in a safe system, reports from a phase-1 quorum resolve every collision', () => {
   fc.assert(
     fc.property(randomSystem, (system) => {
       if (!usesFastRounds(system) || examineQuorums(system).safety !== 'safe') return;
@@ -58,7 +58,7 @@ test('reports of a phase-1 quorum of a safe system settle every collision', () =
   );
 });
 
-test('availability is the sum over all sets that may be live, with zones that fail whole', () => {
+test('availability is the sum over all possible live sets, with zones failing as a unit', () => {
   const chance = fc.double({ min: 0, max: 1, noNaN: true });
   fc.assert(
     fc.property(
@@ -92,7 +92,7 @@ test('availability is the sum over all sets that may be live, with zones that fa
   );
 });
 
-test('quorums are counted by size, and so are those with a certain member', () => {
+test('quorums are counted by size, both in total and for a given member', () => {
   fc.assert(
     fc.property(randomSystem, fc.nat(5), (system, drawn) => {
       const always = drawn % nodeNames(system).length;
@@ -116,7 +116,7 @@ test('quorums are counted by size, and so are those with a certain member', () =
   );
 });
 
-test('two racing proposals collide in those of all splits in which neither has a fast quorum', () => {
+test('two racing proposals collide in exactly the splits where neither has a fast quorum', () => {
   fc.assert(
     fc.property(randomSystem, (system) => {
       const isFast = quorumTest({ system, phase: 'fast' });

@@ -19,7 +19,7 @@ test.each([
   [10, 6, 0.85],
   [5, 4, 1.28],
   [5, 3, 0.78],
-])('of %i nodes a fast quorum of %i is waited for %f mean replies', (nodes, fast, time) => {
+])('with %i nodes, a fast quorum of %i takes %f mean reply times', (nodes, fast, time) => {
   expect(expectedWaitingTimes(sizes(nodes, nodes, nodes, fast)).fast).toBeCloseTo(time, 2);
 });
 
@@ -29,14 +29,11 @@ test.each([
   [10, 3, 0.24],
   [5, 3, 0.58],
   [5, 2, 0.25],
-])(
-  'of %i nodes a classic quorum of %i, the leader being one, is waited for %f mean replies',
-  (nodes, classic, time) => {
-    expect(Math.abs((expectedWaitingTimes(sizes(nodes, nodes, classic)).classic ?? 0) - time)).toBeLessThan(0.0085);
-  },
-);
+])('with %i nodes, a classic quorum of %i including the leader takes %f mean reply times', (nodes, classic, time) => {
+  expect(Math.abs((expectedWaitingTimes(sizes(nodes, nodes, classic)).classic ?? 0) - time)).toBeLessThan(0.0085);
+});
 
-test('a recovery waits for 2(N - F) + 1 reports and then for a classic quorum, a change of leader for phase 1', () => {
+test('recovery waits for 2(N - F) + 1 reports and then a classic quorum; a leader change waits for phase 1', () => {
   const times = expectedWaitingTimes(sizes(10, 8, 3, 7));
   expect(times.leaderChange).toBeCloseTo(1.33, 2);
   const sevenReports = expectedWaitingTimes(sizes(10, 7, 3, 7)).leaderChange ?? 0;
@@ -44,7 +41,7 @@ test('a recovery waits for 2(N - F) + 1 reports and then for a classic quorum, a
   expect(expectedWaitingTimes(sizes(10, 8, 3))).toMatchObject({ fast: null, collisionRecovery: null });
 });
 
-test('where the heavy node leads, its vote alone decides', () => {
+test('when the heavy node leads, its vote alone decides', () => {
   expect(expectedWaitingTimes(weights, 0).classic).toBe(0);
   expect(expectedWaitingTimes(weights, 1).classic).toBeGreaterThan(0.4);
 });
@@ -66,11 +63,11 @@ test.each([
   [11, 9, 0.07],
   [11, 7, 0.55],
   [4, 2, 1],
-])('of %i nodes with a fast quorum of %i two racing proposals succeed with probability %f', (nodes, fast, success) => {
+])('with %i nodes and fast quorum %i, two racing proposals succeed with probability %f', (nodes, fast, success) => {
   expect(Math.abs(1 - (collisionProbability(sizes(nodes, nodes, nodes, fast)) ?? 1) - success)).toBeLessThan(0.0051);
 });
 
-test('without fast rounds nothing collides', () => {
+test('without fast rounds there are no collisions', () => {
   expect(collisionProbability(sizes(5, 3, 3))).toBeNull();
   expect(collisionProbabilityBetween(sizes(5, 3, 3), { delaysMs: [], homes: [0, 1], windowMs: 1 })).toBeNull();
 });
@@ -96,17 +93,17 @@ test('latencies follow the messages of each path', () => {
   expect(expectedLatencies(sizes(5, 3, 3), near)).toMatchObject({ fast: null, collisionRecovery: null });
 });
 
-test('homes count as often as they are named', () => {
+test('home nodes are weighted by how often they are listed', () => {
   const latencies = expectedLatencies(sizes(5, 3, 3), { delaysMs, leader: 0, homes: [0, 0, 4, 1] });
   expect(latencies.classic).toEqual({ meanMs: (2 + 2 + 62 + 4) / 4, medianMs: 3 });
 });
 
-test('a matrix that does not fit the nodes is a programming error', () => {
+test('a matrix that does not match the nodes is a programming error', () => {
   expect(() => expectedLatencies(sizes(4, 3, 3), { delaysMs, leader: 0, homes: [0] })).toThrow('a non-negative delay');
   expect(() => expectedLatencies(sizes(5, 3, 3), { delaysMs, leader: 5, homes: [0] })).toThrow('are nodes');
 });
 
-test('proposals of one region collide with those of the other, unless one is much earlier', () => {
+test('proposals from two regions collide unless one is much earlier', () => {
   const collision = (fast: number, homes: [number, number], windowMs: number): number | null =>
     collisionProbabilityBetween(sizes(5, 5, 1, fast), { delaysMs, homes, windowMs });
   // n1 to n3 receive n1 up to 29 ms later than n5, and n4 receives n5 up to 29 ms later: four votes take 29 ms.
@@ -117,7 +114,7 @@ test('proposals of one region collide with those of the other, unless one is muc
   expect(collision(4, [0, 4], 0)).toBe(1);
 });
 
-test('crashes survived are those of the sizes', () => {
+test('crash tolerance follows from the quorum sizes', () => {
   for (const system of [
     sizes(5, 3, 3, 4),
     sizes(10, 8, 3, 7),
@@ -132,7 +129,7 @@ test('crashes survived are those of the sizes', () => {
   }
 });
 
-test('a grid and weights survive less than their quorums are small', () => {
+test('grids and weighted systems survive fewer crashes than their quorum sizes suggest', () => {
   expect(crashTolerance(grid)).toMatchObject({
     fast: { survived: 1 },
     classic: { survived: 2 },
@@ -166,7 +163,7 @@ test('recovery survives crashes as long as any two fast quorums have a common me
   expect(crashTolerance(disjoint).collisionRecovery).toBeNull();
 });
 
-test('of 25 nodes availability is counted, with zones', () => {
+test('availability is computed for 25 nodes, with zones', () => {
   const five = parseQuorumSystem({
     system: 'zones',
     zones: Object.fromEntries(
@@ -193,7 +190,7 @@ test('messages, delays and copies are counted as the node sends them', () => {
   expect(messageCosts(sizes(5, 3, 3))).toMatchObject({ fast: null, collisionRecovery: null });
 });
 
-test('nobody waits for the others where the leader alone is a quorum', () => {
+test('there is no waiting when the leader alone is a quorum', () => {
   const delays = (system: QuorumSystem, leader = 0): object =>
     Object.fromEntries(Object.entries(messageCosts(system, leader)).map(([path, costs]) => [path, costs?.delays]));
   const [singleton, allAboard] = [sizes(5, 5, 1, 3), sizes(5, 1, 5, 5)];
@@ -212,7 +209,7 @@ test('nobody waits for the others where the leader alone is a quorum', () => {
   expect(delays(weights, 1)).toMatchObject({ classic: { elsewhere: 4, atLeader: 2 } });
 });
 
-test('the numbers of safe settings, and on which inequality the others fail, are the known ones', () => {
+test('the counts of safe settings, and of failures per inequality, match the known values', () => {
   const counts = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((nodes) => {
     const failing = { classic: 0, fast: 0, both: 0 };
     for (let phase1 = 1; phase1 <= nodes; phase1 += 1) {
@@ -232,7 +229,7 @@ test('the numbers of safe settings, and on which inequality the others fail, are
   expect(counts.map(({ both }) => both)).toEqual([0, 1, 6, 17, 37, 68, 113, 174, 254, 355]);
 });
 
-test('what is listed as safe is safe, and on the front if no other is better', () => {
+test('listed settings are safe, and on the Pareto front unless another is better', () => {
   for (let nodes = 1; nodes <= 7; nodes += 1) {
     const safe = safeSettings(nodes);
     const better = (setting: (typeof safe)[number]): boolean =>
@@ -249,7 +246,7 @@ test('what is listed as safe is safe, and on the front if no other is better', (
   }
 });
 
-test('a setting is dominated by what has no larger quorum and a smaller one', () => {
+test('a setting is dominated by one with a smaller quorum and no larger one', () => {
   expect(dominatedBy({ nodes: 10, phase1: 8, classic: 4, fast: 8 })).toEqual([
     { nodes: 10, phase1: 7, classic: 4, fast: 7 },
     { nodes: 10, phase1: 8, classic: 3, fast: 7 },

@@ -46,7 +46,7 @@ describe('a counterexample', () => {
     expect([unsafe, safe]).toEqual([594, 190]);
   });
 
-  test('makes two values chosen by real quorums, whatever coordinators do, but for 46 settings that end in an alarm', () => {
+  test('gets two values chosen by real quorums with any coordinator, except for 46 settings that end in an alarm', () => {
     const alarms: string[] = [];
     for (const system of unsafeUpTo(7)) {
       const family = quorumFamily(system);
@@ -67,7 +67,7 @@ describe('a counterexample', () => {
     expect(alarms).toHaveLength(46);
   });
 
-  test('ends in an alarm where no coordinator that stops can be passed by', () => {
+  test('ends in an alarm when a stopping coordinator cannot be bypassed', () => {
     for (const sizes of settings([5, 4, 4, 3], [10, 8, 3, 6], [6, 4, 3, 4])) {
       expect(made(cardinality(...sizes), 'stop').alarm).not.toBeNull();
       expect(made(cardinality(...sizes), 'choose').alarm).toBeNull();
@@ -86,7 +86,7 @@ describe('a counterexample', () => {
     expect(chosen[0]).toMatchObject({ contender: 'x', quorum: ['n1', 'n2', 'n3', 'n4', 'n9', 'n10'] });
   });
 
-  test('has the second round promised by one phase-1 quorum and nobody else', () => {
+  test('has the second round promised by exactly one phase-1 quorum', () => {
     for (const system of unsafeUpTo(6)) {
       const { steps, nodes } = made(system, 'choose');
       const family = quorumFamily(system);

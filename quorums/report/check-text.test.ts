@@ -144,7 +144,7 @@ test('a grid names the nodes whose crash stops it', () => {
   `);
 });
 
-test('weights that fail the sums are safe where their quorums meet', () => {
+test('weights that fail the sum test are safe if their quorums intersect', () => {
   expect(text(heavyFirst)).toMatchInlineSnapshot(`
     "SAFE: weights 3,1,1,1 L=4 R=3 F=4
 
@@ -202,7 +202,7 @@ describe('the answer', () => {
     );
   });
 
-  test('of too few steps is undecided, and says how to go on', () => {
+  test('is undecided with too few steps, and says how to continue', () => {
     const nodes = Array.from({ length: 12 }, (_, index) => `n${index + 1}`);
     const pairs = nodes.flatMap((one) => nodes.filter((other) => other > one).map((other) => [one, other]));
     const system: QuorumSystem = { kind: 'explicit', nodes, phase1: pairs, classic: pairs, fast: null };
@@ -216,13 +216,13 @@ describe('the answer', () => {
     expect(text(cardinality(5, 3, 3, 4))).not.toContain('MIND');
   });
 
-  test('names a better setting where there is one', () => {
+  test('suggests a better setting if one exists', () => {
     expect(text(cardinality(10, 8, 4, 7))).toContain(
       'Yes: N=10 L=8 R=3 F=7 is also safe, with classic quorums of 3 instead of 4.',
     );
   });
 
-  test('names what smaller fast quorums cost', () => {
+  test('states the trade-off of smaller fast quorums', () => {
     expect(text(cardinality(10, 8, 3, 8))).toContain(
       'A trade-off: N=10 L=8 R=3 F=7 is also safe, with fast quorums of 7 instead of 8, ' +
         'but its collision recovery survives 3 crashes instead of 5.',

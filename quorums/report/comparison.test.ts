@@ -12,20 +12,20 @@ function compared(a: QuorumSystem, b: QuorumSystem): Comparison {
   return comparison(a, b, usualCircumstances);
 }
 
-test('a system that is worse in no row is better', () => {
+test('a system that wins a row and loses none is better', () => {
   const [better, worse] = [sizes(10, 8, 3, 7), sizes(10, 8, 4, 7)];
   expect(compared(better, worse).sentence).toMatch(/^A is better than B/);
   expect(compared(worse, better).sentence).toMatch(/^B is better than A/);
   expect(compared(worse, worse).sentence).toBe('Both are equally good.');
 });
 
-test('one more node than a majority needs is one crash more of slack', () => {
+test('four nodes with classic quorums of two survive one more crash than three nodes', () => {
   const { rows } = compared(sizes(4, 3, 2, null), sizes(3, 2, 2, null));
   expect(rows.find(({ name }) => name === 'classic path: crashes survived')).toMatchObject({ a: 2, b: 1, better: 'A' });
   expect(rows.some(({ name }) => name.startsWith('fast path'))).toBe(false);
 });
 
-test('what only one of them has wins nothing', () => {
+test('a row that applies to only one system has no winner', () => {
   const { rows } = compared(sizes(5, 3, 3, 4), sizes(5, 3, 3, null));
   expect(rows.find(({ name }) => name === 'fast path: crashes survived')).toMatchObject({
     a: 1,
@@ -34,11 +34,11 @@ test('what only one of them has wins nothing', () => {
   });
 });
 
-test('the price of what is unsafe does not count', () => {
+test('the costs of an unsafe system are ignored', () => {
   expect(compared(sizes(10, 8, 3, 6), sizes(10, 8, 3, 7)).sentence).toMatch(/^A is unsafe/);
 });
 
-test('systems stand side by side', () => {
+test('systems are shown side by side', () => {
   const [a, b] = [sizes(10, 8, 3, 7), sizes(10, 7, 4, 7)];
   expect(comparisonText(a, b, compared(a, b))).toMatchInlineSnapshot(`
     "                                      A                  B                  better

@@ -9,7 +9,7 @@ const ms = [
 ];
 const nodes = ['n1', 'n2', 'n3'];
 
-test('a table is read in the order of the nodes, and what is left out is said', () => {
+test('a table is read in node order, and omitted fields get defaults', () => {
   const table = delayTable({ nodes, ms, leader: 'n2', clients: ['n3', 'n2'] });
   expect(geographyOf(['n3', 'n2'], table)).toEqual({
     delaysMs: [
@@ -22,7 +22,7 @@ test('a table is read in the order of the nodes, and what is left out is said', 
   expect(geographyOf(nodes, delayTable({ nodes, ms }))).toMatchObject({ leader: 0, homes: [0, 1, 2] });
 });
 
-describe('is refused in one line:', () => {
+describe('is rejected with a one-line error:', () => {
   test.each([
     ['a number', 7, 'the table is not an object'],
     ['an unknown key', { nodes, ms, lead: 'n1' }, 'the key "lead" is unknown'],
@@ -43,7 +43,7 @@ describe('is refused in one line:', () => {
     expect(() => delayTable(value)).toThrow(message);
   });
 
-  test('a node without delays, and a leader that is not among the nodes', () => {
+  test('a node without delays, or a leader that is not one of the nodes', () => {
     expect(() => geographyOf(['n4'], delayTable({ nodes, ms }))).toThrow('--latency has no delays for n4');
     expect(() => geographyOf(['n1'], delayTable({ nodes, ms, leader: 'n2' }))).toThrow('names n2 as leader or client');
   });

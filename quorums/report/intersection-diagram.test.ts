@@ -30,13 +30,13 @@ test.each(systems)('a diagram of $kind is well-formed and names all nodes', (sys
   for (const node of nodeNames(system)) expect(drawn).toMatch(new RegExp(`>${node}(: \\d+)?</text>`));
 });
 
-test('the nodes that all quorums have in common are black, and told', () => {
+test('the nodes common to all quorums are black and named in the text', () => {
   const drawn = svg({ kind: 'cardinality', nodes: 10, phase1: 8, classic: 3, fast: 7 });
   expect(drawn).toContain('In all three: 2 nodes, drawn in black: n1, n2');
   expect(drawn.match(blackCircle)).toHaveLength(2 * 1 + 3 * 2);
 });
 
-test('of an unsafe system nothing is black', () => {
+test('no node is black in an unsafe system', () => {
   const drawn = svg({ kind: 'cardinality', nodes: 4, phase1: 2, classic: 2, fast: null });
   expect(drawn).toContain('In both: no node');
   expect(drawn).not.toMatch(blackCircle);

@@ -22,7 +22,7 @@ test.each([
   expect(percentUp(probability)).toBe(words);
 });
 
-test('runs of numbered names are shortened to their ends', () => {
+test('sequences of numbered names are shortened to ranges', () => {
   expect(namesText(['n1', 'n2', 'n3', 'n5', 'n6', 'eu-8', 'eu-9', 'eu-10', 'bob'])).toBe(
     'n1..n3, n5, n6, eu-8..eu-10, bob',
   );

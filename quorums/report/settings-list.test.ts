@@ -9,17 +9,17 @@ function best(nodes: number, prefer: Preference, hasFastRounds = true): string {
   return settings[0]?.text ?? '';
 }
 
-describe('of the safe settings', () => {
+describe('among the safe settings', () => {
   test.each([
     [10, 'crashes', 'N=10 L=7 R=4 F=7'],
     [10, 'fast-latency', 'N=10 L=9 R=2 F=6'],
     [10, 'leader-change', 'N=10 L=5 R=6 F=8'],
     [5, 'crashes', 'N=5 L=3 R=3 F=4'],
-  ] as const)('of %d nodes, who prefers %s takes %s', (nodes, prefer, text) => {
+  ] as const)('for %d nodes, preferring %s recommends %s', (nodes, prefer, text) => {
     expect(best(nodes, prefer)).toBe(text);
   });
 
-  test('the fastest is not recommended when one crash stops a path and another has no such', () => {
+  test('the fastest is not recommended if one crash stops a path and another setting avoids that', () => {
     expect(best(5, 'fast-latency')).not.toContain('L=5');
   });
 
@@ -27,7 +27,7 @@ describe('of the safe settings', () => {
     expect(best(6, 'crashes', false)).toBe('N=6 L=4 R=3');
   });
 
-  test('the front is listed, or all', () => {
+  test('either the Pareto front or all settings are listed', () => {
     const count = (all: boolean): number =>
       settingsList({ nodes: 7, hasFastRounds: true, prefer: 'crashes', all }, usualCircumstances).settings.length;
     expect([count(false), count(true)]).toEqual([paretoSettings(7).length, safeSettings(7).length]);

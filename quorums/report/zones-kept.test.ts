@@ -11,7 +11,7 @@ const zones = parseZoneList('3,2,2', nodeNames(candidate));
 const today: CardinalitySystem = { kind: 'cardinality', nodes: 7, phase1: 4, classic: 4, fast: null };
 
 describe('the loss of a zone', () => {
-  test('is compared with the quorums of today, and the nearest setting that loses nothing is named', () => {
+  test('is compared with the current quorums, and the nearest setting that loses nothing is suggested', () => {
     expect(zonesKept(candidate, { ...usualCircumstances, zones, today })).toMatchObject({
       zones: [{ name: 'z1', stops: ['fast', 'leaderChange', 'collisionRecovery'] }, { stops: [] }, { stops: [] }],
       today: { text: 'N=7 L=4 R=4', isAssumed: false },
@@ -20,12 +20,12 @@ describe('the loss of a zone', () => {
     });
   });
 
-  test('is compared with majorities if nobody names the quorums of today', () => {
+  test('is compared with majorities if the current quorums are not given', () => {
     const kept = zonesKept({ ...candidate, phase1: 4, classic: 4, fast: 6 }, { ...usualCircumstances, zones });
     expect(kept).toMatchObject({ today: { isAssumed: true }, lost: [], keeping: null });
   });
 
-  test('comes first in the answer if it stops something that goes on today', () => {
+  test('is reported first if it stops a path that currently survives it', () => {
     const report = checkReport(candidate, { ...usualCircumstances, zones, today });
     const [answer, warning] = checkText(candidate, report, { toBreak: '', toRun: '' }).split('\n');
     expect(answer).toBe('SAFE: N=7 L=5 R=3 F=5');
@@ -41,7 +41,7 @@ describe('the loss of a zone', () => {
     expect(best({ ...usualCircumstances, zones })).toBe('N=7 L=4 R=4 F=6');
   });
 
-  test('is known of systems that have zones themselves, and of others only when they are named', () => {
+  test('is analyzed only if the system has zones or they are specified', () => {
     expect(zonesKept(candidate, usualCircumstances)).toBeNull();
   });
 });

@@ -14,7 +14,7 @@ const phases: Readonly<Record<ExaminedRequirement['name'], readonly QuorumPhase[
   'two fast meet': ['fast', 'fast'],
 };
 
-test('the closest quorums are minimal and have as many nodes in common as the margin says', () => {
+test('the closest quorums are minimal, and the size of their overlap equals the margin', () => {
   const sizes = fc
     .record({
       nodes: fc.integer({ min: 5, max: 25 }),

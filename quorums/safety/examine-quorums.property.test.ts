@@ -12,13 +12,13 @@ import { meetingBySearch } from './meeting-by-search.ts';
 import { meetingBySizes } from './meeting-by-sizes.ts';
 import { type QuorumPhase, type QuorumSide, quorumTest } from './quorum-side.ts';
 
-test('for every cardinality setting up to N=6 the answer is that of trying all sets', () => {
+test('for every cardinality setting up to N=6 the result matches brute force', () => {
   const settings = [1, 2, 3, 4, 5, 6].flatMap(settingsOf);
   for (const system of settings) agreesWithTryingAll(system);
   expect(settings).toHaveLength(2 + 12 + 36 + 80 + 150 + 252);
 });
 
-test('for weights, grids, listed sets and zones the answer is that of trying all sets', () => {
+test('for weights, grids, listed sets and zones the result matches brute force', () => {
   const seen = { safe: 0, unsafe: 0, undecided: 0 };
   fc.assert(
     fc.property(randomSystem, (system) => {
@@ -31,7 +31,7 @@ test('for weights, grids, listed sets and zones the answer is that of trying all
   expect(Math.min(seen.safe, seen.unsafe)).toBeGreaterThan(500);
 });
 
-test('the search finds of sizes what the sums say', () => {
+test('for cardinality settings the search agrees with the inequalities', () => {
   for (let nodes = 1; nodes <= 7; nodes += 1) {
     for (const system of settingsOf(nodes)) {
       for (const sides of requiredSides(system)) {
@@ -46,7 +46,7 @@ test('the search finds of sizes what the sums say', () => {
   }
 });
 
-test('sides of different systems, such as those of different rounds, are searched as well', () => {
+test('quorums from different systems, such as those of different rounds, are also searched', () => {
   const zones = (first: number, second: number): QuorumSystem =>
     parseQuorumSystem({
       system: 'zones',

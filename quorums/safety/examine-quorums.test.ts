@@ -55,7 +55,7 @@ test.each([
   expect(examineQuorums(parseQuorumSystem(file)).safety).toBe('unsafe');
 });
 
-test('the listed sets {1,2,3}, {1,2,4} and {3,4,5} witness against themselves', () => {
+test('the listed sets {1,2,3}, {1,2,4} and {3,4,5} are their own counterexample', () => {
   const system = explicit({
     phase1: [['n1', 'n2', 'n3']],
     fast: [
@@ -81,11 +81,11 @@ test.each([
   ],
   ['a larger Y, of which the last are enough', '5,4,4,2', { phase1: 'n1 n2 n3 n4', fast: 'n1 n5', otherFast: 'n4 n5' }],
   ['nothing of S, where U is enough', '5,2,4,3', { phase1: 'n1 n2', fast: 'n3 n4 n5', otherFast: 'n3 n4 n5' }],
-])('the witness of a size is that of the recipe: %s', (_, numbers, expected) => {
+])('the witness for a cardinality setting follows the standard construction: %s', (_, numbers, expected) => {
   expect(shown(sizes(numbers))).toEqual(expected);
 });
 
-test('two fast quorums without a common node are found whatever phase 1 says', () => {
+test('two disjoint fast quorums are found regardless of phase 1', () => {
   expect(disjointFastQuorums(sizes('4,4,1,2'))).toEqual({ fast: 0b1100, otherFast: 0b0011 });
   expect(disjointFastQuorums(sizes('5,1,5,3'))).toBeNull();
   expect(disjointFastQuorums(sizes('4,3,2'))).toBeNull();
@@ -101,7 +101,7 @@ test('the margin is the number of nodes in the smallest intersection', () => {
   expect(margins(zonesOf(5, { zones: 5, members: 4 }))).toEqual([1, 3]);
 });
 
-test('a requirement is spelled out with what decides it', () => {
+test('a requirement is spelled out with the facts that decide it', () => {
   const sentences = (file: object): readonly string[] =>
     examineQuorums(parseQuorumSystem(file)).requirements.map(({ sentence }) => sentence);
   expect(sentences({ system: 'cardinality', nodes: 10, phase1: 7, classic: 3, fast: 8 })).toEqual([
@@ -118,7 +118,7 @@ test('a requirement is spelled out with what decides it', () => {
   ]);
 });
 
-test('a system too large to decide says so, and what it tried', () => {
+test('a system too large to decide is reported as such, with what was tried', () => {
   const names = Array.from({ length: 9 }, (_, index) => `n${index + 1}`);
   const pairs = names.flatMap((one) => names.filter((other) => other > one).map((other) => [one, other, 'n1']));
   const all = pairs.map((quorum) => [...new Set(quorum)]);
@@ -131,7 +131,7 @@ test('a system too large to decide says so, and what it tried', () => {
   );
 });
 
-test('a search that is not worth finishing leaves the margin open, not the safety', () => {
+test('a search that stops early leaves the margin unknown but still decides safety', () => {
   const zones = parseQuorumSystem(zonesOf(5, { zones: 5, members: 4 }));
   expect(examineQuorums(zones, { steps: 1 }).safety).toBe('undecided');
   const heavy = parseQuorumSystem(weights([5, 4, 3, 3, 3], 12, 12, 15));

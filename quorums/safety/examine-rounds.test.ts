@@ -19,7 +19,7 @@ const overlapping = [
   ),
 ];
 
-test('each phase 1 meets the phase 2 of lower rounds, and need not meet any other', () => {
+test('each phase 1 must intersect phase 2 of lower rounds only', () => {
   const examination = examineRounds(parse(overlapping));
   expect(examination).toMatchObject({ safety: 'safe', witness: null });
   expect(examination.requirements.map(({ rounds }) => rounds)).toEqual([
@@ -29,7 +29,7 @@ test('each phase 1 meets the phase 2 of lower rounds, and need not meet any othe
   ]);
 });
 
-test('a phase 1 that misses a round further down is found, and which', () => {
+test('a phase 1 that misses a lower round is detected, and the round is named', () => {
   const [first, second] = overlapping;
   expect(examineRounds(parse([first, second, round([['n3', 'n4']], [['n1']])]))).toMatchObject({
     safety: 'unsafe',
@@ -37,7 +37,7 @@ test('a phase 1 that misses a round further down is found, and which', () => {
   });
 });
 
-test('the requirement the other way round, phase 2 against the phase 1 of lower rounds, is not enough', () => {
+test('the reverse requirement, phase 2 against phase 1 of lower rounds, is not enough', () => {
   const reversed = [round([['n2']], [['n1']]), round([['n2']], [['n1', 'n2']])];
   expect(examineRounds(parse(reversed))).toMatchObject({
     safety: 'unsafe',
@@ -45,7 +45,7 @@ test('the requirement the other way round, phase 2 against the phase 1 of lower 
   });
 });
 
-test('two fast quorums of the last round meet, though no phase 1 reads them', () => {
+test('two fast quorums of the last round must intersect, even though no phase 1 reads them', () => {
   const last = {
     ...round([['n1']], [['n1']]),
     fast: [
@@ -59,14 +59,14 @@ test('two fast quorums of the last round meet, though no phase 1 reads them', ()
   });
 });
 
-test('rounds may be systems of different kinds', () => {
+test('rounds may use different kinds of quorum system', () => {
   const grid = { system: 'grid', rows: 2, columns: 2 };
   const sizes = (phase1: number): object => ({ system: 'cardinality', nodes: 4, phase1, classic: 2, fast: 3 });
   expect(examineRounds(parse([grid, sizes(3)])).safety).toBe('safe');
   expect(examineRounds(parse([grid, sizes(2)])).witness).toMatchObject({ kind: 'phase-1 misses classic' });
 });
 
-test('rounds of different nodes, and no rounds, are refused', () => {
+test('rounds with different nodes and an empty list of rounds are rejected', () => {
   expect(() =>
     examineRounds(
       parse([
@@ -78,7 +78,7 @@ test('rounds of different nodes, and no rounds, are refused', () => {
   expect(() => examineRounds(parse([]))).toThrow('there are no rounds; give at least one');
 });
 
-test('a round that means nothing is refused by its number', () => {
+test('an invalid round is rejected with its number', () => {
   expect(() =>
     parse([
       { system: 'majority', nodes: 2 },

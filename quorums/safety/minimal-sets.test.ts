@@ -6,7 +6,7 @@ import { randomSystem } from '../testing/random-systems.ts';
 import { minimalSets } from './minimal-sets.ts';
 import { quorumTest } from './quorum-side.ts';
 
-test('the minimal sets are the quorums that lose it with any member', () => {
+test('the minimal sets are the quorums from which no member can be removed', () => {
   fc.assert(
     fc.property(randomSystem, (system) => {
       const nodes = nodeNames(system).length;
@@ -21,7 +21,7 @@ test('the minimal sets are the quorums that lose it with any member', () => {
   );
 });
 
-test('more than the limit are not listed', () => {
+test('sets are not listed if their number exceeds the limit', () => {
   const majority = (set: number): boolean => nodeSetSize(set) >= 3;
   expect(minimalSets(5, majority, 10)).toHaveLength(10);
   expect(minimalSets(5, majority, 9)).toBeNull();

@@ -98,7 +98,7 @@ test.each([
     { ...zones, classic: { zones: 1, members: 'most' } },
     'the quorum system: classic.members must be a number, "majority", "all" or an object, not "most"',
   ],
-])('%j is refused in one line', (file, line) => {
+])('%j is rejected with a one-line error', (file, line) => {
   const parse = (): unknown => parseQuorumSystem(file);
   expect(parse).toThrow(
     expect.objectContaining({ name: 'QuorumSettingError', message: expect.stringContaining(line) }),

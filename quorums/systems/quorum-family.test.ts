@@ -44,7 +44,7 @@ test.each([
   expect([isQuorum(quorum), isQuorum(other)]).toEqual([true, false]);
 });
 
-test.each(Object.values(files))('without fast rounds nothing is a fast quorum: %j', (file) => {
+test.each(Object.values(files))('without fast rounds no set is a fast quorum: %j', (file) => {
   const system = parseQuorumSystem(file);
   const classic = withoutFast(system);
   const all = fullNodeSet(nodeNames(system).length);
@@ -53,7 +53,7 @@ test.each(Object.values(files))('without fast rounds nothing is a fast quorum: %
   expect(quorumFamily(classic).isPhase1(all)).toBe(true);
 });
 
-test('a set with a node that does not exist is a programming error in every system', () => {
+test('a set with a nonexistent node is a programming error in every system', () => {
   for (const file of Object.values(files)) {
     expect(() => quorumFamily(parseQuorumSystem(file)).isClassic(1 << 6)).toThrow('only nodes of the cluster');
   }

@@ -21,7 +21,7 @@ test.each([
     phase1: { zones: 1, members: 'all' },
     classic: { zones: 1, members: 1 },
   },
-])('what is read from a system written down is that system: $system', (form) => {
+])('a system round-trips through JSON: $system', (form) => {
   const system = parseQuorumSystem(form);
   expect(parseQuorumSystem(JSON.parse(JSON.stringify(systemJson(system))))).toEqual(system);
 });

@@ -3,7 +3,7 @@ import { cardinalityFamily } from '#quorums';
 import { judgeClaims } from './claim-verdicts.ts';
 import { testJudges } from './test-judges.ts';
 
-test('the judges of votes pass their test, and judges that confuse the quorums do not', () => {
+test('the vote checkers pass their self-test, and checkers that mix up the quorums fail it', () => {
   expect(testJudges(judgeClaims)).toEqual([]);
   const lax = cardinalityFamily({ nodes: 5, phase1: 3, classic: 1, fast: 1 });
   expect(testJudges((run) => judgeClaims({ ...run, family: lax }))).toContain(

@@ -17,30 +17,30 @@ function install(name: string, manifest: object, source: string): void {
 }
 
 describe('a driver', () => {
-  test('comes from the project of the user', async () => {
+  test("is loaded from the user's project", async () => {
     install('driver-of-project', {}, 'module.exports = { open: () => "opened" };');
     const { open } = await loadDriver<{ open: () => string }>('driver-of-project', project);
     expect(open()).toBe('opened');
   });
 
-  test('is found from a folder below the project', async () => {
+  test('is found from a subfolder of the project', async () => {
     install('@scope/driver', { type: 'module' }, 'export const open = () => "opened";');
     const { open } = await loadDriver<{ open: () => string }>('@scope/driver', join(project, 'deep', 'below'));
     expect(open()).toBe('opened');
   });
 
-  test('comes from the packages of this program when the project has none', async () => {
+  test('falls back to the packages of this program when the project has none', async () => {
     const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb', project);
     expect(createConnection).toBeTypeOf('function');
   });
 
-  test('that is missing is named with the command that installs it', async () => {
+  test('that is missing is reported with the command to install it', async () => {
     const loading = loadDriver('driver-that-nobody-has', project);
     await expect(loading).rejects.toThrow(UsageError);
     await expect(loading).rejects.toThrow(/driver-that-nobody-has\. Run "p?npm (install|add) driver-that-nobody-has"/);
   });
 
-  test('that lacks a package of its own is not called missing', async () => {
+  test('with a missing dependency is not itself reported as missing', async () => {
     install('driver-with-a-hole', {}, 'require("another-that-nobody-has");');
     await expect(loadDriver('driver-with-a-hole', project)).rejects.toThrow('driver-with-a-hole failed to load');
   });

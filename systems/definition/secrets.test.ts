@@ -30,13 +30,13 @@ function leaky(): ReturnType<typeof definedSystem> {
   return definedSystem({ name: 'leaky', definition, settings: {}, nodes: ['n1'], workload: 'register', image: null });
 }
 
-test('nodes get a secret as an environment variable, and the stored command only names it', () => {
+test('nodes get a secret as an environment variable, and the stored command contains only its name', () => {
   const { container } = leaky();
   expect(container?.environment(node)).toEqual({ [variable]: 'hunter2' });
   expect(container?.script(node, 'first')).toBe(`server --password "\${${variable}}"`);
 });
 
-test('errors of clients, of readiness and of the preparation do not have the secret', async () => {
+test('client, readiness and preparation errors do not leak the secret', async () => {
   const system = leaky();
   await using client = system.connect(address);
   const attempt = { client: 'c', sequence: 1, acknowledged: 1, f: 'write', key: 'r0', value: 1 };
@@ -47,7 +47,7 @@ test('errors of clients, of readiness and of the preparation do not have the sec
   await expect(system.container?.prepare([node])).rejects.toThrow(hidden);
 });
 
-test('a secret that is not set is named before anything starts', () => {
+test('an unset secret is reported before anything starts', () => {
   delete process.env[variable];
   expect(leaky).toThrow(`leaky needs the secret ${variable}, but it is not set in the environment.`);
 });

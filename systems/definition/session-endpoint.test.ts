@@ -14,7 +14,7 @@ function endpointWith(perform: Session['perform']): SessionEndpoint {
   return new SessionEndpoint('n1', () => ({ perform }));
 }
 
-test('a result is that of the session, also if it is no promise', async () => {
+test('the result of the session is returned, even if it is not a promise', async () => {
   expect(await endpointWith(async () => 5).attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'ok', value: 5 });
   const synchronous = (() => 6) as unknown as Session['perform'];
   expect(await endpointWith(synchronous).attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'ok', value: 6 });
@@ -26,7 +26,7 @@ test.each([Number.NaN, [['r', 1, [2, Number.NaN]]]])('a client that returns %o h
   expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'rejected', error });
 });
 
-test('only a definite failure says that a write had no effect', async () => {
+test('only a definite failure means that a write had no effect', async () => {
   const refused = endpointWith(() => Promise.reject(new DefiniteFailure('read-only')));
   expect(await refused.attempt(attempt('write', 1), timeoutMs)).toEqual({ kind: 'rejected', error: 'read-only' });
   const broken = endpointWith(() => Promise.reject(new Error('connection reset')));
@@ -37,13 +37,13 @@ test('only a definite failure says that a write had no effect', async () => {
   });
 });
 
-test('a write without an answer may have taken effect, a read has none', async () => {
+test('a write without a response may have taken effect, but a read has no effect', async () => {
   const silent = endpointWith(never);
   expect(await silent.attempt(attempt('write', 1), 10)).toMatchObject({ kind: 'indefinite', sent: true });
   expect(await silent.attempt(attempt('read'), 10)).toMatchObject({ kind: 'rejected' });
 });
 
-test('a transaction has no effect only if it consists of reads', async () => {
+test('a transaction is known to have no effect only if it is read-only', async () => {
   const broken = endpointWith(() => Promise.reject(new Error('connection reset')));
   const reads = [['r', 1, null]];
   expect(await broken.attempt(attempt('txn', reads), timeoutMs)).toMatchObject({ kind: 'rejected' });

@@ -39,20 +39,20 @@ test('a transaction returns its lists as arrays of numbers', async () => {
   expect(connection.statements).toEqual(['begin', 'read a0', 'append 3 to a0', 'read a1', 'commit']);
 });
 
-test('a statement that fails undoes the transaction, which certainly had no effect', async () => {
+test('a failed statement rolls back the transaction, which is a definite failure', async () => {
   const connection = server('append 3 to a0');
   await expect(sqlTransactions(connection).perform('txn', micros)).rejects.toThrow(DefiniteFailure);
   expect(connection.statements).toEqual(['begin', 'read a0', 'append 3 to a0', 'rollback']);
 });
 
-test('the outcome is unknown when commit fails for another reason than a conflict', async () => {
+test('the outcome is unknown when commit fails for a reason other than a conflict', async () => {
   const failed = sqlTransactions(server('commit')).perform('txn', micros);
   await expect(failed).rejects.not.toBeInstanceOf(DefiniteFailure);
   const conflicting = { ...server('commit'), isUndone: () => true };
   await expect(sqlTransactions(conflicting).perform('txn', micros)).rejects.toThrow(DefiniteFailure);
 });
 
-test('a connection that cannot even roll back is not kept', async () => {
+test('a connection that cannot roll back is discarded', async () => {
   const run = async (): Promise<never> => {
     throw new Error('connection lost');
   };

@@ -32,7 +32,7 @@ async function connectTo(port: number): Promise<TcpConnection<string>> {
   return connection;
 }
 
-test('each request gets its own answer, in any order and in any pieces', async () => {
+test('each request gets its own response, regardless of order and chunking', async () => {
   const port = await listen((socket) => {
     socket.once('data', () => {
       socket.write('2 two\n1 o');
@@ -43,7 +43,7 @@ test('each request gets its own answer, in any order and in any pieces', async (
   expect(await Promise.all([connection.ask('1', 'a'), connection.ask('2', 'b')])).toEqual(['one', 'two']);
 });
 
-test('a connection that breaks fails its requests, and sends none of them again', async () => {
+test('a broken connection fails its requests and does not resend them', async () => {
   let connections = 0;
   const port = await listen((socket) => {
     connections += 1;
@@ -56,13 +56,13 @@ test('a connection that breaks fails its requests, and sends none of them again'
   expect(connections).toBe(1);
 });
 
-test('an answer that cannot be read ends the connection', async () => {
+test('an unparsable response closes the connection', async () => {
   const port = await listen((socket) => socket.once('data', () => socket.write('1 garbage\n')));
   const connection = await connectTo(port);
   await expect(connection.ask('1', 'a')).rejects.toThrow('this is no answer');
 });
 
-test('without an address there is no connection, not even to a server on this machine', async () => {
+test('without an address no connection is made, not even to a local server', async () => {
   let connections = 0;
   const port = await listen(() => {
     connections += 1;

@@ -22,7 +22,7 @@ test.each([
   expect(valueOf(part, body)).toEqual(expected);
 });
 
-test('other texts name no part', () => {
+test('other strings do not select a part', () => {
   expect(parseAnswerPart('the value')).toBeNull();
   expect(parseAnswerPart('')).toBeNull();
 });

@@ -12,13 +12,13 @@ const blocks = Array.from(pages.join('\n').matchAll(/^```yaml\n([^]*?)^```$/gm),
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-page-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test.each(['my-kv.yaml', 'my-kv-client.yaml', 'client.py'])('the page has %s as it comes along', (name) => {
+test.each(['my-kv.yaml', 'my-kv-client.yaml', 'client.py'])('the page shows %s exactly as shipped', (name) => {
   const language = name.endsWith('.py') ? 'python' : 'yaml';
   expect(pages[0]).toContain(`\`\`\`${language}\n${readFileSync(join(root, 'examples/systems', name), 'utf8')}\`\`\``);
 });
 
 // tls-fields.test.ts has certificates, and loads definitions with them.
-test.each(blocks.filter((text) => !text.startsWith('tls:')))('a definition on the pages can be loaded: %#', (text) => {
+test.each(blocks.filter((text) => !text.startsWith('tls:')))('each documented definition loads: %#', (text) => {
   mkdirSync(join(folder, 'my-kv'), { recursive: true });
   writeFileSync(join(folder, 'my-kv/Dockerfile'), '');
   const path = join(folder, 'my-kv.yaml');

@@ -36,7 +36,7 @@ describe('the nodes of a definition', () => {
     expect(definition.environment?.({ sync: 'on' }, at)).toEqual({ ID: '2 on' });
   });
 
-  test('may have a Dockerfile beside the definition', () => {
+  test('may have a Dockerfile next to the definition', () => {
     mkdirSync(join(folder, 'built'));
     writeFileSync(join(folder, 'built/Dockerfile'), 'FROM scratch\n');
     for (const name of ['built', './built/Dockerfile']) {
@@ -48,7 +48,7 @@ describe('the nodes of a definition', () => {
   });
 });
 
-test('nodes that are defined elsewhere need no port and no number', () => {
+test('externally defined nodes need no port or node count', () => {
   const definition = load(`compose: c.yml\nservices: [a, b]\nneeds: 2\n${register}`);
   expect(definition).toMatchObject({ compose: join(folder, 'c.yml'), services: ['a', 'b'], needs: 2 });
   expect(definition).not.toHaveProperty('nodes');
@@ -65,7 +65,7 @@ test('without a port, clients use the one that the container publishes', async (
   await expect(without?.perform('read', null, 'k')).rejects.toThrow('the container of a publishes no port');
 });
 
-describe('a mistake is told with its line, and with what would be right', () => {
+describe('an error is reported with its line number and a suggested fix', () => {
   test.each([
     ['an unknown key', `${nodes}prot: 80\n${register}`, 'my-kv.yaml:3: unknown key "prot"; did you mean "port"?'],
     ['an unknown operation', `${nodes}port: 80\n${register}  delete: DELETE /\n`, 'my-kv.yaml:7: unknown key "delete"'],
@@ -177,7 +177,7 @@ const shapes = {
 
 describe('a client of a store', () => {
   test.each(Object.entries(shapes))(
-    'that answers like %s reads, writes, and compares if it can',
+    'that responds like %s supports read, write and, if available, cas',
     async (name, [answer, lines]) => {
       await using server = await storeServer(answer);
       const definition = load(`image: x\nport: ${server.port}\nregister:\n${lines}\n`);
@@ -199,7 +199,7 @@ describe('a client of a store', () => {
     },
   );
 
-  test('tells an unknown outcome from a definite failure', async () => {
+  test('distinguishes an unknown outcome from a definite failure', async () => {
     let status = 500;
     await using server = await storeServer(() => [status, 'no leader']);
     const definition = load(`image: x\nport: ${server.port}\nfail: [503]\n${register}`);
@@ -220,7 +220,7 @@ describe('a client of a store', () => {
     });
   });
 
-  test('follows a redirect to a node of the cluster, and to nothing else', async () => {
+  test('follows redirects only to nodes of the cluster', async () => {
     await using leader = await storeServer(json);
     let location = `http://n1:${leader.port}`;
     await using follower = await storeServer(({ path }) => [307, '', { location: `${location}${path}` }]);
@@ -235,7 +235,7 @@ describe('a client of a store', () => {
     await session?.close?.();
   });
 
-  test('goes to the next node when one says that it does not lead', async () => {
+  test('tries the next node when one responds that it is not the leader', async () => {
     await using leader = await storeServer(json);
     const definition = load(
       `image: x\nport: ${leader.port}\nnotLeader: [503]\nleader: GET /leader -> item.value\nregister:\n${shapes.json[1]}\n`,
@@ -253,7 +253,7 @@ describe('a client of a store', () => {
     await session?.close?.();
   });
 
-  test('that takes the wrong part of an answer for the value is found before a run begins', async () => {
+  test('that extracts the wrong part of a response is detected before the run starts', async () => {
     await using server = await storeServer(json);
     const definition = load(
       `image: x\nport: ${server.port}\nregister:\n  read: GET /items/{key} -> item.val\n  write: 'POST /items/{key} {"value":{value}}'\n`,
@@ -289,7 +289,7 @@ describe('a client program', () => {
       /my-kv\.yaml:3: a read failed: the client program wrote "\{"f":"read".* instead of a result/,
     ],
     ['does not know its node', null, 'my-kv.yaml:3: the program needs the address of its node; add {address}'],
-  ])('that %s is told with its line', async (_what, program, expected) => {
+  ])('that %s is reported with its line number', async (_what, program, expected) => {
     await using server = await storeServer(json);
     const text = `image: x\nport: ${server.port}\nclient: ${program === null ? './client' : `${program} {address}`}\n`;
     const prepared = async (): Promise<unknown> => {

@@ -22,7 +22,7 @@ function sessionOf(expression: string): ProgramSession & Disposable {
   return Object.assign(session, { [Symbol.dispose]: () => session.close() });
 }
 
-test('a program gets operations, and its results are those of the client', async () => {
+test('a program receives operations, and the client returns its results', async () => {
   using session = sessionOf(
     'JSON.stringify({ type: op.f === "cas" ? "fail" : "ok", value: [op.key, op.value], error: "no" })',
   );
@@ -31,7 +31,7 @@ test('a program gets operations, and its results are those of the client', async
   await expect(session.perform('cas', [1, 2], 'r0')).rejects.toMatchObject({ name: 'DefiniteFailure', message: 'no' });
 });
 
-test('a program may say that it does not know the outcome', async () => {
+test('a program may report an unknown outcome', async () => {
   using session = sessionOf('JSON.stringify({ type: "info", error: "timeout" })');
   await expect(session.perform('write', 5, 'r0')).rejects.toMatchObject({ name: 'Error', message: 'timeout' });
 });
@@ -45,17 +45,17 @@ test.each([
   ['writes another object', '"{}"', 'the client program wrote "{}" instead of a result'],
   ['ends', 'process.exit(3)', 'the client program ended with status 3'],
   ['ends with an error', '(console.error("no driver"), process.exit(1))', 'ended with status 1: no driver'],
-])('a program that %s is told in one line', async (_what, expression, expected) => {
+])('a program that %s is reported in one line', async (_what, expression, expected) => {
   using session = sessionOf(expression);
   await expect(session.perform('read', null, 'r0')).rejects.toThrow(expected);
 });
 
-test('a program that is not there is told, too', async () => {
+test('a missing program is reported', async () => {
   const session = new ProgramSession({ command: './no-such-program', folder });
   await expect(session.perform('read', null, 'r0')).rejects.toThrow(/ended with status 127: .*no-such-program/);
 });
 
-test('closing ends a program that does not answer', async () => {
+test('closing terminates an unresponsive program', async () => {
   const session = sessionOf('await new Promise(() => setInterval(() => {}, 1000))');
   let isOver = false;
   session.perform('read', null, 'r0').catch(() => {

@@ -37,11 +37,11 @@ async function readWith(tls: string): Promise<unknown> {
   return await session?.perform('read', null, 'r1');
 }
 
-test('a client shows its certificate, and accepts one without the address of the node', async () => {
+test('a client presents its certificate and accepts one that lacks the node address', async () => {
   expect(await readWith('{ ca: n1.pem, cert: client.pem, key: client.key }')).toBe(7);
 });
 
-test('a client sends nothing to a node that another authority has signed', async () => {
+test('a client sends nothing to a node whose certificate is signed by another CA', async () => {
   await expect(readWith('{ ca: client.pem, cert: client.pem, key: client.key }')).rejects.toThrow(NotConnected);
 });
 
@@ -55,6 +55,6 @@ test.each([
   ['tls: { ca: n1.pem, cert: client.pem, key: n1.key }', 'the key must match'],
   ['tls: { ca: n1.key }', 'must be in PEM'],
   ['tls: { ca: none.pem }', 'none.pem cannot be read'],
-])('%s is refused with its line', (line, sentence) => {
+])('%s is rejected with its line number', (line, sentence) => {
   expect(() => load(line)).toThrow(new RegExp(`kv\\.yaml:1: .*${sentence}`));
 });

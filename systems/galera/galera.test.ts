@@ -10,7 +10,7 @@ test.each<[StartOccasion, boolean, boolean]>([
   ['join', false, false],
   ['restart', false, true],
   ['after-all-died', true, true],
-])('%s: begins a cluster: %s, and recovers its position: %s', (occasion, begins, recovers) => {
+])('%s: bootstraps a cluster: %s, and recovers its position: %s', (occasion, begins, recovers) => {
   const command = galera.command?.(n2, settings, occasion) ?? '';
   expect(command.includes('--wsrep-new-cluster')).toBe(begins);
   expect(command.includes('--wsrep-recover')).toBe(recovers);

@@ -48,6 +48,6 @@ test.each([
   { f: 'cas', key: 'x', value: [1, {}] },
   { f: 'increment', key: 'x', value: 1 },
   { f: 'txn', value: [] },
-])('the attempt %j is refused', (attempt) => {
+])('the attempt %j is rejected', (attempt) => {
   expect(() => operationOf({ ...client, ...attempt })).toThrow(InvariantViolation);
 });

@@ -64,7 +64,7 @@ afterEach(async () => {
 });
 
 describe('an attempt', () => {
-  test('is sent after the greeting and ends with its answer', async () => {
+  test('is sent after the greeting and ends with its response', async () => {
     node.onRequest = ({ id }, socket) => respond(socket, id, { kind: 'ok', value: 7 });
     expect(await endpoint.attempt(attempt({ f: 'read', sequence: 3, acknowledged: 2 }), 5_000)).toEqual({
       kind: 'ok',
@@ -165,12 +165,12 @@ describe('an attempt', () => {
     ['a frame over the limit', Buffer.from([127, 0, 0, 0]), 'bad-frame'],
     ['an unknown message', encodeFrame({ kind: 'surprise' }), 'bad-message'],
     ['an answer without an outcome', encodeFrame({ kind: 'response', id: 1 }), 'bad-message'],
-  ])('is indefinite when the node answers with %s', async (_what, bytes, error) => {
+  ])('is indefinite when the node responds with %s', async (_what, bytes, error) => {
     node.onRequest = (_request, socket) => socket.write(bytes);
     expect(await endpoint.attempt(attempt({}), 5_000)).toEqual(indefinite(error, true));
   });
 
-  test('ends when the client is closed, and no other begins after that', async () => {
+  test('ends when the client is closed, and no new one starts afterwards', async () => {
     const outstanding = endpoint.attempt(attempt({}), 5_000);
     expect(await waitUntil(() => node.requests.length === 1, { timeoutMs: 5_000 })).toBe(true);
     await endpoint[Symbol.asyncDispose]();

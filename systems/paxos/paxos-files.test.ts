@@ -43,7 +43,7 @@ function node(name: string, { journal, trace }: Readonly<{ journal?: Buffer; tra
   };
 }
 
-test('each claim of a journal has the number of its record', async () => {
+test('each claim from a journal has its record number', async () => {
   const files = await readPaxosFiles([node('n1', { journal: encodeJournalFrame(1, records) })]);
   expect(files.journalProblems).toEqual([]);
   expect(files.journals).toEqual([
@@ -59,7 +59,7 @@ test('each claim of a journal has the number of its record', async () => {
   ]);
 });
 
-test('the kind of a round can depend on the variant of the protocol', async () => {
+test('the kind of a round can depend on the protocol variant', async () => {
   const journal = encodeJournalFrame(1, [{ kind: 'vote', instance: 1, round: fastRound + 1, value: 'x' }]);
   const trace = event({ ...decided, round: fastRound + 1 });
   const kinds = async (name: string, kindOf?: () => 'fast'): Promise<unknown[]> => {
@@ -108,7 +108,7 @@ test('traces become claims, counts and alarms', async () => {
   expect(files.alarms).toEqual([{ node: 'n1', message: 'two values' }]);
 });
 
-test('one torn line for each start of a node is expected, more are damage', async () => {
+test('one torn line per node start is expected, and more count as damage', async () => {
   const start = (incarnation: number): string => `\n${event({ ...decided, incarnation })}`;
   const files = await readPaxosFiles([
     node('n1', { trace: `${start(1)}{"kind":"app${start(2)}` }),

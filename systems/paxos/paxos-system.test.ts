@@ -46,7 +46,7 @@ test('a quorum system is passed as JSON', () => {
   );
 });
 
-test('nodes whose rounds begin by request are allowed unsafe quorums', () => {
+test('nodes that start rounds on request may use unsafe quorums', () => {
   const { args } = paxosSystem(settings, { roundsBy: 'request' }).command(start);
   expect(args.slice(-3)).toEqual(['--unsafe-quorums', '--rounds-by', 'request']);
 });

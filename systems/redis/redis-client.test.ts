@@ -20,13 +20,13 @@ async function clientOf(answers: readonly string[]): Promise<Readonly<{ client: 
   return { client, commands };
 }
 
-test('a command is sent with the lengths of its words in bytes', async () => {
+test('a command is sent with the byte lengths of its arguments', async () => {
   const { client, commands } = await clientOf(['+OK\r\n']);
   expect(await client.ask('SET', 'key', 'ä')).toBe('OK');
   expect(commands).toEqual(['*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$2\r\nä\r\n']);
 });
 
-test('only errors from before the command are definite', async () => {
+test('only errors raised before the command runs are definite', async () => {
   const { client } = await clientOf(['-READONLY a replica\r\n', '-ERR in a script\r\n']);
   await expect(client.ask('SET', 'key', 1)).rejects.toHaveProperty('name', 'DefiniteFailure');
   await expect(client.ask('SET', 'key', 1)).rejects.toHaveProperty('name', 'Error');

@@ -41,7 +41,7 @@ function packet(body: Buffer): Buffer {
   return Buffer.concat([length, body]);
 }
 
-test('each call is one request of its own kind', async () => {
+test('each call sends one request of the matching kind', async () => {
   const { client, operations } = await clientOf([]);
   await client.sync('/a');
   expect(await client.get('/a')).toEqual({ data: Buffer.alloc(0), version: 0 });
@@ -50,7 +50,7 @@ test('each call is one request of its own kind', async () => {
   expect(operations).toEqual([9, 4, 5, 1]);
 });
 
-test('refusals are answers, and other errors leave the outcome open', async () => {
+test('refusals are definite responses, and other errors leave the outcome unknown', async () => {
   const { client } = await clientOf([noNode, badVersion, connectionLoss]);
   expect(await client.get('/a')).toBeNull();
   expect(await client.set('/a', '1', 7)).toBe(false);

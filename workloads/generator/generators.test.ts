@@ -39,19 +39,19 @@ test('a process is given one op at a time', () => {
   }
 });
 
-test('limit ends after its number of ops', () => {
+test('limit ends after the given number of ops', () => {
   expect(run(limit(3, each(reads('a', 9))))).toHaveLength(3);
   expect(run(limit(0, each(reads('a', 9))))).toHaveLength(0);
 });
 
-test('until starts no op at or after its end, and ends an endless source', () => {
+test('until starts no op at or after its deadline, and ends an infinite source', () => {
   const ops = run(until(50, each(reads('a', 99))), { processes: 1, opTimeNs: 10 });
   expect(ops.map((op) => op.atNs)).toEqual([0, 10, 20, 30, 40]);
   const never: Generator = { next: () => ({ kind: 'pending', untilNs: null, generator: never }), update: () => never };
   expect(run(until(50, never))).toEqual([]);
 });
 
-test('until follows a moving end and loses no op of the source', () => {
+test('until follows a moving deadline and drops no op from the source', () => {
   let endNs = 25;
   let asked = 0;
   const movingEnd = (): number => {
@@ -76,7 +76,7 @@ test('phases starts a source only after every op of the previous one has ended',
   expect(ops.map((op) => op.atNs)).toEqual([0, 0, 0, 7, 7]);
 });
 
-test('stagger keeps the rate on average, with uneven gaps', () => {
+test('stagger maintains the average rate, with uneven gaps', () => {
   const ops = run(stagger(100, each(reads('a', 1000))));
   const lastNs = ops.at(-1)?.atNs ?? 0;
   expect(lastNs / 1e9).toBeGreaterThan(9);
@@ -102,7 +102,7 @@ test('after an outage stagger continues at its rate, without a burst', () => {
   expect(timesMs.at(-1)).toBeGreaterThan(1300);
 });
 
-test('untilOk repeats failed ops up to the maximum, and no successful ones', () => {
+test('untilOk retries failed ops up to the maximum, but not successful ones', () => {
   const failing = new Set(['b']);
   const ops = run(untilOk(3, [...reads('a', 1), ...reads('b', 1), ...reads('c', 1)]), {
     outcome: (op) => ({ type: failing.has(op.key ?? '') ? 'info' : 'ok', value: null }),

@@ -3,7 +3,7 @@ import { seededRng } from '#foundation';
 import { uniqueIdOps } from '../unique-ids.ts';
 import { onAnyNode } from './on-any-node.ts';
 
-test('a node that never answers blocks two clients, and the others keep using all other nodes', () => {
+test('an unresponsive node blocks two clients, and the rest keep using all other nodes', () => {
   const rng = seededRng(1);
   let generator = onAnyNode(['n1', 'n2', 'n3'], uniqueIdOps());
   let free = [0, 1, 2, 3, 4, 5];

@@ -11,7 +11,7 @@ const asked = {
 } as const;
 const ops = onObjects({ type: 'set', inUse: 3, opsEach: 100 }, (number) => ({ f: 'add', value: number }));
 
-test('an object is replaced after its ops, which are numbered from 0', () => {
+test('an object is replaced after its quota of ops, which are numbered from 0', () => {
   const byKey = Map.groupBy(drive(ops, { ...asked, processes: 4 }), ({ key }) => key);
   expect(byKey.size).toBeGreaterThan(18);
   for (const ofKey of byKey.values()) {

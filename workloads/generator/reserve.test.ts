@@ -24,7 +24,7 @@ test('each source has its own processes, and all make progress', () => {
   for (const process of [0, 1, 2, 3, 4]) expect(ops.filter((op) => op.process === process).length).toBeGreaterThan(100);
 });
 
-test('it ends when all sources have ended', () => {
+test('reserve ends when all sources have ended', () => {
   const few = (f: string, count: number): ReturnType<typeof each> => each(Array(count).fill({ f, value: null }));
   const ops = drive(
     reserve([few('x', 3), few('y', 7)], (process) => process % 2),

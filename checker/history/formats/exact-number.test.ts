@@ -24,7 +24,7 @@ test.each<[string, number | bigint | null]>([
   expect(exactNumber(text)).toBe(value);
 });
 
-test('what JavaScript prints is read back', () => {
+test('numbers printed by JavaScript round-trip', () => {
   const number = fc.double({
     noNaN: true,
     noDefaultInfinity: true,
@@ -42,7 +42,7 @@ test('what JavaScript prints is read back', () => {
   );
 });
 
-test('JSON keeps large numbers exact wherever they stand, and other numbers that it would round as text', () => {
+test('JSON keeps large numbers exact in any position, and keeps other numbers that would be rounded as text', () => {
   expect(parseExactJson('{"a":[9007199254740993],"b":"9007199254740993e5"}')).toEqual({
     a: [9007199254740993n],
     b: '9007199254740993e5',

@@ -53,7 +53,7 @@ test.each<[string, number, string]>([
   [']', 0, 'a value'],
   ['', 0, 'a value'],
   ['\\', 1, 'a character'],
-])('%s is refused, with the place and what was expected', (text, at, expected) => {
+])('%s is rejected with the position and what was expected', (text, at, expected) => {
   expect(() => parsed(text)).toThrow(expect.objectContaining({ at, expected }));
 });
 
@@ -66,7 +66,7 @@ test.each([
   '##-Inf',
   '##NaN',
   '#<Object java.lang.Object@1f>',
-])('%s is kept as text, because it often stands where nobody reads it', (text) => {
+])('%s is kept as text, because it often appears in unused fields', (text) => {
   expect(parsed(`[${text} 1]`)).toEqual([new InexactNumber(text), 1]);
 });
 
@@ -75,12 +75,12 @@ test.each([
   ['discarded forms', '#_ '],
   ['tags', '#a '],
   ['vectors and discarded forms', '[ #_ '],
-])('%s are nested at most a hundred deep, so that no text can exhaust the stack', (_what, opening) => {
+])('%s nest at most 100 deep, so no input can overflow the stack', (_what, opening) => {
   const expected = 'at most 100 levels of nesting';
   expect(() => parsed(opening.repeat(20_000))).toThrow(expect.objectContaining({ expected }));
 });
 
-test('what was written is read back', () => {
+test('written values round-trip', () => {
   fc.assert(
     fc.property(fc.jsonValue().filter(isWithoutLargeNumbers), (value) => {
       expect(parsed(edn(value))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -89,7 +89,7 @@ test('what was written is read back', () => {
   );
 });
 
-test('a text that is cut anywhere asks for more, and a whole one followed by a space does not', () => {
+test('text truncated at any point is incomplete, and complete text followed by a space is not', () => {
   const text = '#a {:k ["s\\u00e9\\"" \\space -12.5e3 #{nil} (sym)] ; comment\n #_ [1] :l {}} ';
   const whole = parseEdn(text, 0, false);
   expect(whole.end).toBe(text.length - 1);
@@ -98,7 +98,7 @@ test('a text that is cut anywhere asks for more, and a whole one followed by a s
   }
 });
 
-test('any text is read, refused or found incomplete, and nothing else', () => {
+test('any text is either parsed, rejected or reported as incomplete', () => {
   const marks = '[ ] ( ) { } # _ " \\ ; : , ~ \n 1 a . - N u'.split(' ');
   const piece = fc.constantFrom(...marks, ' ', 'nil', '"a"', ':k 1', '#{', '\\u00');
   fc.assert(

@@ -34,7 +34,7 @@ test.each([
   expect(justInTime.decide(generated(shape), steps)).toEqual({ kind: 'linearizable' });
 });
 
-test('an answer that nobody can have seen is found in the middle of a long history', () => {
+test('an impossible response is found in the middle of a long history', () => {
   const calls = generated({ operations: 5_000 });
   const middle = calls.kind.findIndex((kind, i) => kind === registerKind.read && i > calls.size / 2);
   const spoilt = { ...calls, a: calls.a.slice(), valueCount: calls.valueCount + 1 };
@@ -44,7 +44,7 @@ test('an answer that nobody can have seen is found in the middle of a long histo
   expect(decision.kind === 'not-linearizable' && decision.conflict?.[0]).toBe(middle);
 });
 
-test('past the time it says how many calls were in order', () => {
+test('on timeout the search reports how many calls it linearized', () => {
   let nowMs = 0;
   const late = new Budget({ now: () => nowMs++, timeLimitMs: 1, memoryLimitBytes: 2 ** 30 });
   const decision = justInTime.decide(generated({ operations: 20_000 }), late);
@@ -52,7 +52,7 @@ test('past the time it says how many calls were in order', () => {
   if (decision.kind === 'exhausted') expect(decision.linearizedMax).toBeGreaterThan(100);
 });
 
-test('what it holds stays within its memory, and is given back', () => {
+test('the search stays within its memory limit and releases its memory', () => {
   const small = budget(2 ** 20);
   expect(justInTime.decide(generated({ operations: 10_000 }), small)).toMatchObject({
     kind: 'exhausted',
@@ -62,7 +62,7 @@ test('what it holds stays within its memory, and is given back', () => {
   expect(small.freeBytes).toBe(2 ** 20);
 });
 
-test('a failed cas saw another value', () => {
+test('a failed cas must have seen a different value', () => {
   const calls: Calls = {
     size: 2,
     kind: Uint8Array.of(registerKind.write, registerKind.failedCas),

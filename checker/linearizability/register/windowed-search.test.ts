@@ -30,7 +30,7 @@ function impossibleRead(seed: number): Calls {
 const within = (stepsMax: number): Budget =>
   new Budget({ now: () => 0, timeLimitMs: 1, memoryLimitBytes: 2 ** 28, stepsMax });
 
-test.each([1, 2, 3])('a search that is stuck finds the contradiction among the last calls, seed %d', (seed) => {
+test.each([1, 2, 3])('a stuck search finds the contradiction among the last calls, seed %d', (seed) => {
   const calls = impossibleRead(seed);
   const decision = justInTime.decide(calls, within(20_000));
   expect(decision).toMatchObject({ kind: 'not-linearizable' });
@@ -38,14 +38,14 @@ test.each([1, 2, 3])('a search that is stuck finds the contradiction among the l
   expect(calls.a[misfit]).toBe(calls.valueCount - 1);
 });
 
-test('the work in windows counts as steps of the search, and what they hold is given back', () => {
+test('window work counts toward the search steps, and window memory is released', () => {
   const eager = justInTimeWith({ patience: 1, share: 4, stepsPerEvent: 8 });
   const budget = within(500);
   expect(eager.decide(impossibleRead(1), budget)).toMatchObject({ kind: 'exhausted', limit: 'steps' });
   expect(budget.freeBytes).toBe(budget.memoryLimitBytes);
 });
 
-test('of two equal cas, one from before the window, the one that has to take effect may take it first', () => {
+test('of two identical cas calls, one from before the window, the required one may take effect first', () => {
   // 0: cas 0 to 1 [0, 6], 1: write 0 [1, 2], 2: cas 0 to 1 [3, 7], 3: read 1 [4, 5]. Only the order 0, 1, 2, 3 is legal.
   const calls: Calls = {
     size: 4,
@@ -61,7 +61,7 @@ test('of two equal cas, one from before the window, the one that has to take eff
   expect([1, 2, 3, 4, 5, 6, 7, 8].filter((lastEvents) => !isWindowLegal(calls, lastEvents))).toEqual([]);
 });
 
-test('a read that was called long before the window is owed there, when its value was never there since', () => {
+test('a read invoked long before the window must be linearized in it if its value has not appeared since', () => {
   // 0: read 2 [0, 21], and ten sequential writes of 1.
   const writes = 10;
   const calls: Calls = {

@@ -41,7 +41,7 @@ function decideGenerated(shape: Partial<GeneratedRegisters>, memoryLimitBytes?: 
   return zones.decide(registerCalls(registerColumns(table), rows), budget(memoryLimitBytes));
 }
 
-test('a read of the value before last contradicts the two writes and the read between them', () => {
+test('a stale read conflicts with the two writes and the read between them', () => {
   const decision = decide(
     [0, 'invoke', 'write', 1],
     [0, 'ok', 'write', 1],
@@ -53,7 +53,7 @@ test('a read of the value before last contradicts the two writes and the read be
   expect(decision).toMatchObject({ kind: 'not-linearizable', conflict: [2, 0, 1] });
 });
 
-test('a value is not read before its write begins', () => {
+test('a value cannot be read before its write begins', () => {
   const decision = decide(
     [1, 'invoke', 'read', null],
     [1, 'ok', 'read', 1],
@@ -63,7 +63,7 @@ test('a value is not read before its write begins', () => {
   expect(decision).toMatchObject({ kind: 'not-linearizable', conflict: [0, 1] });
 });
 
-test('of a value that is written once, one cas takes it away', () => {
+test('only one cas can replace a value that is written once', () => {
   const decision = decide(
     [0, 'invoke', 'cas', [null, 1]],
     [1, 'invoke', 'cas', [null, 2]],
@@ -73,7 +73,7 @@ test('of a value that is written once, one cas takes it away', () => {
   expect(decision).toMatchObject({ kind: 'not-linearizable', conflict: [1, 0] });
 });
 
-test('cas that make each other are a circle', () => {
+test('cas operations that depend on each other form a cycle', () => {
   const decision = decide(
     [0, 'invoke', 'cas', [1, 2]],
     [1, 'invoke', 'cas', [2, 1]],
@@ -83,7 +83,7 @@ test('cas that make each other are a circle', () => {
   expect(decision).toMatchObject({ kind: 'not-linearizable', conflict: [1, 0] });
 });
 
-test('a crashed write happened if its value is read, however late', () => {
+test('a crashed write took effect if its value is read, however late', () => {
   const crashed: readonly Step[] = [
     [0, 'invoke', 'write', 1],
     [0, 'info', 'write', null],
@@ -98,7 +98,7 @@ test('a crashed write happened if its value is read, however late', () => {
   });
 });
 
-test('a value that is written again is declined, unless nobody needs the crashed write of it', () => {
+test('a value written twice is declined, unless the duplicate is a crashed write that no read needs', () => {
   const again: readonly Step[] = [
     [0, 'invoke', 'write', 1],
     [0, 'ok', 'write', 1],
@@ -110,7 +110,7 @@ test('a value that is written again is declined, unless nobody needs the crashed
 });
 
 test.each([0, 5])(
-  'with %i percent crashed, a generated history is linearizable and a stale read is told by a few calls',
+  'with %i percent crashed, a generated history is linearizable and a stale read is explained by a few calls',
   (crashPercent) => {
     expect(decideGenerated({ crashPercent })).toEqual({ kind: 'linearizable' });
     const decision = decideGenerated({ crashPercent, hasStaleRead: true });
@@ -119,6 +119,6 @@ test.each([0, 5])(
   },
 );
 
-test('without room for its columns nothing is decided', () => {
+test('nothing is decided without enough memory for the columns', () => {
   expect(decideGenerated({}, 1_000)).toEqual({ kind: 'exhausted', limit: 'memory', linearizedMax: 0 });
 });

@@ -44,7 +44,7 @@ function tinyHistory(random: (limit: number) => number): readonly TransactionRow
 
 const exactLevels = sessionLevels.filter((level) => level !== 'serializable');
 
-test('levels are kept exactly when some order of commits keeps their axiom', () => {
+test('a level holds exactly when some commit order satisfies its axiom', () => {
   const kept = new Map<string, number>();
   for (let seed = 0; seed < 3000; seed++) {
     const rows = tinyHistory(randomNumbers(seed));
@@ -63,7 +63,7 @@ test('levels are kept exactly when some order of commits keeps their axiom', () 
   expect(counts[2]).toBeGreaterThan(250);
 });
 
-test('no sessions that some order explains are said not to be serializable, and few that none does get away', () => {
+test('the serializability check has no false positives and few false negatives', () => {
   const found = { broken: 0, missed: 0 };
   for (let seed = 0; seed < 2000; seed++) {
     const rows = tinyHistory(randomNumbers(seed));

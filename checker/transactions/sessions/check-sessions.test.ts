@@ -17,8 +17,8 @@ function explanationOf({ anomalies }: SessionsResult): string {
   return Array.isArray(explanation) ? explanation.join('\n') : '';
 }
 
-describe('the weakest level that is broken', () => {
-  test('is read committed when a transaction goes back to what it knows to be overwritten', () => {
+describe('the weakest violated level', () => {
+  test('is read committed when a transaction reads a value it has already seen overwritten', () => {
     const result = check(done(0, w('x', 1)), done(0, w('x', 2), w('y', 2)), done(1, r('y', 2), r('x', 1)));
     expect(result.kept).toEqual([]);
     expect(explanationOf(result)).toBe(
@@ -38,33 +38,33 @@ describe('the weakest level that is broken', () => {
     expect(explanationOf(result)).toContain('because nothing precedes the initial state');
   });
 
-  test('is read atomic when a session does not see what it wrote', () => {
+  test('is read atomic when a session misses its own write', () => {
     expect(check(done(0, w('x', 1)), done(0, r('x', null))).kept).toEqual(['read-committed']);
   });
 
-  test('is causal consistency when an answer is seen without the question', () => {
+  test('is causal consistency when an effect is seen without its cause', () => {
     const result = check(done(0, w('x', 1)), done(1, r('x', 1), w('y', 1)), done(2, r('y', 1)), done(2, r('x', null)));
     expect(result.broken).toEqual(['causal-cerone']);
     expect(explanationOf(result)).toContain('T4 comes (via T2, T3) after T1, which wrote "x" too');
   });
 
-  test('is none when two forget each other', () => {
+  test("is none when two transactions miss each other's writes", () => {
     expect(check(done(0, r('y', null), w('x', 1)), done(1, r('x', null), w('y', 1))).broken).toEqual([]);
   });
 
-  test('is read committed when sessions and reads make a circle', () => {
+  test('is read committed when session order and reads form a cycle', () => {
     expect(check(done(0, r('y', 1)), done(0, w('x', 1)), done(1, r('x', 1)), done(1, w('y', 1))).kept).toEqual([]);
   });
 });
 
-test('the read that proves a step is told however many prove nothing', () => {
+test('the explanation cites the read that proves a step, even among irrelevant reads', () => {
   // Both reads of the second transaction see the same writer, which adds no constraint.
   const idle = [done(5, w('a', 1), w('b', 1)), done(6, r('a', 1), r('b', 1), r('a', 1))];
   const result = check(...idle, done(0, w('x', 1)), done(0, w('x', 2), w('y', 2)), done(1, r('y', 2), r('x', 1)));
   expect(explanationOf(result)).toContain('because T3 read ["r","y",2] from T2, which wrote "x" too, and saw T1');
 });
 
-test('a transaction that wrote much is known by what it wrote, in whatever order', () => {
+test('the writes of a large transaction are found in any key order', () => {
   const keys = Array.from({ length: 20 }, (_, n) => `k${n}`);
   const named = done(9, ...keys.map((key) => r(key, null)));
   const much = done(0, ...keys.toReversed().map((key) => w(key, 1)));
@@ -74,7 +74,7 @@ test('a transaction that wrote much is known by what it wrote, in whatever order
   }
 });
 
-test('two values of one key in one transaction are against read atomic only', () => {
+test('reading two values of one key in one transaction violates only read atomic', () => {
   const result = check(done(0, w('x', 1)), done(1, w('x', 2)), done(2, r('x', 1), r('x', 2)));
   expect(result.kept).toEqual(['read-committed']);
 });
@@ -85,18 +85,18 @@ test.each([
   ['garbage-read', [done(0, r('x', 1))]],
   ['future-read', [done(0, r('x', 1), w('x', 1))]],
   ['internal', [done(0, w('x', 1)), done(1, w('x', 2), r('x', 1))]],
-] as const)('%s is beneath every level', (type, rows) => {
+] as const)('%s violates every level', (type, rows) => {
   const { kept, counts } = check(...rows);
   expect([kept, counts]).toEqual([[], { [type]: 1 }]);
 });
 
-test('a crashed transaction took effect if somebody read from it, and need not have otherwise', () => {
+test('a crashed transaction took effect if it was read from, and may not have otherwise', () => {
   const crashed: TransactionRow = { process: 1, type: 'info', value: [w('x', 2), w('y', 2)] };
   expect(check(done(0, w('x', 1)), crashed, done(2, r('x', 1))).broken).toEqual([]);
   expect(check(done(0, w('x', 1)), crashed, done(2, r('y', 2), r('x', null))).kept).toEqual([]);
 });
 
-test('lists are judged by the last element that was read', () => {
+test('lists are checked by the last element read', () => {
   const rows = [
     done(0, ['append', 'x', 1], ['append', 'y', 1]),
     done(1, ['r', 'x', [1]], ['r', 'y', []]),
@@ -106,7 +106,7 @@ test('lists are judged by the last element that was read', () => {
   expect(result.kept).toEqual([]);
 });
 
-test('a long session, and thousands of sessions, are no problem', () => {
+test('a long session and thousands of sessions are handled', () => {
   const chain = Array.from({ length: 30_000 }, (_, n) => done(n % 3, r('x', n === 0 ? null : n), w('x', n + 1)));
   expect(check(...chain).broken).toEqual([]);
   const crowd = Array.from({ length: 2000 }, (_, n) => done(n, w(`x${n % 10}`, n)));
@@ -120,7 +120,7 @@ describe('serializability of sessions', () => {
   const asked = { workload: 'rw-register', level: 'serializable' } as const;
   const skew = [done(0, w('x', 0), w('y', 0)), done(1, r('x', 0), w('y', 1)), done(2, r('y', 0), w('x', 1))];
 
-  test('is refuted by what follows from what follows', () => {
+  test('is refuted by transitive inference', () => {
     const result = checkSessions(tableOfTransactions(skew), asked);
     expect([result.kept, result.broken]).toEqual([
       ['read-committed', 'read-atomic', 'causal-cerone'],
@@ -129,13 +129,13 @@ describe('serializability of sessions', () => {
     expect(explanationOf(result)).toContain('T1 saw T3 in ["r","x",0], and T2 wrote "x" after that');
   });
 
-  test('is never said to be kept', () => {
+  test('is never reported as satisfied', () => {
     const result = checkSessions(tableOfTransactions(skew.slice(0, 2)), asked);
     expect(sessionVerdict(result)).toMatchObject({ kind: 'unknown', details: { broken: [] } });
   });
 });
 
-test("a value that two transactions wrote is nobody's, so that what was not found is not sure", () => {
+test('a value written by two transactions cannot be traced, so finding no violation gives unknown', () => {
   const rows = [done(0, w('x', 1)), done(1, w('x', 1)), done(2, r('x', 1))];
   const fine = checkSessions(tableOfTransactions(rows), { workload: 'rw-register', level: 'causal-cerone' });
   expect(fine).toMatchObject({ broken: [], duplicateWrites: 1, untracedReads: 1 });
@@ -144,7 +144,7 @@ test("a value that two transactions wrote is nobody's, so that what was not foun
   expect(check(...torn).broken).toContain('read-atomic');
 });
 
-test('a check ends at its limits, and then nothing is known', () => {
+test('a check stops at its limits with an unknown result', () => {
   const chain = Array.from({ length: 2000 }, (_, n) => done(n % 3, r('x', n === 0 ? null : n), w('x', n + 1)));
   const table = tableOfTransactions(chain);
   const asked = { workload: 'rw-register', level: 'causal-cerone' } as const;

@@ -31,7 +31,7 @@ test('the votes of an instance are shown by round, with the value that a quorum 
   });
 });
 
-test('the instance at fault is the first that a violation names', () => {
+test('the offending instance is the first one that a violation names', () => {
   const agreement = (evidence: readonly string[]) =>
     ({ checker: 'agreement', verdict: { kind: 'invalid', evidence, details: {} } }) as const;
   expect(instanceAtFault([agreement(['n1 lost its promise.', 'Instance 12: two values'])], [])).toEqual({

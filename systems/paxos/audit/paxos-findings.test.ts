@@ -33,7 +33,7 @@ describe('a run of the built-in node', () => {
     expect(paxosFindings({ ...good, ...changes })).toEqual([{ row, verdict: 'unknown', sentence }]);
   });
 
-  test('proves enough without a fast decision where fast rounds are off, or a tight event that nobody wanted', () => {
+  test('needs no fast decision if fast rounds are off, and no tight event unless requested', () => {
     expect(paxosFindings(good)).toEqual([]);
     const setting = { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null } as const;
     expect(paxosFindings({ ...good, setting, protocol: nothingFast })).toEqual([]);
@@ -42,14 +42,14 @@ describe('a run of the built-in node', () => {
   });
 });
 
-test('the evidence tells how often the quorums were changed', () => {
+test('the evidence reports how often the quorums changed', () => {
   const quorumChanges = { count: 4, decided: 70 };
   expect(paxosEvidence({ ...good, quorumChanges })).toContain(
     'The quorums were changed 4 times, and 70 instances were decided with quorums other than N=3 L=2 R=2 F=3.',
   );
 });
 
-test('the evidence names what a setting leaves no room to test', () => {
+test('the evidence reports what cannot be tested with a setting', () => {
   const sentence =
     'With N=3 L=2 R=2 F=3 no decision of a fast round can be hidden from the next leader, so none was tested at its bound.';
   const evidence = (fast: number, impossible: readonly 'fast'[]): readonly string[] =>

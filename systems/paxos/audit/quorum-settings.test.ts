@@ -23,7 +23,7 @@ describe('the quorums of a round', () => {
     { node: 'n2', number: 1, system: singleton },
   ];
 
-  test('are those that the nodes changed to', () => {
+  test('are the ones the nodes switched to', () => {
     const settings = new QuorumSettings(majorities, changed);
     expect(settings.changes).toBe(2);
     expect([noRound, ...rounds].map((round) => settings.familyOf(round).isClassic(0b001))).toEqual([
@@ -36,7 +36,7 @@ describe('the quorums of a round', () => {
     expect(settings.verdict(files(2))?.verdict).toMatchObject({ kind: 'valid' });
   });
 
-  test('are invalid if two nodes changed to different ones', () => {
+  test('are invalid if two nodes switched to different ones', () => {
     const settings = new QuorumSettings(majorities, [...changed, { node: 'n3', number: 1, system: majorities }]);
     expect(settings.verdict(files(2))?.verdict).toMatchObject({
       kind: 'invalid',
@@ -44,7 +44,7 @@ describe('the quorums of a round', () => {
     });
   });
 
-  test('are unknown if no trace tells them', () => {
+  test('are unknown if no trace records them', () => {
     const [, second, first] = changed;
     if (first === undefined || second === undefined) return expect.fail('there are two changes');
     const settings = (claims: readonly (typeof first)[]) => new QuorumSettings(majorities, claims).verdict(files(2));

@@ -14,7 +14,7 @@ const tight = (nemesis: string, sizes: Sizes) =>
 const wanted = (nemesis: string, sizes: Sizes) => tight(nemesis, sizes).wanted;
 const safe = { phase1: 3, classic: 3, fast: 4 };
 
-test('tight events of both kinds are wanted from quorum faults that are not narrowed down', () => {
+test('unrestricted quorum faults require tight events of both kinds', () => {
   expect(wanted('quorum', safe)).toEqual(['classic', 'fast']);
   expect(wanted('kill,quorum', safe)).toEqual(['classic', 'fast']);
   expect(wanted('quorum:tight-fast', safe)).toEqual(['fast']);
@@ -22,7 +22,7 @@ test('tight events of both kinds are wanted from quorum faults that are not narr
   expect(wanted('kill', safe)).toEqual([]);
 });
 
-test('what the setting cannot have is not wanted, and said to be impossible', () => {
+test('tight events that the setting rules out are reported as impossible, not required', () => {
   expect(tight('quorum', { ...safe, fast: null })).toMatchObject({ wanted: ['classic'], impossible: [] });
   const single = { phase1: 5, classic: 1, fast: 3 };
   expect(tight('quorum', single)).toMatchObject({ wanted: [], impossible: ['classic', 'fast'] });

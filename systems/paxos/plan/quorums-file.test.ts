@@ -10,7 +10,7 @@ const examples = join(import.meta.dirname, '..', '..', '..', 'examples');
 const exampleFiles = readdirSync(examples).filter((name) => name.endsWith('.json'));
 
 describe('the examples', () => {
-  test('are one of each kind', () => {
+  test('include one of each kind', () => {
     expect(exampleFiles.map((name) => readQuorumSystem(join(examples, name)).kind).toSorted()).toEqual([
       'explicit',
       'grid',
@@ -43,7 +43,7 @@ describe('a quorum system', () => {
     return path;
   }
 
-  test('is read from a file, or is the JSON itself', () => {
+  test('is read from a file or from inline JSON', () => {
     expect(readQuorumSystem(file(text))).toEqual(grid);
     expect(readQuorumSystem(text)).toEqual(grid);
     expect(readQuorumSystem(file(`\uFEFF${text}`))).toEqual(grid);
@@ -65,7 +65,7 @@ describe('a quorum system', () => {
       `{"system":${'['.repeat(100_000)}${']'.repeat(100_000)}}`,
       /: the JSON is nested too deeply\.$/,
     ],
-  ])('that %s is refused in one line with the name of the file', (_what, content, expected) => {
+  ])('that %s is rejected with a one-line error that names the file', (_what, content, expected) => {
     const path = file(content);
     expect(() => readQuorumSystem(path)).toThrow(UsageError);
     expect(() => readQuorumSystem(path)).toThrow(`--quorums ${path}`);
@@ -73,7 +73,7 @@ describe('a quorum system', () => {
     expect(() => readQuorumSystem(path)).toThrow(/^[^\n]*$/);
   });
 
-  test('in a file that is not there is refused in one line', () => {
+  test('in a missing file is rejected with a one-line error', () => {
     const path = join(directory, 'missing.json');
     expect(() => readQuorumSystem(path)).toThrow(UsageError);
     expect(() => readQuorumSystem(path)).toThrow(`--quorums ${path}: there is no such file. `);

@@ -5,7 +5,7 @@ import { paxosSteering } from './paxos-steering.ts';
 const hello = { kind: 'hello', role: 'peer' };
 const chosen = (next: number): Readonly<{ kind: string; next: number }> => ({ kind: 'chosen', next });
 
-test('a frame with many messages becomes single messages, and a hello stays as it is', () => {
+test('a batched frame is split into single messages, and a hello is unchanged', () => {
   const bytes = Buffer.concat([encodeFrame(hello), encodeFrame([chosen(1), chosen(2)])]);
   expect(paxosSteering.newStream().push(bytes)).toEqual([
     { kind: 'frame', bytes: encodeFrame(hello) },

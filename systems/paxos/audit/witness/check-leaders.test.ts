@@ -23,7 +23,7 @@ function objections(...steps: readonly string[]): Promise<readonly string[]> {
   return checkLeaders([killed], [{ node: 'n1', trace, journal: null, log: null }], calls);
 }
 
-test('a kill may cut off the trace of a new leader, so the start of its round is enough', async () => {
+test('a kill may truncate the trace of a new leader, so the start of its round is enough', async () => {
   expect(await objections('began')).toEqual([]);
   expect(await objections('began', 'deposed')).toEqual([expect.stringContaining('never been the leader')]);
 });

@@ -18,7 +18,7 @@ const journalOf = (node: string, writer: string): JournalClaims => ({
   records: [{ record: 0, kind: 'start', node: writer, promised: 0, votes: 0 }],
 });
 
-test('a node that found the journal of another one was mistreated', () => {
+test('a node with a journal written by another node is reported', () => {
   const check = (journals: readonly JournalClaims[]): readonly string[] =>
     checkNodes({ plan, nodes: [], files: [], journals, faults: [] });
   expect(check([journalOf('n1', 'n1'), journalOf('n2', 'n2')])).toEqual([]);

@@ -25,14 +25,14 @@ function complaints(asked: number, twice: number): readonly string[] {
   return checkResends(calls, [{ node: 'n1', clock: 'process', isWhole: false, hasAllLives: true, lives }], 0.1);
 }
 
-test('operations have to arrive as often as planned', () => {
+test('operations must arrive as often as planned', () => {
   expect(complaints(count, 50)).toEqual([]);
   expect(complaints(count, 3)).toEqual([
     '10 % of the operations should have been sent more than once, but the nodes got only 3 of 1000 twice',
   ]);
 });
 
-test('a node that has lost most of its records does not count as one that got nothing twice', () => {
+test('a node that lost most of its records is not reported for missing resends', () => {
   expect(complaints(500, 25)).toEqual([]);
   expect(complaints(60, 3)).toEqual([]);
   expect(complaints(0, 0)).toEqual([]);

@@ -29,7 +29,7 @@ function compared(recordedAfterMs: number): readonly string[] {
   return compareRequests(callsByName(ops), [node], []);
 }
 
-test('answers that are recorded late make everything look concurrent', () => {
+test('responses that are recorded late make everything look concurrent', () => {
   expect(compared(0.2)).toEqual([]);
   expect(compared(400)).toEqual([
     '40 operations are recorded as ending more than 100 ms after a node answered them: operation 0 (write r0 0)',

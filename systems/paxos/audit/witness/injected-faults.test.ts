@@ -18,6 +18,6 @@ test('a fault is in force from the first probe until it is healed', () => {
   expect(injectedFaults([...begin, ...heal])).toMatchObject([{ window: 1, fromMs: 12, toMs: 30, healedMs: 35 }]);
 });
 
-test('after an interruption a fault was in force only as long as it was seen', () => {
+test('after an interruption a fault counts as in force only while it was observed', () => {
   expect(injectedFaults([...begin, nemesis(40, { phase: 'heal-all' })])).toMatchObject([{ toMs: 12, healedMs: 40 }]);
 });

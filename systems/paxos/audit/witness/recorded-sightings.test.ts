@@ -24,11 +24,11 @@ function sightingsOf(records: Readonly<Record<string, Buffer>>, disksLose = fals
   return readSightings(files, { nodes: ['n1'], disksLose });
 }
 
-test('the record of a node is whole when it has all processes to their end', () => {
+test('the record of a node is complete when it covers every process until exit', () => {
   expect(sightingsOf({ 1: record(1), 2: record(2) })).toMatchObject([{ isWhole: true, hasAllLives: true }]);
 });
 
-test('a killed process loses only its last moments', () => {
+test('a killed process loses only the end of its record', () => {
   expect(sightingsOf({ 1: record(1, []), 2: record(2) })).toMatchObject([{ isWhole: false, hasAllLives: true }]);
 });
 
@@ -40,7 +40,7 @@ test.each([
   expect(sightingsOf(records, disksLose)).toMatchObject([{ isWhole: false, hasAllLives: false }]);
 });
 
-test('operations that a dropped record may have had do not contradict the history', () => {
+test('operations that may have been in a dropped record do not contradict the history', () => {
   const write = { process: 0, f: 'write', key: 'x', value: 1, node: 'n1' };
   const ops: readonly Op[] = [
     { ...write, index: 0, type: 'invoke', timeNs: 0 },

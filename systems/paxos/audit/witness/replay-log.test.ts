@@ -32,14 +32,14 @@ const read = (value: unknown): readonly Line[] => [
   [2, 'ok', 'read', value],
 ];
 
-test('a log explains a history if every answer is right at its place, and the order fits the times', () => {
+test('a log explains a history if every response is correct at its position and the order respects real time', () => {
   const withRead = [...writes, ['run/2', 1, 1, 'read', 'x']];
   expect(isExplained(withRead, [...written, ...read(2)])).toBe(true);
   expect(isExplained(withRead, [...written, ...read(1)])).toBe(false);
   expect(isExplained(withRead.toReversed(), [...written, ...read(null)])).toBe(false);
 });
 
-test('a read that is not in the log gets a place that fits', () => {
+test('a read that is not in the log is assigned a consistent position', () => {
   expect(isExplained(writes, [...written, ...read(2)])).toBe(true);
   expect(isExplained(writes, [...written, ...read(1)])).toBe(false);
   expect(isExplained(writes, [...written.slice(0, 3), ...read(1), ...written.slice(3)])).toBe(true);

@@ -13,7 +13,7 @@ function pathWith(text: string): string {
   return path;
 }
 
-test('the file gives back what a node saw', () => {
+test('the file returns what a node observed', () => {
   const seen = new SightingCollector();
   seen.asked(1.5, 'a');
   seen.answered(2, 'a', { kind: 'ok', value: 1 });
@@ -24,7 +24,7 @@ test('the file gives back what a node saw', () => {
   expect(readSightingsFile(pathWith(sightingsText(sightings)))).toEqual(sightings);
 });
 
-test('a missing file is none, and a damaged one is refused in one line', () => {
+test('a missing file returns null, and a damaged one is rejected with a one-line error', () => {
   expect(readSightingsFile('/nowhere/sightings.jsonl')).toBeNull();
   expect(() => readSightingsFile(pathWith('{"version":2}\n'))).toThrow('this ballotproof reads version 1');
   expect(() => readSightingsFile(pathWith('{"version":1}\n["asked",1\n'))).toThrow('is damaged: ["asked",1');
