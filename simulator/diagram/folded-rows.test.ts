@@ -63,6 +63,6 @@ test('a lost message is not merged with a delivered one', () => {
   const rows = foldedRows([lost, arrives(2, 1)], names);
   expect(diagramText(rows, names).slice(1, 3)).toEqual([
     expect.stringContaining('— cut off'),
-    expect.stringMatching(/▶│ .*on$/),
+    expect.stringMatching(/▶│ .*instance 1$/),
   ]);
 });

@@ -47,7 +47,7 @@ test('a violation during a kill raises an alarm, and the kill does not fail', as
     await cluster.faults.inject({ kind: 'kill', nodes: ['n2'] }, signal); // during its first record, which may be complete on disk
     alarms.push(await alarmsOf(cluster));
   }
-  expect(alarms.join('\n')).toContain('n2: the regression oracle objects: n2 starts again ');
+  expect(alarms.join('\n')).toContain('n2: the regression oracle objects: n2 restarts ');
 });
 
 test('an observer receives all events up to the violation, and none after it', async () => {
