@@ -165,15 +165,16 @@ function sentence(
   { skew, clock, rate }: Readonly<{ skew: ClockSkew; clock: ClockObservation | null; rate: number | null }>,
 ): string {
   if (clock === null) return `${node} did not report its clocks`;
+  // stored runs are replayed byte for byte, so these words must not change
   const monotonic = `its monotonic clock is ${aheadOrBehind(clock.monotonicMs)}`;
   switch (skew.kind) {
     case 'jump':
     case 'strobe': {
       const asked = skew.kind === 'jump' ? [skew.offsetMs] : skew.offsetsMs;
-      return `${node}'s wall clock is ${aheadOrBehind(clock.wallMs)} (requested: ${asked.join(' and ')}), ${monotonic}`;
+      return `${node}'s wall clock is ${aheadOrBehind(clock.wallMs)} (asked: ${asked.join(' and ')}), ${monotonic}`;
     }
     case 'rate':
-      return `${node}'s clocks run at ${rate?.toFixed(3) ?? 'an unknown rate'} (requested: ${skew.rate}), ${monotonic}`;
+      return `${node}'s clocks run at ${rate?.toFixed(3) ?? 'an unknown rate'} (asked: ${skew.rate}), ${monotonic}`;
     default:
       return assertNever(skew);
   }

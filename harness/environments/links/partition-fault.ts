@@ -25,8 +25,9 @@ export class PartitionFault implements ActiveFault {
     return {
       effective: states.length > 0 && states.every((state) => state === 'cut'),
       healed: states.every((state) => state === 'passes'),
+      // stored runs are replayed byte for byte, so these words must not change
       evidence: [
-        `${inState('cut').length} of ${states.length} links are blocked`,
+        `${inState('cut').length} of ${states.length} links let nothing pass`,
         ...listing('pass', inState('passes')),
         ...listing('undecided', inState('undecided')),
       ].join('; '),
