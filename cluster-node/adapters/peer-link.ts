@@ -80,7 +80,7 @@ export class PeerLink {
     this.#heardAtMs = performance.now();
     this.#dialAtMs = this.#heardAtMs + this.#redialMs;
     this.#redialMs = Math.min(2 * this.#redialMs, redialMaxMs);
-    // a proxy accepts connections also for a peer that is down
+    // a proxy accepts connections even if the peer is down
     let hasAnswered = false;
     socket.on('connect', () => {
       this.#isOpen = true;

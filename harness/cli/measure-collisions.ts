@@ -95,9 +95,11 @@ function busyMs(): number {
 /** The 99th percentile of sync times on the slowest of `nodes`. It includes the time that a node waits for a core. */
 async function slowSyncMs(cluster: Cluster, nodes: readonly string[]): Promise<number> {
   const reports = await Promise.all(nodes.map((node) => cluster.status(node, answerMs)));
-  return Math.max(
-    ...reports.map((report) => (report !== null && 'syncP99Ms' in report ? Number(report.syncP99Ms) : Number.NaN)),
-  );
+  const timesMs = reports.map((report, index) => {
+    if (report !== null && 'syncP99Ms' in report && typeof report.syncP99Ms === 'number') return report.syncP99Ms;
+    throw new Error(`${nodes[index]} did not report its sync times`);
+  });
+  return Math.max(...timesMs);
 }
 
 function rowOf(
