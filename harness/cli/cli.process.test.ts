@@ -115,7 +115,10 @@ describe('a run', () => {
       expect.stringContaining('the run ended before the final reads'),
     ]);
     const cleaned = await startBallotproof('clean', '--store', store).ended;
-    expect([cleaned.status, cleaned.stdout]).toEqual([0, expect.stringContaining('3 leftovers removed')]);
+    expect(cleaned.stdout.match(/^removed leftover process /gm), cleaned.stdout).toHaveLength(3);
+    // The total includes the containers of any killed run on this machine.
+    const total = 3 + (cleaned.stdout.match(/^removed leftover containers /gm)?.length ?? 0);
+    expect([cleaned.status, cleaned.stdout]).toEqual([0, expect.stringContaining(`\n${total} leftovers removed\n`)]);
     expect(nodes.filter(isAlive)).toEqual([]);
   });
 });

@@ -7,6 +7,7 @@ import { adminPortsOf } from '../../environments/admin-ports.ts';
 import type { RunResults } from '../../report/write-report.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { runningCluster } from './running-cluster.ts';
 
 let store = '';
 beforeEach(() => {
@@ -17,6 +18,13 @@ afterEach(() => {
 });
 
 const change = (...args: readonly string[]) => callBallotproof('quorum', 'change', ...args, '--store', store);
+
+/** Whether all three nodes know that the first change is complete. */
+async function isSettledEverywhere(): Promise<boolean> {
+  const { nodes } = await runningCluster(undefined, store);
+  const answers = await Promise.all(nodes.map((node) => node.known(2_000)));
+  return answers.filter((known) => known?.number === 1 && known.isSettled).length === 3;
+}
 
 test('quorums change during a run, and the run is checked against both settings', { timeout: 90_000 }, async () => {
   const faults = ['--nemesis', 'none', '--time-limit', '60', '--rate', '50'];
@@ -32,6 +40,8 @@ test('quorums change during a run, and the run is checked against both settings'
       /^Changed the quorums from N=3 L=2 R=2 F=3 to N=3 L=3 R=1 F=2\.\nThey took effect after \d+ ms, and the change was complete after \d+ ms\.\n$/,
     ),
   });
+  // The command returns when one node knows that the change is complete. The next command may ask another node.
+  expect(await waitUntil(isSettledEverywhere, { timeoutMs: 20_000 })).toBe(true);
   expect(await change('3/3/1/2')).toMatchObject({ status: 0, stdout: 'The quorums are already N=3 L=3 R=1 F=2.\n' });
   expect(await change('5/3/3')).toMatchObject({ status: 254, stdout: '' });
   const [port] = adminPortsOf(latest).values();

@@ -102,7 +102,8 @@ describe.skipIf(library === null)('with libfaketime', () => {
       overwriteClockFile(directory, 'n2', '+0 x1');
       const seen = await fault.probe(never);
       expect(seen).toMatchObject({ effective: false, healed: false });
-      expect(seen.evidence).toMatch(/^n1's wall clock is \d+ ms ahead .*; n2's wall clock is -?\d ms /);
+      // A slow response makes a reading imprecise. The probe accepts an error of 100 ms.
+      expect(seen.evidence).toMatch(/^n1's wall clock is \d{4} ms ahead .*; n2's wall clock is \d{1,3} ms /);
     });
 
     test('a wrong rate', async () => {

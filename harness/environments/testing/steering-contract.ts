@@ -158,7 +158,7 @@ export function steeringContract(environment: Environment): void {
       const asked = (): readonly HeldMessage[] =>
         steering.held.filter(({ message }) => message.kind === 'phase1a-instance');
       await eventually(() => asked().length >= 2);
-      expect(asked()).toMatchObject([
+      expect(asked().toSorted((one, other) => one.to.localeCompare(other.to))).toMatchObject([
         { from: 'n1', to: 'n2', message: { instance: 1 } },
         { from: 'n1', to: 'n3', message: { instance: 1 } },
       ]);
@@ -219,7 +219,8 @@ export function steeringContract(environment: Environment): void {
       await eventually(async () => (await Promise.all(nodes.map(leads))).includes(true));
       await using endpoint = cluster.connect('n3');
       expect(await write(endpoint, 1)).toMatchObject({ kind: 'ok' });
-      await eventually(async () => (await cluster.status('n2', 5_000))?.applied === 1);
+      // A write that is proposed while the round changes may be chosen in more than one instance.
+      await eventually(async () => ((await cluster.status('n2', 5_000))?.applied ?? 0) >= 1);
       expect(steering.held).toEqual([]);
     });
   });
