@@ -1,3 +1,5 @@
+import { setPreciseTimer } from './precise-timer.ts';
+
 type Delayed = Readonly<{ dueAtMs: number; sizeBytes: number; act: () => void }>;
 
 /** Above this limit the sender has to wait. A link with a 10 s delay reaches it at 6 MB per second. */
@@ -11,7 +13,7 @@ export class DelayLine {
   readonly #delayMs: number;
   #queue: Delayed[] = [];
   #heldBytes = 0;
-  #timer: NodeJS.Timeout | null = null;
+  #cancelTimer: (() => void) | null = null;
 
   constructor(delayMs: number) {
     this.#delayMs = delayMs;
@@ -38,21 +40,20 @@ export class DelayLine {
   clear(): void {
     this.#queue = [];
     this.#heldBytes = 0;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
   }
 
   #wait(): void {
     const [first] = this.#queue;
-    if (first === undefined || this.#timer !== null) return;
-    const inMs = Math.max(0, Math.ceil(first.dueAtMs - performance.now()));
-    this.#timer = setTimeout(() => this.#actOnDue(), inMs);
+    if (first === undefined || this.#cancelTimer !== null) return;
+    this.#cancelTimer = setPreciseTimer(first.dueAtMs, () => this.#actOnDue());
   }
 
   /** An action may change the line, for example clear it, before the next one. */
   #actOnDue(): void {
     const nowMs = performance.now();
-    this.#timer = null;
+    this.#cancelTimer = null;
     for (let [first] = this.#queue; first !== undefined && first.dueAtMs <= nowMs; [first] = this.#queue) {
       this.#queue.shift();
       this.#heldBytes -= first.sizeBytes;
