@@ -6,7 +6,7 @@ import { removeAllLeftOvers } from './remove-all-left-overs.ts';
 export async function cleanCommand({ store }: Readonly<{ store: string }>): Promise<number> {
   const say = (line: string): void => void process.stdout.write(`${line}\n`);
   const { removed, failures } = await removeAllLeftOvers({ store, say });
-  if (removed > 0) say(`${removed} leftovers removed`);
+  if (removed > 0) say(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
   else if (failures === 0) say('nothing to clean up');
   const left = await findLeftOvers(store);
   for (const what of left) say(`left over from a killed run: ${what}`);
