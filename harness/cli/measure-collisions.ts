@@ -12,7 +12,7 @@ import { leaderAmong } from './quorum/measure/led-cluster.ts';
 // Single writes on the same cluster are the baseline: each takes one round trip and one sync.
 
 const pairs = 100;
-/** Not measured: the leader notices the crashes, and connections and code warm up. */
+/** Reported separately: the leader has yet to notice the crashes, and the code is cold. */
 const warmUpPairs = 20;
 /** `followers`: the positions of the three that are killed, among the nine. */
 const cases = [
@@ -47,11 +47,13 @@ async function measure({ linkDelayMs, followers }: (typeof cases)[number]): Prom
     await using connections = new AsyncDisposableStack();
     const up = cluster.nodes.filter((node) => !down.includes(node));
     const homes = up.map((node) => connections.use(cluster.connect(node)));
-    await writeInTurns(homes, { turns: warmUpPairs, writers: 2 });
+    const first = await writeInTurns(homes, { turns: warmUpPairs, writers: 2 });
     const colliding = await writeInTurns(homes, { turns: pairs, writers: 2 });
     const syncMs = await slowSyncMs(cluster, up);
     const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
-    return [rowOf('colliding', colliding, { linkDelayMs, syncMs }), rowOf('single', single, { linkDelayMs, syncMs })];
+    return Object.entries({ 'after the kill': first, colliding, single }).map(([kind, timings]) =>
+      rowOf(kind, timings, { linkDelayMs, syncMs }),
+    );
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
@@ -107,17 +109,18 @@ function rowOf(
   { waitedMs, cpuMs }: Timings,
   { linkDelayMs, syncMs }: Readonly<{ linkDelayMs: number; syncMs: number }>,
 ): Row {
-  // a recovered write waits for three syncs in a row: an acceptor's fast votes for both writes, and its vote in the recovery
-  const limitMs = 3 * 2 * linkDelayMs + 3 * syncMs;
-  const late = waitedMs.filter((ms) => ms > limitMs).length;
+  const threeRoundTripsMs = 3 * 2 * linkDelayMs;
+  const over = (limitMs: number): string => `${waitedMs.filter((ms) => ms > limitMs).length} of ${waitedMs.length}`;
   const times = [medianInterval(waitedMs).median, Math.max(...waitedMs)];
   const cells = times.map((ms) => `${ms.toFixed(0)} ms (${(ms / (2 * linkDelayMs)).toFixed(1)})`);
   return [
     `${linkDelayMs} ms`,
     kind,
     ...cells,
+    over(threeRoundTripsMs),
     `${syncMs.toFixed(1)} ms`,
-    `${late} of ${waitedMs.length}`,
+    // a recovered write waits for three syncs in a row: an acceptor's fast votes for both writes, and its vote in the recovery
+    over(threeRoundTripsMs + 3 * syncMs),
     `${cpuMs.toFixed(0)} ms`,
   ];
 }
@@ -136,7 +139,16 @@ async function timedWrite(home: Endpoint): Promise<number> {
 }
 
 const rows: Row[] = [
-  ['link delay', 'writes', 'median (round trips)', 'longest (round trips)', 'slow sync', 'late', 'CPU per turn'],
+  [
+    'link delay',
+    'writes',
+    'median (round trips)',
+    'longest (round trips)',
+    'over 3',
+    'slow sync',
+    'late',
+    'CPU per turn',
+  ],
 ];
 for (const one of cases) rows.push(...(await measure(one)));
 console.log(
@@ -144,5 +156,9 @@ console.log(
 );
 console.log(textTable(rows).join('\n'));
 console.log(
-  'slow sync: the 99th percentile on the slowest node; late: longer than three round trips and three slow syncs.',
+  [
+    `after the kill: the first ${warmUpPairs} colliding pairs. over 3: longer than three round trips.`,
+    'slow sync: the 99th percentile on the slowest node, including its wait for a core.',
+    'late: longer than three round trips and three slow syncs.',
+  ].join('\n'),
 );
