@@ -37,9 +37,9 @@ function poll(): void {
   const sleepMs = wakeAtMs - performance.now();
   if (sleepMs > 0) Atomics.wait(neverNotified, 0, 0, sleepMs);
   const nowMs = performance.now();
-  for (const timer of [...almostDue]) {
-    if (timer.dueAtMs <= nowMs && almostDue.delete(timer)) timer.fire();
-  }
+  const due = [...almostDue].filter(({ dueAtMs }) => dueAtMs <= nowMs);
+  // a timer may cancel another one that is also due
+  for (const timer of due) if (almostDue.delete(timer)) timer.fire();
   isPolling = almostDue.size > 0;
   if (isPolling) setImmediate(poll);
 }
