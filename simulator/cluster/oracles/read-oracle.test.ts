@@ -91,11 +91,26 @@ test('a confirmation counts only for reads that arrived before a phase-1 quorum 
   for (const node of [1, 2]) cluster.promise(node);
   cluster.step(0, 0, confirmation);
   expect(() => cluster.step(0, 1, confirmation, answers, 2)).not.toThrow();
-  cluster.step(0, 2, asks);
+  cluster.step(0, 2, { kind: 'read-request', id: 8 });
   cluster.step(0, 0, confirmation);
-  expect(() => cluster.step(0, 1, confirmation, answers, 2)).toThrow(
+  expect(() => cluster.step(0, 1, confirmation, { kind: 'read-index', id: 8, instance: 3 }, 2)).toThrow(
     'n1 answers a read as leader of round 1 of n1, but n2, n3 had promised a higher round',
   );
+});
+
+test('every answer to a repeated request is checked against its first arrival', () => {
+  const cluster = new Cluster();
+  cluster.lease();
+  const confirmation: Message = { kind: 'confirmation', round: ofN1, sequence: 1 };
+  cluster.step(0, 2, asks);
+  cluster.step(0, 2, asks);
+  cluster.step(0, 0, confirmation);
+  cluster.step(0, 1, confirmation, answers, 2);
+  // n2 confirmed again before it promised, and that message is still in flight
+  cluster.promise(1);
+  cluster.promise(2);
+  cluster.step(0, 2, asks);
+  expect(() => cluster.step(0, 1, { ...confirmation, sequence: 2 }, answers, 2)).not.toThrow();
 });
 
 test('detects a node that exposes an instance before the leader knows it, unless that leader is superseded', () => {

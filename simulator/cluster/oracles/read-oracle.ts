@@ -6,6 +6,9 @@ import { OracleViolation } from './violation.ts';
 /** A lease granted by an acceptor: until `untilMs` on its own clock, it promises rounds only to `holder`. */
 type Word = Readonly<{ holder: number; untilMs: number }>;
 
+/** The step in which a read request arrived, and the promises of all nodes at that time. */
+type Arrival = Readonly<{ step: number; promised: readonly number[] }>;
+
 /** The cluster state that the oracle needs. Nodes are indices. */
 export type ReadWitness = Readonly<{
   names: readonly string[];
@@ -32,14 +35,12 @@ const arrivalsMax = 100_000;
 export class ReadOracle {
   readonly #witness: ReadWitness;
   readonly #words: (Word | null)[];
-  /** The promises of all nodes when a read arrived at a leader for the first time, by leader, home node and id. */
-  readonly #promisedBefore = new Map<string, readonly number[]>();
+  /** The first arrival of each read at a leader, by leader, home node and id. */
+  readonly #arrivals = new Map<string, Arrival>();
   /** The round in which each node last asked for a lease or a confirmation. */
   readonly #askedIn: number[];
   /** By leader and acceptor: the highest round that the acceptor has confirmed, and in which step the last such message arrived. */
   readonly #confirmed: { round: number; step: number }[][];
-  /** The step in which a read arrived at a leader for the first time, by leader, home node and id. */
-  readonly #arrivedIn = new Map<string, number>();
   #step = 0;
 
   constructor(witness: ReadWitness) {
@@ -86,22 +87,13 @@ export class ReadOracle {
     }
   }
 
+  /** A repeated request may be answered more than once. Only its first arrival counts: the read had begun by then. */
   #onRequest(node: number, home: number, id: number): void {
     const key = `${node} ${home} ${id}`;
-    this.#onArrived(key);
-    if (this.#promisedBefore.has(key)) return;
-    this.#promisedBefore.set(
-      key,
-      this.#witness.memories.map(({ promised }) => promised),
-    );
-  }
-
-  /** A repeated request may be answered more than once, so the time of its first arrival is kept. */
-  #onArrived(key: string): void {
-    if (this.#arrivedIn.has(key)) return;
-    this.#arrivedIn.set(key, this.#step);
-    if (this.#arrivedIn.size <= arrivalsMax) return;
-    for (const oldest of this.#arrivedIn.keys()) return void this.#arrivedIn.delete(oldest);
+    if (this.#arrivals.has(key)) return;
+    this.#arrivals.set(key, { step: this.#step, promised: this.#witness.memories.map(({ promised }) => promised) });
+    if (this.#arrivals.size <= arrivalsMax) return;
+    for (const oldest of this.#arrivals.keys()) return void this.#arrivals.delete(oldest);
   }
 
   #onConfirmed(node: number, holder: number, { kind, round }: Readonly<{ kind: string; round: number }>): void {
@@ -123,11 +115,8 @@ export class ReadOracle {
   #onAnswered(node: number, { home, id, isByLease }: Readonly<{ home: number; id: number; isByLease: boolean }>): void {
     const round = this.#askedIn[node] ?? 0;
     const masks = this.#witness.quorums.masksOf(round);
-    const key = `${node} ${home} ${id}`;
-    const before = this.#promisedBefore.get(key) ?? [];
-    const arrivedIn = this.#arrivedIn.get(key) ?? 0;
-    this.#promisedBefore.delete(key);
-    const deserters = before.flatMap((promised, other) => (isAbove(promised, round) ? [other] : []));
+    const arrival = this.#arrivals.get(`${node} ${home} ${id}`) ?? { step: 0, promised: [] };
+    const deserters = arrival.promised.flatMap((promised, other) => (isAbove(promised, round) ? [other] : []));
     if (masks.isHeldBy('phase1', bitsOf(deserters))) {
       this.#fail(
         `${this.#name(node)} answers a read as leader of ${this.#round(round)}, but ${this.#list(deserters)} had promised a higher round`,
@@ -135,7 +124,7 @@ export class ReadOracle {
     }
     if (!isByLease) {
       const silent = (this.#confirmed[node] ?? []).flatMap((known, other) =>
-        known.round === round && known.step > arrivedIn ? [] : [other],
+        known.round === round && known.step > arrival.step ? [] : [other],
       );
       if (!masks.isHeldBy('phase1', bitsOf(silent))) return;
       this.#fail(
