@@ -17,6 +17,9 @@ const config: ViteUserConfig = {
     reporters: ['default', './scripts/closing-line-reporter.ts'],
     // Threads start no faster here, and only a process may take signals.
     pool: 'forks',
+    // Worker threads load TypeScript with Node's type stripper, which is WebAssembly. V8 13.6 sometimes aborts the process when
+    // it frees such code: https://github.com/nodejs/node/issues/64500
+    execArgv: ['--no-wasm-code-gc'],
     // By default one processor is left idle, which on a machine with two doubles the time.
     maxWorkers: availableParallelism(),
     allowOnly: false,

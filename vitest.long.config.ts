@@ -8,6 +8,8 @@ const config: ViteUserConfig = {
     exclude: ['**/node_modules/**', 'store/**', 'dist/**'],
     reporters: ['default', './scripts/closing-line-reporter.ts'],
     pool: 'forks',
+    // Avoids a crash of V8; see vitest.config.ts.
+    execArgv: ['--no-wasm-code-gc'],
     allowOnly: false,
     // Some start clusters, which must not compete with other tests for the processors.
     fileParallelism: false,
