@@ -1,6 +1,6 @@
 type Timer = Readonly<{ dueAtMs: number; fire: () => void }>;
 
-/** The longest time that the thread sleeps before it looks at its sockets again. */
+/** The longest time that the thread sleeps before it polls its sockets again. */
 const sleepMaxMs = 0.25;
 const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 /** The timers that are due within about a millisecond. They share one polling loop. */
@@ -10,8 +10,8 @@ let isPolling = false;
 /**
  * Calls `fire` in a later turn of the event loop, once `performance.now()` has reached `dueAtMs`. Returns a function that cancels it.
  *
- * `setTimeout` counts whole milliseconds, which would turn a link delay of 5 ms into almost 6 ms. It therefore covers only the whole
- * milliseconds, and short sleeps cover the rest.
+ * `setTimeout` counts whole milliseconds, which would turn a link delay of 5 ms into almost 6 ms. This timer uses it for the whole
+ * milliseconds, and sleeps in short steps for the rest.
  */
 export function setPreciseTimer(dueAtMs: number, fire: () => void): () => void {
   const timer = { dueAtMs, fire };
