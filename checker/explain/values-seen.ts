@@ -19,9 +19,14 @@ export function valuesOfRow(table: OperationTable, row: number, model: AnyModel)
   const { input, output } = model.parse(attemptOf(table, row));
   const seen = new Set<string>();
   const made = new Set<string>();
-  collect(input, model.observes?.(input) === true ? seen : made, seen);
+  collect(input, model.observes?.(input) === true || keepsValue(input) ? seen : made, seen);
   collect(output, seen, seen);
   return { seen, made };
+}
+
+/** A cas from 2 to 2 does not explain where the 2 came from. */
+function keepsValue(input: unknown): boolean {
+  return typeof input === 'object' && input !== null && 'from' in input && 'to' in input && input.from === input.to;
 }
 
 function collect(value: unknown, into: Set<string>, seen: Set<string>): void {

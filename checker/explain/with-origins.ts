@@ -27,7 +27,7 @@ export function withOrigins(core: readonly number[], misfit: number, context: Co
   const rows = new Set(core);
   const unmade = new Set<string>();
   for (;;) {
-    // A cas from 2 to 2 needs a 2 that another operation produced.
+    // An operation that reads and writes a 2 needs a 2 that another operation produced.
     const isMade = (value: string, seer: number): boolean =>
       [...rows].some((row) => row !== seer && valuesOfRow(table, row, model).made.has(value));
     const missing = [...rows]
