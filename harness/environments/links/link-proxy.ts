@@ -77,8 +77,8 @@ export class LinkProxy implements AsyncDisposable {
     return this.#steered === null || this.#steered.isLive || this.#isCut;
   }
 
-  /** Sets the target of new connections. */
-  retarget(target: Address): void {
+  /** Sets the target of new connections; null: they are reset. */
+  retarget(target: Address | null): void {
     this.#target = target;
   }
 

@@ -244,6 +244,7 @@ export class NodeProcess implements FaultyNode {
 
   async #onEnd(current: Incarnation, status: string): Promise<void> {
     current.status = status;
+    if (current === this.#current) this.#parts.network.disconnect(this.node);
     removeFaketimeMemory(current.spawned.pid);
     if (this.#mayEnd || isAskedEnd(current.askedEnd, status)) return;
     const tail = await logTail(this.files.log, logTailLinesMax).catch(() => '');

@@ -1,6 +1,8 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -45,6 +47,21 @@ describe('a cluster of processes', () => {
     expect(await readFile(join(directory, 'node.log'), 'utf8')).toContain('a line after that');
     expect(cluster.unexpectedExits()).toEqual([]);
     expect(await cluster.status('n1', 500)).toBeNull();
+  });
+
+  test('does not connect to another program that listens on the port of a killed node', async () => {
+    const cluster = await start();
+    const log = await readFile(join(store, 'register', 'run-1', 'nodes', 'n1', 'node.log'), 'utf8');
+    await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never);
+    let connections = 0;
+    await using stranger = createServer((socket) => {
+      connections += 1;
+      socket.destroy();
+    }).listen(Number(/"clientPort":(\d+)/.exec(log)?.[1]), '127.0.0.1');
+    await once(stranger, 'listening');
+    await using client = cluster.connect('n1');
+    await client.attempt({ client: 'c1', sequence: 1, acknowledged: 0, f: 'write', key: 'k', value: 1 }, 2_000);
+    expect(connections).toBe(0);
   });
 
   test('leaves no process and no record when it is closed, and can be closed twice', async () => {
