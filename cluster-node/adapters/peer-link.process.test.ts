@@ -10,8 +10,12 @@ import { PeerTraffic } from './peer-traffic.ts';
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-/** A link to a peer that ends every connection, like a proxy for a node that is down. It answers first if `isUp` is set. */
-async function linkToClosingPeer() {
+/**
+ * A link to a peer that ends every connection, like a proxy for a node that is down. It answers first if `isUp` is set. `random`: the
+ * link's random numbers.
+ */
+async function linkToClosingPeer(random = 0.5) {
+  const randomNumbers = vi.spyOn(Math, 'random').mockReturnValue(random);
   const peer = { isUp: false };
   const server = createServer((socket) => {
     socket.on('error', () => {}).resume();
@@ -35,6 +39,7 @@ async function linkToClosingPeer() {
   );
   onTestFinished(() => {
     link.stop();
+    randomNumbers.mockRestore();
     unsubscribe('net.client.socket', onDial);
     server.close();
   });
@@ -53,6 +58,12 @@ test('backs off up to a limit when dialing a peer that is down, and logs nothing
   await passTime(1_600);
   expect(dialsMs).toEqual([0, 50, 150, 350, 750, 1_150, 1_550]);
   expect(logger.info).not.toHaveBeenCalled();
+});
+
+test('varies its waits, so that the nodes do not all dial at once', async () => {
+  const { dialsMs, passTime } = await linkToClosingPeer(0);
+  await passTime(1_000);
+  expect(dialsMs).toEqual([0, 50, 150, 300, 600, 900]);
 });
 
 test('dials immediately when the peer has connected to this node', async () => {

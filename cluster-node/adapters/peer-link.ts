@@ -11,6 +11,8 @@ const silenceMaxMs = 1_500;
 const reviewEveryMs = 50;
 /** The time between two dials doubles from `reviewEveryMs` up to this limit while the peer does not answer. */
 const redialMaxMs = 400;
+/** Each wait varies randomly by this fraction. Otherwise all nodes would dial a lost peer at the same moments, and delay other messages. */
+const redialSpread = 0.25;
 const queuedBytesMax = peerFrameBytesMax;
 
 /**
@@ -78,7 +80,7 @@ export class PeerLink {
     const reader = new FrameReader(64);
     this.#socket = socket;
     this.#heardAtMs = performance.now();
-    this.#dialAtMs = this.#heardAtMs + this.#redialMs;
+    this.#dialAtMs = this.#heardAtMs + this.#redialMs * (1 + redialSpread * (2 * Math.random() - 1));
     this.#redialMs = Math.min(2 * this.#redialMs, redialMaxMs);
     // a proxy accepts connections even if the peer is down
     let hasAnswered = false;
