@@ -47,9 +47,12 @@ const messages: readonly Message[] = [
 ];
 
 describe('parsing a message', () => {
-  test.each(messages)('$kind is unchanged after transfer over a socket', (message) => {
-    expect(parseMessage(JSON.parse(JSON.stringify(message)))).toEqual(message);
-  });
+  test.each([...messages, { ...examples.phase2a, homes: 0b110 }])(
+    '$kind is unchanged after transfer over a socket',
+    (message) => {
+      expect(parseMessage(JSON.parse(JSON.stringify(message)))).toEqual(message);
+    },
+  );
 
   test.each(messages)('$kind without one of its fields is invalid', (message) => {
     for (const field of Object.keys(message)) {
@@ -60,6 +63,7 @@ describe('parsing a message', () => {
   test.each<[string, unknown]>([
     ['round 0', { ...examples.phase2a, round: 0 }],
     ['ANY with a set of nodes that cannot be', { ...examples.any, reporters: 2 ** 31 }],
+    ['a 2a with a set of homes that cannot be', { ...examples.phase2a, homes: -1 }],
     ['an instance below 1', { ...examples.phase2a, instance: 0 }],
     ['an instance above the maximum', { ...examples.phase2a, instance: 2 ** 53 - 1 }],
     ['a value that is not a string', { ...examples.phase2a, value: { text: 'x' } }],

@@ -35,8 +35,10 @@ export function parseMessage(received: unknown): Message | null {
     }
     case 'phase2a':
     case 'phase2b': {
-      const { round, instance, value } = fields;
-      return isSomeRound(round) && isInstance(instance) && isValue(value) ? { kind, round, instance, value } : null;
+      const { round, instance, value, homes } = fields;
+      if (!isSomeRound(round) || !isInstance(instance) || !isValue(value)) return null;
+      if (kind === 'phase2b' || homes === undefined) return { kind, round, instance, value };
+      return isNodeSet(homes) ? { kind, round, instance, value, homes } : null;
     }
     case 'any': {
       const { round, from, next, reporters } = fields;

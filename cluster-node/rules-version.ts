@@ -12,7 +12,9 @@ import type { Rules } from './protocol/rules.ts';
  *   rounds below its own. Slow and stalled syncs lengthen the election timeout less. Acceptors grant no lease while another
  *   node holds one. Repeated multi-part reports are split at the same instances, and the parts are shorter. Acceptors
  *   repeat no report after a vote in a higher round. A read index vouches only for decisions that the node knew when it
- *   asked. Nodes ask all other nodes, round-robin, for missed decisions.
+ *   asked. Nodes ask all other nodes, round-robin, for missed decisions. A recovery waits only for the nodes that vote, asks
+ *   only those that will not vote, and its votes also go to the waiting home nodes. A leader checks which nodes are up before it
+ *   replaces its own round, and also announces the decisions that others report to it.
  */
 export type RulesVersion = 1 | 2;
 
@@ -32,7 +34,11 @@ export function rulesOfVersion(rules: Rules, version: RulesVersion): Rules {
     repeatsReport: () => true,
     votesPerPart: 256,
     nodeToAsk: (turn, others) => turn % others,
-    awaited: (_answering, nodes) => fullNodeSet(nodes),
+    awaited: (_answering, _voting, { nodes }) => fullNodeSet(nodes),
+    askedForReports: (missing) => missing,
+    recoveryListeners: () => 0,
+    announcesReported: () => false,
+    checksBeforeNewRound: () => false,
     reportedBallot: () => null,
     mayGrant: () => true,
     vouchesThrough: (instance) => instance,

@@ -32,9 +32,9 @@ class TestAcceptor {
     );
   }
 
-  phase2a(asked: Round, instance: number, value: Value): Effects {
+  phase2a(asked: Round, instance: number, value: Value, homes = 0): Effects {
     return this.#effects((step) =>
-      this.acceptor.onPhase2a(0, { kind: 'phase2a', round: asked, instance, value }, step),
+      this.acceptor.onPhase2a(0, { kind: 'phase2a', round: asked, instance, value, homes }, step),
     );
   }
 
@@ -205,6 +205,10 @@ describe('a promise for one instance', () => {
 describe('a vote', () => {
   test('is written before it is sent, with round and value in one record', () => {
     expect(new TestAcceptor().phase2a(round, 3, x)).toEqual(vote(3, round, x));
+  });
+
+  test('also goes to the homes that its 2a names, and to the coordinator only once', () => {
+    expect(new TestAcceptor().phase2a(recovery, 1, x, 0b101)).toEqual(vote(1, recovery, x, [0, 2]));
   });
 
   test('needs no promise of its round', () => {

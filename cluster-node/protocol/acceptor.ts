@@ -148,13 +148,16 @@ export class Acceptor {
 
   /** Phase 2b for a value that the coordinator picked. */
   onPhase2a(from: number, message: MessageOf<'phase2a'>, step: Step): void {
-    const { round, instance, value } = message;
+    const { round, instance, value, homes = 0 } = message;
     if (instance <= this.#forgottenThrough) return;
     const vote = this.voteIn(instance);
     const promised = this.#memory.promisedIn(instance);
     if (this.#rules.mayVote(round, promised, vote)) {
       this.#keepPlace(value, instance);
-      this.#castVote(instance, { round, value }, [from], step);
+      const recipients = [from];
+      for (let node = 0; node < this.#nodes && homes !== 0; node += 1)
+        if (node !== from && (homes & (1 << node)) !== 0) recipients.push(node);
+      this.#castVote(instance, { round, value }, recipients, step);
     } else if (vote?.round === round) {
       step.send(from, { kind: 'phase2b', instance, ...vote });
     } else {

@@ -48,13 +48,13 @@ function at(nowMs: number): Step {
   return step;
 }
 
-function vote(from: number, text: string): Recovery | null {
+function vote(from: number, text: string, awaited = 0b1111): Recovery | null {
   const value = asValue(text);
   learner.count(from, { instance, round: fast, value });
   return collisions.onVote(
     from,
     { kind: 'phase2b', instance, round: fast, value },
-    { isPicked: false, answering: 0b1111 },
+    { isPicked: false, awaited },
     at(0),
   );
 }
@@ -78,7 +78,37 @@ describe('an instance of a fast round', () => {
     vote(1, 'y');
     expect(vote(2, 'z')).toMatchObject({ instance, round: recovered, reporters: 0b0111 });
     expect(collisions.counts).toEqual({ certain: 1, suspected: 0 });
-    expect(asked()).toEqual([3]);
+    expect(asked()).toEqual([]);
+  });
+
+  describe('that needs one more report, because a node is down,', () => {
+    beforeEach(() => {
+      vote(0, 'x', 0b0111);
+      vote(1, 'y', 0b0111);
+    });
+
+    test('waits for the vote instead of asking', () => {
+      expect(collisions.counts.certain).toBe(1);
+      expect(vote(2, 'x', 0b0111)).toMatchObject({ reporters: 0b0111 });
+      expect(asked()).toEqual([]);
+    });
+
+    test('asks an acceptor once, as soon as it has skipped the instance', () => {
+      learner.count(2, { instance: instance + 1, round: fast, value: asValue('y') });
+      collisions.askAround(instance + 1, at(0));
+      collisions.askAround(instance + 1, at(0));
+      expect(asked()).toEqual([2]);
+    });
+
+    test('asks the others when their votes are overdue, and repeats the request later', () => {
+      collisions.resend(at(pace.suspicionMs - 1));
+      expect(asked()).toEqual([]);
+      collisions.resend(at(pace.suspicionMs));
+      collisions.resend(at(pace.resendMs - 1));
+      expect(asked()).toEqual([2, 3]);
+      collisions.resend(at(pace.resendMs));
+      expect(asked()).toEqual([2, 3, 2, 3]);
+    });
   });
 
   test('is a suspected collision after a timeout, and waits for the reports of a phase-1 quorum', () => {

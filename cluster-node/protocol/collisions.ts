@@ -6,12 +6,12 @@ import { isCollision } from './is-collision.ts';
 import type { Learner } from './learner.ts';
 import type { MessageOf } from './messages.ts';
 import { Recovery } from './recovery.ts';
-import type { Rivals } from './rivals.ts';
+import { type Rivals, rivalsReach } from './rivals.ts';
 import { type Round, roundStep, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
-import type { Vote } from './value.ts';
+import { noOp, type Vote } from './value.ts';
 
 /**
  * Detects the collisions of a coordinator's open fast round, and collects the reports needed to recover each in a later step of the
@@ -38,13 +38,13 @@ export class Collisions {
   }
 
   /**
-   * Handles a vote of the open fast round that completed no quorum. `isPicked`: the 2a of the recovery has been sent. `answering`:
-   * the nodes that answer heartbeats.
+   * Handles a vote of the open fast round that completed no quorum. `isPicked`: the 2a of the recovery has been sent. `awaited`:
+   * the nodes whose votes are worth waiting for.
    */
   onVote(
     from: number,
     { instance, round, value }: MessageOf<'phase2b'>,
-    { isPicked, answering }: Readonly<{ isPicked: boolean; answering: NodeSet }>,
+    { isPicked, awaited }: Readonly<{ isPicked: boolean; awaited: NodeSet }>,
     step: Step,
   ): Recovery | null {
     const recovery = this.#recoveries.get(instance);
@@ -55,16 +55,15 @@ export class Collisions {
     if (isPicked) return null;
     if (!this.#watchedSinceMs.has(instance)) this.#watchedSinceMs.set(instance, step.nowMs);
     if (roundStep(round) === 1 && this.#rounds.areRecoveredByAcceptors(round)) return null; // the acceptors try first
-    const awaited = this.#rules.awaited(answering, this.#rounds.nodes);
     return isCollision(this.#learner.talliesOf(instance), round, awaited, this.#rounds)
-      ? this.#recover(instance, round, { certain: true, survivors: this.survivors(answering) }, step)
+      ? this.#recover(instance, round, { certain: true, awaited }, step)
       : null;
   }
 
   /** Starts the recovery of `instance` if the votes that its commands lack went to other instances. */
-  recoverIfStranded(instance: number, round: Round, survivors: NodeSet, step: Step): Recovery | null {
-    if (this.#recoveries.has(instance) || !this.#rivals.isStranded(instance, round, survivors)) return null;
-    return this.#recover(instance, round, { certain: true, survivors }, step);
+  recoverIfStranded(instance: number, round: Round, awaited: NodeSet, step: Step): Recovery | null {
+    if (this.#recoveries.has(instance) || !this.#rivals.isStranded(instance, round, awaited)) return null;
+    return this.#recover(instance, round, { certain: true, awaited }, step);
   }
 
   /** Handles the report of an acceptor that has no vote in the fast round. */
@@ -79,13 +78,13 @@ export class Collisions {
    * Starts the recovery of `instance` of the fast round `round` if it has been undecided for too long: too few votes
    * arrived, or the acceptors skipped it.
    */
-  suspect(instance: number, round: Round, answering: NodeSet, step: Step): Recovery | null {
+  suspect(instance: number, round: Round, awaited: NodeSet, step: Step): Recovery | null {
     const running = this.#recoveries.get(instance);
     if (running !== undefined) return this.#takeIfReady(running);
     const sinceMs = this.#watchedSinceMs.get(instance);
     if (sinceMs === undefined) this.#watchedSinceMs.set(instance, step.nowMs);
     else if (step.nowMs - sinceMs >= step.pace.suspicionMs)
-      return this.#recover(instance, round, { certain: false, survivors: this.survivors(answering) }, step);
+      return this.#recover(instance, round, { certain: false, awaited }, step);
     return null;
   }
 
@@ -93,16 +92,28 @@ export class Collisions {
   recover(instance: number, round: Round, step: Step): Recovery | null {
     return this.#recoveries.has(instance)
       ? null
-      : this.#recover(instance, round, { certain: false, survivors: null }, step);
+      : this.#recover(instance, round, { certain: false, awaited: null }, step);
   }
 
-  /** Repeats the requests for missing reports. */
+  /** After a vote or a decision in `instance`, asks for the reports that the recoveries near it will not get as votes. */
+  askAround(instance: number, step: Step): void {
+    if (this.#recoveries.size === 0) return;
+    for (let near = instance - rivalsReach; near <= instance + rivalsReach; near += 1) {
+      const recovery = this.#recoveries.get(near);
+      if (recovery !== undefined && recovery.unasked !== 0) this.#ask(recovery, this.#rivals.dueIn(near), step);
+    }
+  }
+
+  /** Asks the acceptors whose votes are overdue, and repeats the requests for missing reports. */
   resend(step: Step): void {
     for (const recovery of this.#recoveries.values()) {
-      if (step.nowMs - recovery.askedAtMs < step.pace.resendMs) continue;
-      recovery.askedAtMs = step.nowMs;
-      recovery.awaited = null;
-      this.#ask(recovery, step);
+      const waitedMs = step.nowMs - recovery.askedAtMs;
+      if (waitedMs >= step.pace.resendMs) {
+        recovery.askedAtMs = step.nowMs;
+        recovery.awaited = null;
+        recovery.unasked = fullNodeSet(this.#rounds.nodes);
+      }
+      if (waitedMs >= step.pace.suspicionMs) this.#ask(recovery, 0, step);
     }
   }
 
@@ -131,21 +142,16 @@ export class Collisions {
     this.#watchedSinceMs.clear();
   }
 
-  /** The nodes to wait for while some are down. */
-  survivors(answering: NodeSet): NodeSet | null {
-    const { nodes } = this.#rounds;
-    const awaited = this.#rules.awaited(answering, nodes);
-    return awaited === fullNodeSet(nodes) ? null : awaited;
-  }
-
   #recover(
     instance: number,
     round: Round,
-    { certain, survivors }: Readonly<{ certain: boolean; survivors: NodeSet | null }>,
+    { certain, awaited }: Readonly<{ certain: boolean; awaited: NodeSet | null }>,
     step: Step,
   ): Recovery | null {
     const recovery = new Recovery(instance, this.#rules.recoveryRound(round), withStep(round, 1), step.nowMs);
-    recovery.awaited = survivors;
+    const all = fullNodeSet(this.#rounds.nodes);
+    recovery.awaited = awaited === all ? null : awaited;
+    recovery.unasked = all;
     for (const { round: voted, value, voters } of this.#learner.talliesOf(instance)) {
       if (withStep(voted, 1) !== recovery.from || !this.#rules.isReport({ round: voted, value })) continue;
       for (const [node] of this.#configuration.names.entries()) {
@@ -157,12 +163,17 @@ export class Collisions {
     this.counts[certain ? 'certain' : 'suspected'] += 1;
     step.trace({ kind: 'collision', instance, round, certain });
     step.trace({ kind: 'recovery', instance, round: recovery.round });
-    this.#ask(recovery, step);
+    const awaitsVotes = certain && roundStep(round) === 1 && this.#rules.isReport({ round, value: noOp });
+    this.#ask(recovery, awaitsVotes ? this.#rivals.dueIn(instance) : 0, step);
     return this.#takeIfReady(recovery);
   }
 
-  #ask({ round, instance, reporters }: Recovery, step: Step): void {
-    broadcastExcept(reporters, this.#rounds.nodes, { kind: 'phase1a-instance', round, instance }, step);
+  /** Asks the acceptors that have neither reported nor been asked. `due`: those whose vote will be a report without a request. */
+  #ask(recovery: Recovery, due: NodeSet, step: Step): void {
+    const { round, instance, reporters } = recovery;
+    const asked = this.#rules.askedForReports(recovery.unasked & ~reporters, due);
+    recovery.unasked &= ~asked;
+    broadcastExcept(~asked, this.#rounds.nodes, { kind: 'phase1a-instance', round, instance }, step);
   }
 
   #takeIfReady(recovery: Recovery): Recovery | null {

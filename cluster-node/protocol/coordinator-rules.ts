@@ -35,9 +35,17 @@ export type CoordinatorRules = Readonly<{
   settlesCollisions(answering: NodeSet, quorums: QuorumFamily): boolean;
   /**
    * The nodes whose votes a coordinator waits for before it treats a collision as certain. `answering`: the nodes that
-   * answer its heartbeats. protocol.md 4.4.
+   * answer its heartbeats; `voting`: the nodes that have just voted, if commands are waiting for each other. Once these form
+   * a fast quorum, it waits for no others, which may have crashed since their last answer. protocol.md 4.4.
    */
-  awaited(answering: NodeSet, nodes: number): NodeSet;
+  awaited(answering: NodeSet, voting: NodeSet, quorums: QuorumFamily): NodeSet;
+  /**
+   * The acceptors that a recovery asks for a report now. `missing`: those that have neither reported nor been asked; `due`: those
+   * that are expected to vote in the instance. A request would cost them a sync and arrive after their vote.
+   */
+  askedForReports(missing: NodeSet, due: NodeSet): NodeSet;
+  /** The nodes that get the votes of a recovery besides the coordinator. `waiting`: those whose commands wait for it. */
+  recoveryListeners(waiting: NodeSet): NodeSet;
   /**
    * Is a command that lost an instance of the fast round proposed again? `isInHand`: it is executed, or a recovery may choose it in
    * another instance. An acceptor that votes for it once more would leave a hole that delays all later commands.
@@ -48,6 +56,8 @@ export type CoordinatorRules = Readonly<{
    * the round of the recovery again. protocol.md 4.4.
    */
   isReport(vote: Vote): boolean;
+  /** Does a leader announce a decision of its round that another node reports? `isKnown`: the leader has already learned it. */
+  announcesReported(isKnown: boolean): boolean;
   /** The round in which a collision of the fast round `round` is recovered. */
   recoveryRound(round: Round): Round;
   /**
@@ -55,6 +65,8 @@ export type CoordinatorRules = Readonly<{
    * nack preceded this one.
    */
   beginsAfterNack(isEstablished: boolean): boolean;
+  /** Does a leader check with an extra heartbeat that enough nodes are up, before it replaces its own round? protocol.md 4.11. */
+  checksBeforeNewRound(): boolean;
   /** The n of the next round, above those of `seen` and with the quorums of `setting`. */
   nextNumber(seen: readonly Round[], setting: number): number;
   /**
@@ -107,11 +119,15 @@ export const coordinatorRules: CoordinatorRules = {
   isComplete: (missing) => missing === 0,
   decide,
   settlesCollisions,
-  awaited: (answering) => answering,
+  awaited: (answering, voting, quorums) => (quorums.isFast(voting) ? voting : answering),
+  askedForReports: (missing, due) => missing & ~due,
+  recoveryListeners: (waiting) => waiting,
   proposesAgain: (isInHand) => !isInHand,
   isReport: ({ round }) => roundStep(round) === 1,
+  announcesReported: (isKnown) => !isKnown,
   recoveryRound: (round) => withStep(round, 2),
   beginsAfterNack: (isEstablished) => isEstablished,
+  checksBeforeNewRound: () => true,
   nextNumber,
   settledThrough: (chosenThrough) => chosenThrough,
   phase1Families: (settings) => settings,

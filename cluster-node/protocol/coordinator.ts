@@ -1,4 +1,4 @@
-import type { QuorumFamily } from '#quorums';
+import type { NodeSet, QuorumFamily } from '#quorums';
 import { broadcast, broadcastExcept } from './broadcast.ts';
 import { ClassicStep } from './classic-step.ts';
 import type { ReplicaConfiguration } from './configuration.ts';
@@ -229,13 +229,19 @@ export class Coordinator {
     else if (this.#mode !== 'idle') this.#classicStep.keepWaiting(value);
   }
 
+  /** Handles a command that node `home` proposed to all acceptors. */
+  onProposal(home: number, value: Value): void {
+    if (this.#mode === 'fast' && this.#initiative.isOwn && home !== this.#configuration.self)
+      this.#fastStep.homes.onProposal(home, value);
+  }
+
   /** Handles a vote that the learner has counted and that completed no quorum. */
   onVote(from: number, vote: MessageOf<'phase2b'>, step: Step): void {
     if (this.#mode !== 'fast' || !this.#initiative.isOwn) return;
-    const answering = this.#heartbeats.answering(step);
-    this.#complete(this.#fastStep.onVote(from, vote, answering, step), step);
+    const awaited = this.#fastStep.awaited(vote.instance, this.#heartbeats.answering(step));
+    this.#complete(this.#fastStep.onVote(from, vote, awaited, step), step);
     if (this.#mode !== 'fast') return; // after an alarm
-    for (const recovery of this.#fastStep.recoverAround(vote.instance, answering, step)) this.#complete(recovery, step);
+    for (const recovery of this.#fastStep.recoverAround(vote.instance, awaited, step)) this.#complete(recovery, step);
   }
 
   /** Recovers `instance` of its open fast round on request. This is safe at any time, with or without a collision. */
@@ -274,7 +280,7 @@ export class Coordinator {
   ): void {
     if (this.#mode === 'idle') return;
     this.#proposals.settle(instance);
-    this.#fastStep.settle(instance);
+    this.#fastStep.settle(instance, value, step);
     this.#classicStep.onChosen(instance, value);
     if (this.#mode === 'fast') {
       for (const loser of lost) {
@@ -312,23 +318,29 @@ export class Coordinator {
     return this.leads && this.#heartbeats.isCutOff(this.#family, this.#mode === 'fast', step);
   }
 
-  /** True when the quorums have been changed, and enough nodes answer for a round with the new ones. */
-  hasNewQuorums(step: Step): boolean {
-    const { latest } = this.#rounds;
-    if (!this.leads || latest === this.#rounds.settingOf(this.#round)) return false;
-    const answering = this.#heartbeats.answering(step);
-    const next = roundOf(this.#rules.nextNumber([this.#round], latest), this.#configuration.self, 0);
-    // without a classic quorum of the new setting nothing could be chosen, not even a change back
-    if (!this.#rounds.familyOf(next).isClassic(answering)) return false;
-    return this.#rounds.phase1Families(next).every((quorums) => quorums.isPhase1(answering));
+  /**
+   * True when a new round should replace this one, because the quorums have been changed or the open fast round is not worth keeping.
+   * Its first promises end this round, so the nodes that it needs must be known to be up. protocol.md 4.11 and 4.12.
+   */
+  needsNewRound(step: Step): boolean {
+    if (!this.leads) return false;
+    const givesUp =
+      this.#mode === 'fast' && this.#fastChoice.shouldGiveUp(this.#heartbeats.answering(step), this.#family);
+    const isEnough = (nodes: NodeSet): boolean =>
+      this.#allowsNewQuorums(nodes) || (givesUp && this.#family.isPhase1(nodes));
+    if (!this.#heartbeats.confirms(isEnough, this.#round, step)) return false;
+    if (!this.#allowsNewQuorums(this.#heartbeats.answering(step))) this.#fastChoice.pause(step.nowMs);
+    return true;
   }
 
-  /** True when a new classic round should replace the open fast round. */
-  shouldFallBack(step: Step): boolean {
-    if (this.#mode !== 'fast' || !this.#fastChoice.shouldGiveUp(this.#heartbeats.answering(step), this.#family))
-      return false;
-    this.#fastChoice.pause(step.nowMs);
-    return true;
+  /** True when the quorums have been changed, and `nodes` suffice for a round with the new ones. */
+  #allowsNewQuorums(nodes: NodeSet): boolean {
+    const { latest } = this.#rounds;
+    if (latest === this.#rounds.settingOf(this.#round)) return false;
+    const next = roundOf(this.#rules.nextNumber([this.#round], latest), this.#configuration.self, 0);
+    // without a classic quorum of the new setting nothing could be chosen, not even a change back
+    if (!this.#rounds.familyOf(next).isClassic(nodes)) return false;
+    return this.#rounds.phase1Families(next).every((quorums) => quorums.isPhase1(nodes));
   }
 
   /** This node's acceptor, which is asked for a promise last. Null for rounds by request, which a test controls. */
@@ -351,8 +363,9 @@ export class Coordinator {
   /** Picks a value for one instance and sends its 2a. Steps down if the node has to stop instead. */
   #pick(instance: number, basis: PickBasis, step: Step): void {
     const value = this.#picking.pick(instance, basis, step);
-    if (value === null) this.stepDown(step);
-    else this.#proposals.send(instance, basis.round, value, step);
+    if (value === null) return this.stepDown(step);
+    const homes = this.#rules.recoveryListeners(this.#fastStep.homes.waitingFor(instance));
+    this.#proposals.send(instance, basis.round, value, step, homes);
   }
 
   /** Whether a recovery of this coordinator or of the acceptors may choose `value`. */

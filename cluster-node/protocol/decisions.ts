@@ -1,9 +1,10 @@
 import type { Acceptor } from './acceptor.ts';
+import { broadcastExcept } from './broadcast.ts';
 import type { ReplicaConfiguration } from './configuration.ts';
 import type { Coordinator } from './coordinator.ts';
 import type { Execution } from './execution.ts';
 import type { Decision, Learner } from './learner.ts';
-import type { ChosenEntry } from './messages.ts';
+import type { ChosenEntry, Message } from './messages.ts';
 import type { PendingCommands } from './pending-commands.ts';
 import type { DecisionSource } from './read-rules.ts';
 import type { Reads } from './reads.ts';
@@ -78,8 +79,9 @@ export class Decisions {
 
   /** Handles decisions that another node reported. `source`: how that node learned them. */
   onReported(entries: readonly ChosenEntry[], source: DecisionSource, step: Step): void {
-    const { acceptor, learner } = this.#roles;
+    const { acceptor, coordinator, learner } = this.#roles;
     const believed = learner.believed(entries, (instance) => acceptor.voteIn(instance));
+    if (coordinator.leads) this.#announceReported(believed, step);
     this.#learnAll(believed, source, step);
   }
 
@@ -89,6 +91,21 @@ export class Decisions {
     const value = learner.chosenIn(instance);
     if (value === undefined || to === this.#configuration.self) return;
     step.send(to, { kind: 'chosen', entries: [[instance, value]], next: learner.highestSeen + 1 });
+  }
+
+  /**
+   * A home node may count a decision and report it before the votes reach the leader. The leader then never counts it, but the other
+   * nodes still wait for its announcement.
+   */
+  #announceReported(reported: readonly ChosenEntry[], step: Step): void {
+    const { coordinator, learner } = this.#roles;
+    const entries = reported.filter(
+      ([instance]) =>
+        instance > coordinator.recoveredThrough && this.#rules.announcesReported(learner.isChosen(instance)),
+    );
+    if (entries.length === 0) return;
+    const message: Message = { kind: 'chosen', entries, next: learner.highestSeen + 1 };
+    broadcastExcept(1 << this.#configuration.self, this.#rounds.nodes, message, step);
   }
 
   #learnAll(entries: readonly ChosenEntry[], source: DecisionSource, step: Step): void {

@@ -1,4 +1,4 @@
-import type { NodeSet } from '#quorums';
+import { fullNodeSet, type NodeSet } from '#quorums';
 import { broadcast } from './broadcast.ts';
 import { Collisions } from './collisions.ts';
 import type { ReplicaConfiguration } from './configuration.ts';
@@ -12,6 +12,8 @@ import { noRound, type Round, roundOwner, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
+import type { Value } from './value.ts';
+import { WaitingHomes } from './waiting-homes.ts';
 
 /**
  * The fast step of a coordinator's round. Sends ANY, which opens instances for votes on proposals, and detects the
@@ -20,6 +22,7 @@ import type { Step } from './step.ts';
  */
 export class FastStep {
   readonly rivals: Rivals;
+  readonly homes: WaitingHomes = new WaitingHomes();
   readonly #rules: Rules;
   readonly #rounds: Rounds;
   readonly #learner: Learner;
@@ -73,25 +76,32 @@ export class FastStep {
     broadcast(this.#rounds.nodes, any, step);
   }
 
-  /** Handles a vote that the learner has counted and that completed no quorum. `answering`: the nodes that answer heartbeats. */
-  onVote(from: number, vote: MessageOf<'phase2b'>, answering: NodeSet, step: Step): Recovery | null {
+  /** The nodes whose votes in `instance` are worth waiting for. `answering`: the nodes that answer heartbeats. */
+  awaited(instance: number, answering: NodeSet): NodeSet {
+    const areSeveralOpen = this.#learner.highestSeen > this.#learner.chosenThrough + 1;
+    const voting = areSeveralOpen ? this.rivals.votersAround(instance) : 0;
+    return this.#rules.awaited(answering, voting, this.#rounds.familyOf(this.#round));
+  }
+
+  /** Handles a vote that the learner has counted and that completed no quorum. */
+  onVote(from: number, vote: MessageOf<'phase2b'>, awaited: NodeSet, step: Step): Recovery | null {
     const { instance, round } = vote;
     if (!this.#rounds.isShared(round) || withStep(round, 1) !== this.#round || this.#learner.isChosen(instance))
       return null;
-    return this.#collisions.onVote(from, vote, { isPicked: this.#proposals.isIn(instance), answering }, step);
+    return this.#collisions.onVote(from, vote, { isPicked: this.#proposals.isIn(instance), awaited }, step);
   }
 
   /**
-   * While nodes are down, starts the recovery of instances near a vote if they can no longer be decided. Otherwise one acceptor
-   * that skips an instance would block the log until a timeout. Returns the recoveries that have enough reports.
+   * While some nodes are not awaited, starts the recovery of instances near a vote if the others cannot decide them. Otherwise one
+   * acceptor that skips an instance would block the log until a timeout. Returns the recoveries that have enough reports.
    */
-  recoverAround(voted: number, answering: NodeSet, step: Step): readonly Recovery[] {
-    const survivors = this.#collisions.survivors(answering);
-    if (survivors === null || this.#rounds.areRecoveredByAcceptors(this.#round)) return [];
+  recoverAround(voted: number, awaited: NodeSet, step: Step): readonly Recovery[] {
+    this.#collisions.askAround(voted, step);
+    if (awaited === fullNodeSet(this.#rounds.nodes) || this.#rounds.areRecoveredByAcceptors(this.#round)) return [];
     const ready: Recovery[] = [];
     for (let instance = Math.max(this.#from, voted - rivalsReach); instance <= voted + rivalsReach; instance += 1) {
       if (this.#learner.isChosen(instance) || this.#proposals.isIn(instance)) continue;
-      const recovery = this.#collisions.recoverIfStranded(instance, this.#round, survivors, step);
+      const recovery = this.#collisions.recoverIfStranded(instance, this.#round, awaited, step);
       if (recovery !== null) ready.push(recovery);
     }
     return ready;
@@ -110,7 +120,7 @@ export class FastStep {
     const first = Math.max(this.#from, this.#learner.chosenThrough + 1);
     for (let instance = first; instance <= this.#learner.highestSeen; instance += 1) {
       if (this.#learner.isChosen(instance) || this.#proposals.isIn(instance)) continue;
-      const recovery = this.#collisions.suspect(instance, this.#round, answering, step);
+      const recovery = this.#collisions.suspect(instance, this.#round, this.awaited(instance, answering), step);
       if (recovery !== null) yield recovery;
     }
   }
@@ -126,9 +136,11 @@ export class FastStep {
     this.#collisions.resend(step);
   }
 
-  /** Stops the recovery of a decided instance. */
-  settle(instance: number): void {
+  /** Stops the recovery of an instance that chose `value`. */
+  settle(instance: number, value: Value, step: Step): void {
     this.#collisions.forget(instance);
+    this.#collisions.askAround(instance, step);
+    this.homes.onChosen(instance, value);
   }
 
   /** The running recoveries, for comparison. */
@@ -139,5 +151,6 @@ export class FastStep {
   /** Forgets everything when the round is over. */
   clear(): void {
     this.#collisions.clear();
+    this.homes.clear();
   }
 }

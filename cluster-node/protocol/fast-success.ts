@@ -1,5 +1,5 @@
 /**
- * The success rate of recent fast rounds. With equal message delays a fast round pays off when more than half of its
+ * The success rate of recent fast rounds. A fast round counts as worthwhile while at least half of its
  * instances need no recovery. Fast Paxos section 4.3, protocol.md 3.2 and 4.11.
  */
 export class FastSuccess {

@@ -33,6 +33,11 @@ export class HeartbeatAnswers {
     return set;
   }
 
+  /** The nodes that answered after `sinceMs`, this one included. */
+  after(sinceMs: number): NodeSet {
+    return this.#answeredAtMs.reduce((set, atMs, node) => (atMs > sinceMs ? set | (1 << node) : set), 1 << this.#self);
+  }
+
   /**
    * True once the answering nodes have failed `isEnough` for an election timeout. Call it regularly: it measures the
    * time between calls.

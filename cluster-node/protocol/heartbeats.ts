@@ -16,6 +16,8 @@ export class Heartbeats {
   readonly #learner: Learner;
   readonly #settled: Settled;
   readonly #answers: HeartbeatAnswers;
+  /** The time of the heartbeat that is to confirm which nodes answer; null: no confirmation is pending. */
+  #checkedAtMs: number | null = null;
 
   constructor(
     { self, names }: Pick<ReplicaConfiguration, 'self' | 'names'>,
@@ -34,6 +36,7 @@ export class Heartbeats {
   /** This node begins to lead; all nodes count as answering at first. */
   restart(step: Step): void {
     this.#answers.restart(step);
+    this.#checkedAtMs = null;
   }
 
   /** Sends a heartbeat of `round` to all other nodes. */
@@ -55,6 +58,24 @@ export class Heartbeats {
   /** The nodes that answered recently, this one included. */
   answering(step: Step): NodeSet {
     return this.#answers.latest(step);
+  }
+
+  /**
+   * True once nodes that satisfy `isEnough` have answered an extra heartbeat of `round`, which is sent when the answering nodes first
+   * satisfy it. Call it regularly. A node counts as answering for some time after its crash.
+   */
+  confirms(isEnough: (nodes: NodeSet) => boolean, round: Round, step: Step): boolean {
+    const answering = this.answering(step);
+    if (!isEnough(answering)) {
+      this.#checkedAtMs = null;
+      return false;
+    }
+    if (!this.#rules.checksBeforeNewRound()) return true;
+    if (this.#checkedAtMs === null) {
+      this.#checkedAtMs = step.nowMs;
+      this.send(round, step);
+    }
+    return isEnough(answering & this.#answers.after(this.#checkedAtMs));
   }
 
   /**

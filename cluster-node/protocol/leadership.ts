@@ -158,7 +158,7 @@ export class Leadership {
     const isCutOff = this.#coordinator.isCutOff(step);
     // with a lease it may still serve reads, and no other node can lead; the lease is not renewed, so it ends soon
     if (isCutOff && !holdsLease) this.#coordinator.stepDown(step);
-    else if (this.#coordinator.hasNewQuorums(step) || this.#coordinator.shouldFallBack(step)) this.begin(null, step);
+    else if (this.#coordinator.needsNewRound(step)) this.begin(null, step);
   }
 
   /** Begins a round above all known ones. `wish`: its kind; null: the coordinator decides. */

@@ -99,6 +99,7 @@ export class MessageHandler {
     if (acceptor.openRound === null) return coordinator.onForward(message.value, step);
     acceptor.onPropose(from, message, (instance) => learner.isChosen(instance), step);
     learner.see(acceptor.highestVoted);
+    coordinator.onProposal(from, message.value);
   }
 
   #onHeartbeat(from: number, message: MessageOf<'heartbeat'>, step: Step): void {

@@ -35,7 +35,8 @@ export type Message =
     }>
   /** `round` was refused, because `promised` is higher. */
   | Readonly<{ kind: 'nack'; round: Round; promised: Round }>
-  | Readonly<{ kind: 'phase2a'; round: Round; instance: number; value: Value }>
+  /** `homes`: the nodes that get the vote in addition to the coordinator. */
+  | Readonly<{ kind: 'phase2a'; round: Round; instance: number; value: Value; homes?: NodeSet }>
   /**
    * 2a(round, ANY) for all instances from `from` on. `reporters`: the nodes from whose votes the acceptors recover a collision
    * themselves; absent: the coordinator recovers it.

@@ -1,3 +1,4 @@
+import type { NodeSet } from '#quorums';
 import { broadcastExcept } from './broadcast.ts';
 import { byFirst } from './by-first.ts';
 import type { Learner } from './learner.ts';
@@ -40,12 +41,13 @@ export class OpenProposals {
     return this.#values.has(value);
   }
 
-  /** Asks all acceptors to vote for `value`. */
-  send(instance: number, round: Round, value: Value, step: Step): void {
+  /** Asks all acceptors to vote for `value`, and to send their votes to `homes` too. */
+  send(instance: number, round: Round, value: Value, step: Step, homes: NodeSet = 0): void {
     this.#byInstance.set(instance, { round, value, sentAtMs: step.nowMs });
     if (value !== noOp) this.#values.add(value);
     this.#learner.see(instance);
-    this.#rules.askForVotes({ kind: 'phase2a', round, instance, value }, this.#nodes, step);
+    const phase2a = { kind: 'phase2a', round, instance, value } as const;
+    this.#rules.askForVotes(homes === 0 ? phase2a : { ...phase2a, homes }, this.#nodes, step);
   }
 
   /** Forgets a decided instance. */

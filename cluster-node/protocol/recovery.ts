@@ -5,7 +5,7 @@ import type { Vote } from './value.ts';
 
 /**
  * The coordinated recovery of one instance whose fast round i collided. A vote in the round before that of the recovery counts as a
- * report, because its sender will never vote in that round or below again. Acceptors without a vote are asked for a report. Fast Paxos
+ * report, because its sender will never vote in that round or below again. Acceptors that will not vote are asked for a report. Fast Paxos
  * section 2.2.2, protocol.md 2.1 and 4.4.
  */
 export class Recovery {
@@ -15,6 +15,8 @@ export class Recovery {
   readonly from: Round;
   readonly #reports = new Map<number, Vote | null>();
   askedAtMs: number;
+  /** The acceptors that have not been asked for a report since `askedAtMs`. */
+  unasked: NodeSet = 0;
   /** The live nodes, whose reports may lead to a better pick (`Rivals`). Null: none is down, or they took too long. */
   awaited: NodeSet | null = null;
 

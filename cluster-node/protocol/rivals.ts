@@ -27,9 +27,9 @@ export class Rivals {
     this.#proposals = proposals;
   }
 
-  /** Whether `pick` is forced only because some of the awaited nodes have not reported yet. */
+  /** Whether `pick` is forced only because some of the awaited nodes have not reported yet. Nobody is awaited once a fast quorum has reported. */
   mayBecomeFree({ reports, reporters, awaited, from }: Recovery, pick: Pick): boolean {
-    if (pick.kind !== 'forced' || awaited === null) return false;
+    if (pick.kind !== 'forced' || awaited === null || this.#rounds.isQuorumOf(from, reporters)) return false;
     const voters = votersByValue(reports, from).get(pick.value);
     if (voters === undefined || (awaited & ~reporters) === 0) return false;
     const down = fullNodeSet(this.#rounds.nodes) & ~awaited & ~reporters;
@@ -40,12 +40,28 @@ export class Rivals {
   isStranded(instance: number, round: Round, awaited: NodeSet): boolean {
     const tallies = this.#learner.talliesOf(instance);
     const hasMoved = (value: Value): boolean =>
-      this.#learner.isWaiting(value) ||
-      reach.some((offset) => this.#learner.chosenIn(instance + offset) === value) ||
+      this.#isChosenNear(value, instance) ||
       !this.#rounds.isQuorumOf(round, this.#possibleVoters(value, instance, awaited));
     return (
       tallies.length > 0 && this.#rounds.isQuorumOf(round, awaited) && tallies.every(({ value }) => hasMoved(value))
     );
+  }
+
+  /** The nodes that have voted in `instance` or in an undecided instance near it. */
+  votersAround(instance: number): NodeSet {
+    return this.#votersIn(instance - rivalsReach, instance + rivalsReach);
+  }
+
+  /**
+   * The nodes whose vote in `instance` is still to be expected: they have not moved past it, and have yet to vote for a command that
+   * has votes in it or just below it.
+   */
+  dueIn(instance: number): NodeSet {
+    const behind = fullNodeSet(this.#rounds.nodes) & ~this.#votersIn(instance, instance + rivalsReach);
+    let due: NodeSet = 0;
+    for (const { value } of [...this.#learner.talliesOf(instance - 1), ...this.#learner.talliesOf(instance)])
+      if (!this.#isChosenNear(value, instance)) due |= this.#possibleVoters(value, instance, behind);
+    return due & behind;
   }
 
   /** The `candidates` of a free pick, beginning with the one that is least likely to win a neighbouring instance. */
@@ -57,6 +73,21 @@ export class Rivals {
         ? this.#rounds.nodes + 1
         : nodeSetSize(this.#possibleVoters(value, neighbour, awaited));
     return candidates.toSorted((one, other) => prospects(one) - prospects(other));
+  }
+
+  #votersIn(first: number, last: number): NodeSet {
+    let voters: NodeSet = 0;
+    for (let instance = first; instance <= last; instance += 1)
+      for (const tally of this.#learner.talliesOf(instance)) voters |= tally.voters;
+    return voters;
+  }
+
+  /** An acceptor that skips both instances of a collision votes up to twice the reach above the decision. */
+  #isChosenNear(value: Value, instance: number): boolean {
+    if (this.#learner.isWaiting(value)) return true;
+    for (let near = instance - 2 * rivalsReach; near <= instance + rivalsReach; near += 1)
+      if (this.#learner.chosenIn(near) === value) return true;
+    return false;
   }
 
   /** The nodes that have voted for `value` in `instance`, and the awaited ones that still may. */

@@ -89,7 +89,7 @@ test('latencies follow the messages of each path', () => {
   // Forward, 2a and 2b, announcement; n1 to n3 and one of n4, n5 report.
   expect(far.classic).toEqual(ms(30 + 2 + 30));
   expect(far.leaderChange).toEqual(ms(60));
-  expect(far.collisionRecovery).toEqual(ms(31 + 2 + 30));
+  expect(far.collisionRecovery).toEqual(ms(31 + 31));
   expect(expectedLatencies(sizes(5, 3, 3), near)).toMatchObject({ fast: null, collisionRecovery: null });
 });
 
@@ -183,7 +183,7 @@ test('messages, delays and copies are counted as the node sends them', () => {
   expect(messageCosts(sizes(5, 3, 3, 4))).toEqual({
     classic: cost(13, 12, 4, 2, 3, 5),
     fast: cost(16, 12, 2, 2, 4, 5),
-    collisionRecovery: cost(24, 20, 5, 4, 8, 10),
+    collisionRecovery: cost(28, 20, 4, 4, 8, 10),
     leaderChange: cost(8, 8, 2, 2, 0, 0),
   });
   expect(messageCosts(grid).fast?.copies).toEqual({ atDecision: 4, inTheEnd: 6 });

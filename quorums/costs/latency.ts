@@ -23,7 +23,7 @@ export type Latency = Readonly<{ meanMs: number; medianMs: number }>;
 /**
  * The time on each path until the client's node (its home) knows the decision, if all nodes are up and only messages take
  * time. Classic: forward, 2a, 2b, announcement. Fast: propose, 2b to the home. Recovery: propose, 2b to the leader until
- * they settle every collision, 2a, 2b, announcement. A change of leader takes 1a and 1b and has no home. protocol.md 3.2.
+ * they settle every collision, 2a, 2b to the home (or the announcement, if that is faster). A change of leader takes 1a and 1b and has no home. protocol.md 3.2.
  * @throws QuorumSettingError for an invalid system
  * @throws InvariantViolation when the matrix, the leader or the homes do not fit the nodes
  */
@@ -48,7 +48,8 @@ export function expectedLatencies(
     classic: (home) => delay(home, leader) + vote + delay(leader, home),
     fast: (home) => quorum('fast', home, home),
     leaderChange: () => quorum('phase1', leader, leader),
-    collisionRecovery: (home) => quorum('reports', home, leader) + vote + delay(leader, home),
+    collisionRecovery: (home) =>
+      quorum('reports', home, leader) + Math.min(quorum('classic', leader, home), vote + delay(leader, home)),
   };
   const exists = byPath(system, () => true);
   const latency = (path: QuorumPath): Latency | null => (exists[path] === null ? null : over(homes.map(ofPath[path])));

@@ -22,8 +22,8 @@ export type MessageCosts = Readonly<{
 /**
  * The cost of a decision on each path. A leader change is not a decision; its cost is that of 1a and 1b, which open all
  * instances. Null: the path exists only with fast rounds. Classic: forward, 2a, 2b, announcement. Fast: propose, 2b to the
- * coordinator and to the proposer, announcement. Recovery of a certain collision: the fast round, followed by another 2a
- * and 2b. If the leader alone is a quorum, the answers of the others are sent but not awaited. `leader` is a node's index;
+ * coordinator and to the proposer, announcement. Recovery of a certain collision: the fast round, followed by another 2a,
+ * and 2b to the coordinator and to the proposer. If the leader alone is a quorum, the answers of the others are sent but not awaited. `leader` is a node's index;
  * it matters only where nodes differ. protocol.md 3.2, 4.3.
  * @throws QuorumSettingError for an invalid system
  */
@@ -63,8 +63,8 @@ export function messageCosts(system: QuorumSystem, leader = 0): Readonly<Record<
       : null,
     collisionRecovery: isFast
       ? {
-          messages: byHome(6 * others, 5 * others),
-          delays: byHome(3 + vote, 2 + vote),
+          messages: byHome(7 * others, 5 * others),
+          delays: byHome(Math.min(3 + vote, 4), 2 + vote),
           // The votes of the failed fast round are also written.
           copies: { atDecision: classicCopies === null ? null : nodes + classicCopies, inTheEnd: 2 * nodes },
         }

@@ -53,7 +53,7 @@ test('a safe setting comes with its proof and its costs', () => {
       fast path                 36       2       7  1.10
       classic path              28       4       3  0.24
       leader change             18       2       0  1.33
-      collision recovery        54       5      13  1.23
+      collision recovery        63       4      13  1.23
       Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
       node knows the result. Copies: votes on disk by then.
       Waiting: average time until the quorum has answered, in mean reply times of a node.
@@ -133,7 +133,7 @@ test('a grid names the nodes whose crash stops it', () => {
       fast path                 20       2       4  1.35
       classic path              16       4       2  0.53
       leader change             10       2       0  1.05
-      collision recovery        30       5       8  1.28
+      collision recovery        35       4       8  1.28
       Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
       node knows the result. Copies: votes on disk by then. The leader is n1.
       Waiting: average time until the quorum has answered, in mean reply times of a node.
@@ -175,7 +175,7 @@ test('weights that fail the sum test are safe if their quorums intersect', () =>
       fast path                 12       2       2  1.08
       classic path              10       2       1  0.00
       leader change              6       2       0  0.33
-      collision recovery        18       3       5  0.00
+      collision recovery        21       3       5  0.00
       Messages: between different nodes, if the node of the client is not the leader. Delays: consecutive messages until that
       node knows the result. Copies: votes on disk by then. The leader is n1.
       Waiting: average time until the quorum has answered, in mean reply times of a node.

@@ -63,7 +63,7 @@ test('systems are shown side by side', () => {
     fast path: messages                   36                 36
     classic path: messages                28                 28
     leader change: messages               18                 18
-    collision recovery: messages          54                 54
+    collision recovery: messages          63                 63
     simultaneous proposals collide        66 %               66 %
 
     Enough nodes up: probability, if each node is down 1 % of the time, independently.

@@ -46,7 +46,7 @@ test('both settings are measured alternately, and match the prediction if delays
   // 11 clients at the leader wait for two delays of 30 ms, and 21 others for four: at most 358 writes a second.
   expect(times[2]?.writesPerSecond.median).toBeGreaterThan(300);
   expect(times[2]?.writesPerSecond.median).toBeLessThan(358);
-  // Colliding writes are answered too, after about five delays.
+  // Colliding writes are answered too, after about four delays.
   expect(times[1]?.writesPerSecond.median).toBeGreaterThan(150);
 });
 
