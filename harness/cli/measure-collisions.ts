@@ -9,14 +9,13 @@ import { environmentNamed } from './environment-named.ts';
 import { leaderAmong } from './quorum/measure/led-cluster.ts';
 
 // `npm run bench -- collisions`: how long colliding writes wait on processes, with quorums 10/8/3/7 and three followers down.
-// Single writes on the same cluster are the baseline: each takes one round trip and one sync.
+// They begin right after the kill. Single writes before it are the baseline: each takes one round trip and one sync.
 
 const pairs = 100;
-/** Reported separately: the leader has yet to notice the crashes, and the code is cold. */
-const warmUpPairs = 20;
 /** `followers`: the positions of the three that are killed, among the nine. */
 const cases = [
   { linkDelayMs: 5, followers: [6, 7, 8] },
+  { linkDelayMs: 10, followers: [0, 4, 8] },
   { linkDelayMs: 20, followers: [0, 1, 2] },
   { linkDelayMs: 50, followers: [1, 4, 7] },
 ] as const;
@@ -43,15 +42,14 @@ async function measure({ linkDelayMs, followers }: (typeof cases)[number]): Prom
     const leader = await stableLeader(cluster);
     const others = cluster.nodes.filter((node) => node !== leader);
     const down = followers.flatMap((position) => others[position] ?? []);
-    await cluster.faults.inject({ kind: 'kill', nodes: down }, signal);
     await using connections = new AsyncDisposableStack();
     const up = cluster.nodes.filter((node) => !down.includes(node));
     const homes = up.map((node) => connections.use(cluster.connect(node)));
-    const first = await writeInTurns(homes, { turns: warmUpPairs, writers: 2 });
+    const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
+    await cluster.faults.inject({ kind: 'kill', nodes: down }, signal);
     const colliding = await writeInTurns(homes, { turns: pairs, writers: 2 });
     const syncMs = await slowSyncMs(cluster, up);
-    const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
-    return Object.entries({ 'after the kill': first, colliding, single }).map(([kind, timings]) =>
+    return Object.entries({ single, colliding }).map(([kind, timings]) =>
       rowOf(kind, timings, { linkDelayMs, syncMs }),
     );
   } finally {
@@ -152,12 +150,12 @@ const rows: Row[] = [
 ];
 for (const one of cases) rows.push(...(await measure(one)));
 console.log(
-  `${pairs} pairs of colliding writes and ${pairs} single writes, quorums 10/8/3/7, three followers down. Times include syncs and processing.`,
+  `Quorums 10/8/3/7: ${pairs} single writes, then three followers are killed, then ${pairs} pairs of colliding writes.`,
 );
 console.log(textTable(rows).join('\n'));
 console.log(
   [
-    `after the kill: the first ${warmUpPairs} colliding pairs. over 3: longer than three round trips.`,
+    'Times include syncs and processing. over 3: longer than three round trips.',
     'slow sync: the 99th percentile on the slowest node, including its wait for a core.',
     'late: longer than three round trips and three slow syncs.',
   ].join('\n'),
