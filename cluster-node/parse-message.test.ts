@@ -32,6 +32,7 @@ const examples: { readonly [Kind in Message['kind']]: Extract<Message, { kind: K
   chosen: { kind: 'chosen', entries: [[7, asValue('')]], next: 8 },
   learn: { kind: 'learn', from: 4 },
   heartbeat: { kind: 'heartbeat', round, next: 5, chosenThrough: 0 },
+  probe: { kind: 'probe', round },
   'heartbeat-ack': { kind: 'heartbeat-ack', round, chosenThrough: 4 },
   'read-request': { kind: 'read-request', id: 1 },
   'read-index': { kind: 'read-index', id: 1, instance: 7 },
@@ -47,7 +48,7 @@ const messages: readonly Message[] = [
 ];
 
 describe('parsing a message', () => {
-  test.each([...messages, { ...examples.phase2a, homes: 0b110 }])(
+  test.each([...messages, { ...examples.phase2a, homes: 0b110 }, { ...examples.heartbeat, irreplaceable: true }])(
     '$kind is unchanged after transfer over a socket',
     (message) => {
       expect(parseMessage(JSON.parse(JSON.stringify(message)))).toEqual(message);

@@ -65,10 +65,17 @@ export function parseMessage(received: unknown): Message | null {
       return isInstance(from) ? { kind, from } : null;
     }
     case 'heartbeat': {
-      const { round, next, chosenThrough, settled } = fields;
+      const { round, next, chosenThrough, settled, irreplaceable } = fields;
       if (!isSomeRound(round) || !isInstance(next) || !isCount(chosenThrough)) return null;
-      if (settled === undefined) return { kind, round, next, chosenThrough };
-      return isCount(settled) ? { kind, round, next, chosenThrough, settled } : null;
+      if (settled !== undefined && !isCount(settled)) return null;
+      const heartbeat =
+        settled === undefined ? { kind, round, next, chosenThrough } : { kind, round, next, chosenThrough, settled };
+      if (irreplaceable === undefined) return heartbeat;
+      return irreplaceable === true ? { ...heartbeat, irreplaceable } : null;
+    }
+    case 'probe': {
+      const { round } = fields;
+      return isSomeRound(round) ? { kind, round } : null;
     }
     case 'heartbeat-ack': {
       const { round, chosenThrough, recorded } = fields;

@@ -12,9 +12,10 @@ import type { Rules } from './protocol/rules.ts';
  *   rounds below its own. Slow and stalled syncs lengthen the election timeout less. Acceptors grant no lease while another
  *   node holds one. Repeated multi-part reports are split at the same instances, and the parts are shorter. Acceptors
  *   repeat no report after a vote in a higher round. A read index vouches only for decisions that the node knew when it
- *   asked. Nodes ask all other nodes, round-robin, for missed decisions. A recovery waits only for the nodes that vote, asks
- *   only those that will not vote, and its votes also go to the waiting home nodes. A leader checks which nodes are up before it
- *   replaces its own round, and also announces the decisions that others report to it.
+ *   asked. Nodes ask all other nodes, round-robin, for missed decisions.
+ *   A recovery waits only for the nodes that vote, asks only those that will not vote, and its votes also go to the waiting home
+ *   nodes. A leader announces the decisions that others report to it, checks which nodes are up before it replaces its own round,
+ *   and keeps its round while no node could replace it.
  */
 export type RulesVersion = 1 | 2;
 
@@ -38,6 +39,7 @@ export function rulesOfVersion(rules: Rules, version: RulesVersion): Rules {
     askedForReports: (missing) => missing,
     recoveryListeners: () => 0,
     announcesReported: () => false,
+    isIrreplaceable: () => false,
     checksBeforeNewRound: () => false,
     reportedBallot: () => null,
     mayGrant: () => true,

@@ -65,6 +65,8 @@ export type CoordinatorRules = Readonly<{
    * nack preceded this one.
    */
   beginsAfterNack(isEstablished: boolean): boolean;
+  /** Is a leader protected from elections that cannot succeed, while only `answering` answer it? protocol.md 4.9. */
+  isIrreplaceable(answering: NodeSet, quorums: QuorumFamily): boolean;
   /** Does a leader check with an extra heartbeat that enough nodes are up, before it replaces its own round? protocol.md 4.11. */
   checksBeforeNewRound(): boolean;
   /** The n of the next round, above those of `seen` and with the quorums of `setting`. */
@@ -127,6 +129,7 @@ export const coordinatorRules: CoordinatorRules = {
   announcesReported: (isKnown) => !isKnown,
   recoveryRound: (round) => withStep(round, 2),
   beginsAfterNack: (isEstablished) => isEstablished,
+  isIrreplaceable: (answering, quorums) => !quorums.isPhase1(answering),
   checksBeforeNewRound: () => true,
   nextNumber,
   settledThrough: (chosenThrough) => chosenThrough,

@@ -105,6 +105,11 @@ export class Coordinator {
     return this.#mode !== 'idle' && this.#mode !== 'asking';
   }
 
+  /** Whether too few nodes answer this leader to elect another one. */
+  get isIrreplaceable(): boolean {
+    return this.#heartbeats.isIrreplaceable;
+  }
+
   /** The highest instance that phase 1 of this round found in use. Everything chosen earlier is at or below it. */
   get recoveredThrough(): number {
     return this.#recoveredThrough;
@@ -402,8 +407,9 @@ export class Coordinator {
   }
 
   #heartbeat(step: Step): void {
-    this.#heartbeats.send(this.#round, step);
-    if (this.#mode === 'fast') this.#fastStep.repeat(step);
+    const isFast = this.#mode === 'fast';
+    this.#heartbeats.beat(this.#round, this.#family, isFast, step);
+    if (isFast) this.#fastStep.repeat(step);
   }
 
   /** Picks a value for a recovery that has enough reports, if there is one. */

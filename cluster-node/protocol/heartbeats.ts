@@ -18,6 +18,7 @@ export class Heartbeats {
   readonly #answers: HeartbeatAnswers;
   /** The time of the heartbeat that is to confirm which nodes answer; null: no confirmation is pending. */
   #checkedAtMs: number | null = null;
+  #isIrreplaceable = false;
 
   constructor(
     { self, names }: Pick<ReplicaConfiguration, 'self' | 'names'>,
@@ -36,19 +37,27 @@ export class Heartbeats {
   /** This node begins to lead; all nodes count as answering at first. */
   restart(step: Step): void {
     this.#answers.restart(step);
+    this.#isIrreplaceable = false;
     this.#checkedAtMs = null;
   }
 
-  /** Sends a heartbeat of `round` to all other nodes. */
-  send(round: Round, step: Step): void {
-    const { highestSeen, chosenThrough } = this.#learner;
-    const next = highestSeen + 1;
-    broadcastExcept(
-      1 << this.#self,
-      this.#nodes,
-      { kind: 'heartbeat', round, next, chosenThrough, ...this.#settled.ofAll },
-      step,
-    );
+  /** True from the time when the answering nodes can decide but contain no phase-1 quorum, until they contain one again. */
+  get isIrreplaceable(): boolean {
+    return this.#isIrreplaceable;
+  }
+
+  /**
+   * Sends the regular heartbeat of `round`. An irreplaceable leader that is cut off sends a probe instead: it keeps its round in case
+   * the nodes come back, but does not keep its followers from electing another leader.
+   */
+  beat(round: Round, quorums: QuorumFamily, isFast: boolean, step: Step): void {
+    const answering = this.answering(step);
+    this.#isIrreplaceable =
+      this.#rules.isIrreplaceable(answering, quorums) &&
+      (this.#isIrreplaceable || this.#mayDecide(answering, quorums, isFast));
+    if (this.#isIrreplaceable && this.isCutOff(quorums, isFast, step))
+      broadcastExcept(1 << this.#self, this.#nodes, { kind: 'probe', round }, step);
+    else this.#send(round, step);
   }
 
   onAnswer(from: number, step: Step): void {
@@ -73,7 +82,7 @@ export class Heartbeats {
     if (!this.#rules.checksBeforeNewRound()) return true;
     if (this.#checkedAtMs === null) {
       this.#checkedAtMs = step.nowMs;
-      this.send(round, step);
+      this.#send(round, step);
     }
     return isEnough(answering & this.#answers.after(this.#checkedAtMs));
   }
@@ -81,13 +90,32 @@ export class Heartbeats {
   /**
    * True once an election timeout has passed without enough answers for these quorums. `isFast`: a fast round is open. The leader
    * then needs a fast quorum, a phase-1 quorum to change to a classic round, or enough nodes to recover every instance. Without any
-   * of these it must step down: its heartbeats keep followers from joining a candidate that reaches more nodes.
+   * of these it must fall silent: its heartbeats keep followers from joining a candidate that reaches more nodes.
    */
   isCutOff(quorums: QuorumFamily, isFast: boolean, step: Step): boolean {
-    const keepsFastRound = (answering: NodeSet): boolean =>
-      quorums.isFast(answering) || quorums.isPhase1(answering) || this.#rules.settlesCollisions(answering, quorums);
-    const mayDecide = (answering: NodeSet): boolean =>
-      quorums.isClassic(answering) && (!isFast || keepsFastRound(answering));
-    return this.#answers.areTooFew(mayDecide, step);
+    return this.#answers.areTooFew((answering) => this.#mayDecide(answering, quorums, isFast), step);
+  }
+
+  #mayDecide(answering: NodeSet, quorums: QuorumFamily, isFast: boolean): boolean {
+    if (!quorums.isClassic(answering)) return false;
+    return (
+      !isFast ||
+      quorums.isFast(answering) ||
+      quorums.isPhase1(answering) ||
+      this.#rules.settlesCollisions(answering, quorums)
+    );
+  }
+
+  #send(round: Round, step: Step): void {
+    const { highestSeen, chosenThrough } = this.#learner;
+    const heartbeat = {
+      kind: 'heartbeat',
+      round,
+      next: highestSeen + 1,
+      chosenThrough,
+      ...this.#settled.ofAll,
+    } as const;
+    const message = this.#isIrreplaceable ? ({ ...heartbeat, irreplaceable: true } as const) : heartbeat;
+    broadcastExcept(1 << this.#self, this.#nodes, message, step);
   }
 }

@@ -1,7 +1,9 @@
 import type { Acceptor } from './acceptor.ts';
 import type { ReplicaConfiguration } from './configuration.ts';
 import type { Coordinator } from './coordinator.ts';
+import { ElectionProbe } from './election-probe.ts';
 import type { Initiative } from './initiative.ts';
+import type { MessageOf } from './messages.ts';
 import { lastStep, noRound, type Round, type RoundKind, roundNumber, roundsPerSetting, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
@@ -22,6 +24,7 @@ export class Leadership {
   readonly #initiative: Initiative;
   readonly #rules: Rules;
   readonly #rounds: Rounds;
+  readonly #probe: ElectionProbe;
   /** The highest round seen whose quorums this node knows. */
   #highestRound: Round = noRound;
   /** The highest round seen whose quorums this node does not know. */
@@ -45,6 +48,7 @@ export class Leadership {
     this.#acceptor = acceptor;
     this.#coordinator = coordinator;
     this.#initiative = initiative;
+    this.#probe = new ElectionProbe(self, rules, rounds);
   }
 
   /** The leader as far as this node knows, possibly itself; null: none. */
@@ -98,6 +102,7 @@ export class Leadership {
   stepDown(step: Step): void {
     this.#coordinator.stepDown(step);
     this.#followed = null;
+    this.#probe.guard(null);
     this.arm(step);
   }
 
@@ -121,7 +126,7 @@ export class Leadership {
   }
 
   /** Handles a heartbeat. Returns false if its round is over; the sender then gets a nack. */
-  follow(from: number, round: Round, step: Step): boolean {
+  follow(from: number, { round, irreplaceable }: MessageOf<'heartbeat'>, step: Step): boolean {
     this.see(round);
     const { promised } = this.#acceptor;
     if (round < withStep(promised, 0)) {
@@ -134,15 +139,21 @@ export class Leadership {
     if (round > this.#coordinator.round || this.#coordinator.mode === 'asking') this.#coordinator.stepDown(step);
     this.#followed = from;
     this.#heardAtMs = step.nowMs;
+    this.#probe.guard(irreplaceable === true ? round : null);
     this.#failedElections = 0;
     this.arm(step);
     return true;
   }
 
-  /** Becomes a candidate when the election timer fires, unless this node leads or is a candidate already. */
+  /** Becomes a candidate when the election timer fires, unless this node leads, is a candidate already, or has to probe first. */
   onTimeout(step: Step): void {
-    if (this.#coordinator.mode === 'idle') this.begin(null, step);
+    if (this.#coordinator.mode === 'idle' && this.#probe.onTimeout(step)) this.begin(null, step);
     this.arm(step);
+  }
+
+  /** Becomes a candidate once enough nodes have answered its probe. */
+  onProbeAnswer(from: number, round: Round, step: Step): void {
+    if (this.#probe.onAnswer(from, round)) this.begin(null, step);
   }
 
   /** True while this node has not learned the quorums of the rounds that it has seen. */
@@ -151,13 +162,13 @@ export class Leadership {
   }
 
   /**
-   * Steps down when too few nodes answer, unless `holdsLease`. Begins a new round when the quorums have been changed, or when the
-   * open fast round is not worth keeping.
+   * Steps down when too few nodes answer, unless `holdsLease` or no node could replace it. Begins a new round when the quorums have
+   * been changed, or when the open fast round is not worth keeping.
    */
   review(holdsLease: boolean, step: Step): void {
     const isCutOff = this.#coordinator.isCutOff(step);
     // with a lease it may still serve reads, and no other node can lead; the lease is not renewed, so it ends soon
-    if (isCutOff && !holdsLease) this.#coordinator.stepDown(step);
+    if (isCutOff && !holdsLease && !this.#coordinator.isIrreplaceable) this.#coordinator.stepDown(step);
     else if (this.#coordinator.needsNewRound(step)) this.begin(null, step);
   }
 
@@ -185,6 +196,7 @@ export class Leadership {
   #begin(wish: RoundKind | null, followsNack: boolean, step: Step): void {
     this.#failedElections += 1;
     this.#followed = null;
+    this.#probe.guard(null);
     const isNew = !this.#isRestarted && this.#highestRound === noRound;
     this.#coordinator.begin(this.#highestRound, { wish, followsNack, isNew }, step);
     this.see(this.#coordinator.round);

@@ -61,6 +61,8 @@ export class MessageHandler {
         return leadership.onNack(message.promised, step);
       case 'heartbeat':
         return this.#onHeartbeat(from, message, step);
+      case 'probe':
+        return step.send(from, { kind: 'heartbeat-ack', round: message.round, chosenThrough: learner.chosenThrough });
       case 'heartbeat-ack':
         return this.#onHeartbeatAck(from, message, step);
       case 'read-request':
@@ -107,7 +109,7 @@ export class MessageHandler {
     const { round, next, chosenThrough } = message;
     if (message.settled !== undefined) settled.onSettled(message.settled);
     const isNew = leadership.followed !== from;
-    if (!leadership.follow(from, round, step)) return;
+    if (!leadership.follow(from, message, step)) return;
     acceptor.onLed(round);
     acceptor.realign(next);
     const known = learner.chosenThrough;
@@ -117,8 +119,9 @@ export class MessageHandler {
   }
 
   #onHeartbeatAck(from: number, message: MessageOf<'heartbeat-ack'>, step: Step): void {
-    const { catchUp, coordinator, learner, settled } = this.#roles;
+    const { catchUp, coordinator, leadership, learner, settled } = this.#roles;
     coordinator.onHeartbeatAck(from, message.round, step);
+    leadership.onProbeAnswer(from, message.round, step);
     if (message.recorded !== undefined) settled.onRecorded(from, message.recorded);
     if (message.chosenThrough > learner.chosenThrough) catchUp.ask(from, step);
   }

@@ -51,8 +51,20 @@ export type Message =
   | Readonly<{ kind: 'chosen'; entries: readonly ChosenEntry[]; next: number; vouched?: boolean }>
   /** Asks for the chosen values from instance `from` on. */
   | Readonly<{ kind: 'learn'; from: number }>
-  /** `settled`: every node has the chosen values up to this instance on disk. */
-  | Readonly<{ kind: 'heartbeat'; round: Round; next: number; chosenThrough: number; settled?: number }>
+  /**
+   * `settled`: every node has the chosen values up to this instance on disk. `irreplaceable`: too few nodes answer the leader to elect
+   * another one.
+   */
+  | Readonly<{
+      kind: 'heartbeat';
+      round: Round;
+      next: number;
+      chosenThrough: number;
+      settled?: number;
+      irreplaceable?: true;
+    }>
+  /** Asks which nodes are up. It is answered like a heartbeat of `round`, but has no other effect. */
+  | Readonly<{ kind: 'probe'; round: Round }>
   /** `recorded`: the sender has the chosen values up to this instance on disk. */
   | Readonly<{ kind: 'heartbeat-ack'; round: Round; chosenThrough: number; recorded?: number }>
   /** A home node asks the leader for a read index: the last instance that it must apply before it may answer a read. */

@@ -5,8 +5,8 @@ import type { Vote } from './value.ts';
 
 /**
  * The coordinated recovery of one instance whose fast round i collided. A vote in the round before that of the recovery counts as a
- * report, because its sender will never vote in that round or below again. Acceptors that will not vote are asked for a report. Fast Paxos
- * section 2.2.2, protocol.md 2.1 and 4.4.
+ * report, because its sender will never vote in that round or below again. Acceptors that will not vote are asked for a report.
+ * Fast Paxos section 2.2.2, protocol.md 2.1 and 4.4.
  */
 export class Recovery {
   readonly instance: number;
@@ -17,7 +17,7 @@ export class Recovery {
   askedAtMs: number;
   /** The acceptors that have not been asked for a report since `askedAtMs`. */
   unasked: NodeSet = 0;
-  /** The live nodes, whose reports may lead to a better pick (`Rivals`). Null: none is down, or they took too long. */
+  /** The awaited nodes, whose reports may lead to a better pick (`Rivals`). Null: all are awaited, or they took too long. */
   awaited: NodeSet | null = null;
 
   constructor(instance: number, round: Round, from: Round, nowMs: number) {

@@ -27,7 +27,7 @@ export class Rivals {
     this.#proposals = proposals;
   }
 
-  /** Whether `pick` is forced only because some of the awaited nodes have not reported yet. Nobody is awaited once a fast quorum has reported. */
+  /** Whether `pick` is forced only because some of the awaited nodes have not reported yet, and no fast quorum has. */
   mayBecomeFree({ reports, reporters, awaited, from }: Recovery, pick: Pick): boolean {
     if (pick.kind !== 'forced' || awaited === null || this.#rounds.isQuorumOf(from, reporters)) return false;
     const voters = votersByValue(reports, from).get(pick.value);

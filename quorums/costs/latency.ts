@@ -23,7 +23,8 @@ export type Latency = Readonly<{ meanMs: number; medianMs: number }>;
 /**
  * The time on each path until the client's node (its home) knows the decision, if all nodes are up and only messages take
  * time. Classic: forward, 2a, 2b, announcement. Fast: propose, 2b to the home. Recovery: propose, 2b to the leader until
- * they settle every collision, 2a, 2b to the home (or the announcement, if that is faster). A change of leader takes 1a and 1b and has no home. protocol.md 3.2.
+ * they settle every collision, 2a, 2b to the home (or the announcement, if that is faster). A change of leader takes 1a and 1b and has
+ * no home. protocol.md 3.2.
  * @throws QuorumSettingError for an invalid system
  * @throws InvariantViolation when the matrix, the leader or the homes do not fit the nodes
  */

@@ -23,8 +23,8 @@ export type MessageCosts = Readonly<{
  * The cost of a decision on each path. A leader change is not a decision; its cost is that of 1a and 1b, which open all
  * instances. Null: the path exists only with fast rounds. Classic: forward, 2a, 2b, announcement. Fast: propose, 2b to the
  * coordinator and to the proposer, announcement. Recovery of a certain collision: the fast round, followed by another 2a,
- * and 2b to the coordinator and to the proposer. If the leader alone is a quorum, the answers of the others are sent but not awaited. `leader` is a node's index;
- * it matters only where nodes differ. protocol.md 3.2, 4.3.
+ * and 2b to the coordinator and to the proposer. If the leader alone is a quorum, the answers of the others are sent but not awaited.
+ * `leader` is a node's index; it matters only where nodes differ. protocol.md 3.2, 4.3.
  * @throws QuorumSettingError for an invalid system
  */
 export function messageCosts(system: QuorumSystem, leader = 0): Readonly<Record<QuorumPath, MessageCosts | null>> {

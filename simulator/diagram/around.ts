@@ -9,7 +9,7 @@ export type Around =
   | Readonly<{ kind: 'node'; node: number }>
   | null;
 
-const quiet: ReadonlySet<Message['kind']> = new Set<Message['kind']>(['heartbeat', 'heartbeat-ack']);
+const quiet: ReadonlySet<Message['kind']> = new Set<Message['kind']>(['heartbeat', 'probe', 'heartbeat-ack']);
 
 /** The number of events that are shown before a moment, and after it. */
 const aroundMoment = 25;

@@ -47,6 +47,8 @@ export function messageWords(message: Message, names: readonly string[]): string
       return `asks for decisions from instance ${message.from}`;
     case 'heartbeat':
       return `heartbeat, ${inRound(message.round)}, chosen through ${message.chosenThrough}`;
+    case 'probe':
+      return 'asks who is up';
     case 'heartbeat-ack':
       return `answers the heartbeat, chosen through ${message.chosenThrough}`;
     case 'read-request':

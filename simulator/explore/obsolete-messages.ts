@@ -82,6 +82,7 @@ function isObsolete(message: Message, messageFilter: MessageFilter): boolean {
     case 'chosen':
     case 'learn':
     case 'heartbeat':
+    case 'probe':
     case 'heartbeat-ack':
     case 'read-request':
     case 'read-index':

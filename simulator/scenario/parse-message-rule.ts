@@ -17,6 +17,7 @@ const messageKinds: Readonly<Record<Message['kind'], true>> = {
   chosen: true,
   learn: true,
   heartbeat: true,
+  probe: true,
   'heartbeat-ack': true,
   'read-request': true,
   'read-index': true,

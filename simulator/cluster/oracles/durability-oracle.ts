@@ -50,6 +50,7 @@ function missingFor(message: Message, memory: DurableMemory, names: readonly str
     case 'chosen':
     case 'learn':
     case 'heartbeat':
+    case 'probe':
     case 'read-request':
     case 'read-index':
     case 'confirm':
