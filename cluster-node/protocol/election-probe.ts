@@ -1,6 +1,6 @@
 import type { NodeSet } from '#quorums';
 import { broadcastExcept } from './broadcast.ts';
-import { type Round, roundOf } from './round.ts';
+import { type Round, roundOf, roundOwner } from './round.ts';
 import type { Rounds } from './rounds.ts';
 import type { Rules } from './rules.ts';
 import type { Step } from './step.ts';
@@ -30,6 +30,11 @@ export class ElectionProbe {
     this.#answered = 0;
   }
 
+  /** Handles a probe of `round`. If it comes from the leader of that round, this node may have missed its last heartbeats. */
+  onProbe(from: number, round: Round): void {
+    if (from === roundOwner(round)) this.#guarded ??= round;
+  }
+
   /** Handles an election timeout. Returns true if this node may become a candidate; otherwise it sends a probe. */
   onTimeout(step: Step): boolean {
     if (this.#guarded === null) return true;
@@ -38,11 +43,11 @@ export class ElectionProbe {
     return false;
   }
 
-  /** Handles the answer to a probe of `round`. Returns true if this node may now become a candidate. */
-  onAnswer(from: number, round: Round): boolean {
+  /** Handles the answer to a probe of `round`. Returns true if this node may now begin a round above `highestSeen`. */
+  onAnswer(from: number, round: Round, highestSeen: Round): boolean {
     if (round !== this.#guarded || this.#answered === 0) return false;
     this.#answered |= 1 << from;
-    const next = roundOf(this.#rules.nextNumber([round], this.#rounds.latest), this.#self, 0);
+    const next = roundOf(this.#rules.nextNumber([highestSeen], this.#rounds.latest), this.#self, 0);
     return this.#rounds.phase1Families(next).every((quorums) => quorums.isPhase1(this.#answered));
   }
 }

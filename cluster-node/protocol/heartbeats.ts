@@ -70,8 +70,8 @@ export class Heartbeats {
   }
 
   /**
-   * True once nodes that satisfy `isEnough` have answered an extra heartbeat of `round`, which is sent when the answering nodes first
-   * satisfy it. Call it regularly. A node counts as answering for some time after its crash.
+   * True once nodes that satisfy `isEnough` have answered since the answering nodes first satisfied it, when an extra
+   * heartbeat of `round` is sent. Call it regularly. A node counts as answering for some time after its crash.
    */
   confirms(isEnough: (nodes: NodeSet) => boolean, round: Round, step: Step): boolean {
     const answering = this.answering(step);
@@ -90,7 +90,7 @@ export class Heartbeats {
   /**
    * True once an election timeout has passed without enough answers for these quorums. `isFast`: a fast round is open. The leader
    * then needs a fast quorum, a phase-1 quorum to change to a classic round, or enough nodes to recover every instance. Without any
-   * of these it must fall silent: its heartbeats keep followers from joining a candidate that reaches more nodes.
+   * of these it must stop its heartbeats, which keep followers from joining a candidate that reaches more nodes.
    */
   isCutOff(quorums: QuorumFamily, isFast: boolean, step: Step): boolean {
     return this.#answers.areTooFew((answering) => this.#mayDecide(answering, quorums, isFast), step);

@@ -14,8 +14,8 @@ export type ElectableRoles = Readonly<{ acceptor: Acceptor; coordinator: Coordin
 
 /**
  * One node's view of the leadership. It follows the leader whose heartbeats it receives, becomes a candidate when none
- * arrive, steps down for a higher round, and steps down when it leads without enough answers. protocol.md 4.2, 4.9 and
- * 4.11.
+ * arrive, steps down for a higher round, and steps down when it leads without enough answers and could be replaced.
+ * protocol.md 4.2, 4.9 and 4.11.
  */
 export class Leadership {
   readonly #self: number;
@@ -151,9 +151,14 @@ export class Leadership {
     this.arm(step);
   }
 
+  /** Handles the probe of another node. */
+  onProbe(from: number, round: Round): void {
+    this.#probe.onProbe(from, round);
+  }
+
   /** Becomes a candidate once enough nodes have answered its probe. */
   onProbeAnswer(from: number, round: Round, step: Step): void {
-    if (this.#probe.onAnswer(from, round)) this.begin(null, step);
+    if (this.#probe.onAnswer(from, round, this.#highestRound)) this.begin(null, step);
   }
 
   /** True while this node has not learned the quorums of the rounds that it has seen. */

@@ -62,6 +62,7 @@ export class MessageHandler {
       case 'heartbeat':
         return this.#onHeartbeat(from, message, step);
       case 'probe':
+        leadership.onProbe(from, message.round);
         return step.send(from, { kind: 'heartbeat-ack', round: message.round, chosenThrough: learner.chosenThrough });
       case 'heartbeat-ack':
         return this.#onHeartbeatAck(from, message, step);

@@ -63,7 +63,7 @@ export type Message =
       settled?: number;
       irreplaceable?: true;
     }>
-  /** Asks which nodes are up. It is answered like a heartbeat of `round`, but has no other effect. */
+  /** Asks which nodes are up. It is answered like a heartbeat of `round`, but does not delay an election. */
   | Readonly<{ kind: 'probe'; round: Round }>
   /** `recorded`: the sender has the chosen values up to this instance on disk. */
   | Readonly<{ kind: 'heartbeat-ack'; round: Round; chosenThrough: number; recorded?: number }>

@@ -167,6 +167,9 @@ export class Reads {
   #onRequest(home: number, id: number, step: Step): void {
     const { basis } = this;
     if (basis === null) return;
+    // such a leader may keep its round for a long time, and homes repeat their requests, which would pile up
+    const { coordinator } = this.#roles;
+    if (coordinator.isIrreplaceable && coordinator.isCutOff(step) && !this.holdsLease(step)) return;
     this.#readIndex.onRequest({ home, id }, basis, this.#leaseClockMs(step), step);
   }
 
@@ -185,7 +188,7 @@ export class Reads {
 
   /**
    * True when a leader should renew its lease. A lease prevents other nodes from leading, so a leader without enough
-   * answers lets it expire and steps down then.
+   * answers lets it expire.
    */
   #mayRenewLease(step: Step): boolean {
     return this.#configuration.reads === 'lease' && !this.#roles.coordinator.isCutOff(step);

@@ -8,19 +8,10 @@ const down = ['n8', 'n9', 'n10'];
 const trouble = { atMs: 2_000, forMs: 2_000 } as const;
 const forGood = 1e6;
 
-/**
- * Whether two colliding writes at 6 s, which need a leader, are answered within a second. The quorums are 10/8/3/7, n1 leads, and three
- * other nodes are down from 1 s on, for `downForMs`.
- */
-function isWritten(faults: readonly SimFault[], downForMs = forGood): boolean {
+/** Quorums 10/8/3/7. n1 leads, three other nodes are down from 1 s on for `downForMs`, and two writes collide at 6 s. */
+function threeDown(faults: readonly SimFault[], downForMs = forGood): SimScenario {
   const system = { kind: 'cardinality', nodes: 10, phase1: 8, classic: 3, fast: 7 } as const;
-  let answers = 0;
-  const observer: SimObserver = {
-    observe: (event, { nowMs }) => {
-      if (event.kind === 'answered' && nowMs < 7_000) answers += 1;
-    },
-  };
-  const scenario: SimScenario = {
+  return {
     ...drawScenario(1, { faults: 'none', reads: 'log', system }),
     protocol: { firstLeader: 'first-node' },
     network: { delayMinMs: 4, delayMaxMs: 5, straggling: 0, lost: 0, duplicated: 0 },
@@ -37,7 +28,17 @@ function isWritten(faults: readonly SimFault[], downForMs = forGood): boolean {
     healAtMs: 8_000,
     lostForGood: [],
   };
-  expect(runScenario(scenario, { observer }).violation).toBeNull();
+}
+
+/** Whether the colliding writes, which need a leader, are answered within a second. */
+function isWritten(faults: readonly SimFault[], downForMs = forGood): boolean {
+  let answers = 0;
+  const observer: SimObserver = {
+    observe: (event, { nowMs }) => {
+      if (event.kind === 'answered' && nowMs < 7_000) answers += 1;
+    },
+  };
+  expect(runScenario(threeDown(faults, downForMs), { observer }).violation).toBeNull();
   return answers === 2;
 }
 
@@ -52,6 +53,28 @@ test.each<[string, SimFault]>([
   ],
 ])('seven of ten nodes continue after %s for a while', (_case, fault) => {
   expect(isWritten([fault])).toBe(true);
+});
+
+test('seven of ten nodes continue after two more have crashed and restarted one by one', () => {
+  const crash = (node: string, forMs: number): SimFault => ({ atMs: 2_000, kind: 'crash', nodes: [node], forMs });
+  expect(isWritten([crash('n2', 1_000), crash('n5', 3_000)])).toBe(true);
+});
+
+test('a leader that is cut off does not collect the repeated requests for a read index', () => {
+  const scenario = threeDown([{ atMs: 2_000, kind: 'isolate', node: 'n1', direction: 'both', forMs: 5_000 }]);
+  const operations = [{ atMs: 3_000, client: 0, node: 'n1', f: 'read', key: 'k', value: null } as const];
+  let indexes = 0;
+  const observer: SimObserver = {
+    observe: (event) => {
+      if (event.kind === 'stepped')
+        indexes += event.effects.filter(
+          (effect) => effect.kind === 'send' && effect.message.kind === 'read-index',
+        ).length;
+    },
+  };
+  expect(runScenario({ ...scenario, reads: 'index', operations }, { observer }).violation).toBeNull();
+  expect(indexes).toBeGreaterThan(0);
+  expect(indexes).toBeLessThan(10);
 });
 
 test('a leader that has crashed is replaced only when enough nodes are back', () => {
