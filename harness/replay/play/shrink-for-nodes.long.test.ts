@@ -79,24 +79,27 @@ function shrinkPlain(scenario: SimScenario, options: Pick<ShrinkRequest, 'keeps'
   });
 }
 
-/** The first drawn scenario that catches a mutant without crashes, because real nodes cannot lose a write in progress. */
-function convicting(name: string): SimScenario {
+/**
+ * The first drawn scenario that catches a mutant, and whose smallest form is not playable because it fails after healing. It has no
+ * crashes, because real nodes cannot lose a write in progress.
+ */
+async function convictingAfterHealing(name: string): Promise<SimScenario> {
   for (let seed = 1; seed <= 2_000; seed += 1) {
     const scenario = drawn(name, seed);
     if (scenario.faults.some(({ kind }) => kind === 'crash')) continue;
     const { violation } = simulate(scenario);
-    if (violation !== null && convictingJudges.has(violation.judge)) return scenario;
+    if (violation === null || !convictingJudges.has(violation.judge)) continue;
+    const smallest = await shrinkPlain(scenario);
+    if (smallest !== null && smallest.scenario.healAtMs < smallest.violation.atMs) return scenario;
   }
-  throw new Error(`${name} is not convicted`);
+  throw new Error(`${name} is not convicted after healing`);
 }
 
 test('shrinking to a playable scenario keeps every step toward the violation before healing, if rounds begin on request', async () => {
-  const scenario = convicting('highest-round-without-o4');
+  const scenario = await convictingAfterHealing('highest-round-without-o4');
   const playable = await shrinkPlain(scenario, { keeps: isPlayable });
   if (playable?.outcome.violation === null || playable === null) throw new Error('it fails');
   expect(isPlayable(playable.scenario, playable.outcome.violation)).toBe(true);
   expect(playScript(playable.scenario).objection).toBeNull();
   expect(playable.scenario.faults.length).toBeLessThanOrEqual(6);
-  const smallest = await shrinkPlain(scenario);
-  expect(smallest?.scenario.healAtMs).toBeLessThan(smallest?.outcome.violation?.atMs ?? 0); // so it is not playable
 });

@@ -99,12 +99,12 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
   });
 
   test.each([
-    ['no-k2a', 'light'],
-    ['recovery-too-small', 'dark'],
-  ] as const)('of the broken protocol %s draws the messages in narrow %s mode', async (mutant, colorScheme) => {
+    ['no-k2a', 'light', '5'],
+    ['recovery-too-small', 'dark', '1'],
+  ] as const)('of the broken protocol %s draws the messages in narrow %s mode', async (mutant, colorScheme, seed) => {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width: 400, height: 800 });
-    expect(await openRun('register', { mutant, nemesis: 'pause@leader', timeLimit: '10' })).toBe('invalid');
+    expect(await openRun('register', { mutant, seed, nemesis: 'pause@leader', timeLimit: '10' })).toBe('invalid');
     const diagram = page.locator('svg.messages');
     expect(await diagram.locator('text.violation').first().textContent()).toContain('raised an alarm');
     const colours = await diagram.evaluate((svg) => {
