@@ -243,6 +243,7 @@ export class Coordinator {
   /** Handles a vote that the learner has counted and that completed no quorum. */
   onVote(from: number, vote: MessageOf<'phase2b'>, step: Step): void {
     if (this.#mode !== 'fast' || !this.#initiative.isOwn) return;
+    this.#heartbeats.onVote(from, step);
     const awaited = this.#fastStep.awaited(vote.instance, this.#heartbeats.answering(step));
     this.#complete(this.#fastStep.onVote(from, vote, awaited, step), step);
     if (this.#mode !== 'fast') return; // after an alarm

@@ -16,6 +16,8 @@ export class Heartbeats {
   readonly #learner: Learner;
   readonly #settled: Settled;
   readonly #answers: HeartbeatAnswers;
+  /** The latest fast votes, which also show that a node is up. */
+  readonly #votes: HeartbeatAnswers;
   /** The time of the heartbeat that is to confirm which nodes answer; null: no confirmation is pending. */
   #checkedAtMs: number | null = null;
   #isIrreplaceable = false;
@@ -32,6 +34,7 @@ export class Heartbeats {
     this.#learner = learner;
     this.#settled = settled;
     this.#answers = new HeartbeatAnswers(self, names.length);
+    this.#votes = new HeartbeatAnswers(self, names.length);
   }
 
   /** This node begins to lead; all nodes count as answering at first. */
@@ -64,14 +67,18 @@ export class Heartbeats {
     this.#answers.record(from, step);
   }
 
+  onVote(from: number, step: Step): void {
+    this.#votes.record(from, step);
+  }
+
   /** The nodes that answered recently, this one included. */
   answering(step: Step): NodeSet {
     return this.#answers.latest(step);
   }
 
   /**
-   * True once nodes that satisfy `isEnough` have answered since the answering nodes first satisfied it, when an extra
-   * heartbeat of `round` is sent. Call it regularly. A node counts as answering for some time after its crash.
+   * True once nodes that satisfy `isEnough` are known to be up: they voted within the last tick, or answered after an extra heartbeat of
+   * `round` was sent. Call it on every tick. A node counts as answering for some time after its crash, so that is not enough.
    */
   confirms(isEnough: (nodes: NodeSet) => boolean, round: Round, step: Step): boolean {
     const answering = this.answering(step);
@@ -80,6 +87,7 @@ export class Heartbeats {
       return false;
     }
     if (!this.#rules.checksBeforeNewRound()) return true;
+    if (isEnough(answering & this.#votes.after(step.nowMs - step.pace.tickMs))) return true;
     if (this.#checkedAtMs === null) {
       this.#checkedAtMs = step.nowMs;
       this.#send(round, step);
