@@ -52,7 +52,7 @@ test('acceptors recover from a collision in three message delays, without waitin
   expect(second).toBeLessThan(3 * 5 + 2);
 });
 
-test('a distant coordinator adds a round trip to it, but not the delay of its announcement', () => {
+test('a distant coordinator recovers in two long and two short message delays', () => {
   const [first = 0, second = 0] = answeredAfterMs('coordinated');
   expect(first).toBeGreaterThan(2 * 50 + 2 * 5);
   expect(second).toBeLessThan(2 * 50 + 2 * 5 + 2);
