@@ -49,7 +49,7 @@ known:
 
 test.each([
   ['time-limit: 15', 'nightly.yaml:1: "tests" is missing'],
-  ['tests: [run register]\ntime-limit: 15', 'nightly.yaml:2: "15" needs a number and one of s, m, h'],
+  ['tests: [run register]\ntime-limit: 15', 'nightly.yaml:2: time-limit takes a time such as 90s, 15m or 2h, not "15"'],
   ['tests: run register', '"tests" has to be a list'],
   ['tests: [rum register]', 'did you mean "run"?'],
   ['tests:\n  - command: run {what}', '{what} has no values'],

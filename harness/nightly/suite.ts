@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { amountIn, durationUnits, oneOf, UsageError } from '#foundation';
+import { oneOf, UsageError } from '#foundation';
 import { type Fields, YamlValue } from '#systems';
 
 /** A suite of tests for one night. */
@@ -33,26 +33,15 @@ export function readSuite(path: string): Suite {
   }
   const file = YamlValue.parse(path, text);
   const fields = file.fields(['time-limit', 'keep', 'tests', 'controls', 'known']);
-  const timeLimit = fields.get('time-limit');
   const tests = testsIn(fields.get('tests'));
   if (tests.length === 0) throw file.error('"tests" is missing: commands such as "- run register --environment sim".');
   return {
-    timeLimitMs: timeLimit === undefined ? 15 * 60_000 : amount(timeLimit, durationUnits),
-    keepBytes: fields.has('keep') ? amount(fields.get('keep') ?? file, sizes) : keepDefaultBytes,
+    timeLimitMs: fields.get('time-limit')?.durationMs() ?? 15 * 60_000,
+    keepBytes: fields.get('keep')?.sizeBytes({ kilobyte: 1000 }) ?? keepDefaultBytes,
     tests,
     controls: testsIn(fields.get('controls')),
     known: (fields.get('known')?.items() ?? []).map(knownFinding),
   };
-}
-
-const sizes = { KB: 1e3, MB: 1e6, GB: 1e9 };
-
-function amount(value: YamlValue, units: Readonly<Record<string, number>>): number {
-  const parsed = amountIn(value.text(), units);
-  if (parsed !== null) return parsed;
-  throw value.error(
-    `"${value.text()}" needs a number and one of ${Object.keys(units).join(', ')}, such as 15${Object.keys(units)[1]}.`,
-  );
 }
 
 function testsIn(list: YamlValue | undefined): readonly SuiteTest[] {

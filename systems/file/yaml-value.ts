@@ -1,5 +1,13 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
-import { suggestion, UsageError } from '#foundation';
+import {
+  countIn,
+  type DurationRange,
+  durationMs,
+  type SizeRange,
+  sizeBytes,
+  suggestion,
+  UsageError,
+} from '#foundation';
 
 /** The values of an object, by key. */
 export type Fields = ReadonlyMap<string, YamlValue>;
@@ -68,6 +76,7 @@ export class YamlValue {
     const node = this.#node;
     if (isScalar(node) && typeof node.value === 'string') return node.value.trim();
     if (isScalar(node) && node.value !== null && node.source !== undefined) return node.source;
+    if (isSeq(node)) throw this.error(`"${this.#name}" takes one value, not a list.`);
     throw this.error(`"${this.#name}" must be a string.`);
   }
 
@@ -106,19 +115,41 @@ export class YamlValue {
     return word;
   }
 
-  /** @throws UsageError */
+  /** A whole number, such as `3` or `10k`. @throws UsageError */
   wholeNumber(min: number, max: number): number {
-    const [number = 0] = this.wholeNumbers(min, max).slice(0, 1);
-    return number;
+    return this.#wholeNumberIn(this.text(), min, max);
   }
 
   /** @throws UsageError */
   wholeNumbers(min: number, max: number): readonly number[] {
-    return this.texts().map((text) => {
-      const number = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-      if (number >= min && number <= max) return number;
-      throw this.error(`${this.#name} has to be a whole number from ${min} to ${max}, not "${text}".`);
-    });
+    return this.texts().map((text) => this.#wholeNumberIn(text, min, max));
+  }
+
+  /** A duration such as `2m`, in milliseconds. @throws UsageError */
+  durationMs(range?: DurationRange): number {
+    const text = this.text();
+    return this.located(() => durationMs(this.#name, text, range));
+  }
+
+  /** A size such as `500MB`, in bytes. @throws UsageError */
+  sizeBytes(range?: SizeRange): number {
+    const text = this.text();
+    return this.located(() => sizeBytes(this.#name, text, range));
+  }
+
+  /** Calls `read`, and adds the file and the line of this value to its UsageError. */
+  located<Value>(read: () => Value): Value {
+    try {
+      return read();
+    } catch (error) {
+      throw error instanceof UsageError ? this.error(error.message) : error;
+    }
+  }
+
+  #wholeNumberIn(text: string, min: number, max: number): number {
+    const number = countIn(text) ?? Number.NaN;
+    if (Number.isInteger(number) && number >= min && number <= max) return number;
+    throw this.error(`${this.#name} has to be a whole number from ${min} to ${max}, not "${text}".`);
   }
 }
 
