@@ -31,6 +31,10 @@ export type ClusterNode = Readonly<{
   address: string;
   ports?: readonly number[];
   port?: number;
+  /** Other host names and addresses of the node, such as the name of its container. */
+  aliases?: readonly string[];
+  /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
+  published?: Readonly<Record<number, number>>;
   all: readonly string[];
 }>;
 
@@ -46,6 +50,8 @@ export type NodeAddress = Readonly<{
   client: Address;
   /** All known ports of the node; absent: it has only the client and admin ports. */
   ports?: readonly number[];
+  aliases?: ClusterNode['aliases'];
+  published?: ClusterNode['published'];
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
   /** The admin port on this machine; null: the node has not reported it yet, or has none. */
@@ -113,11 +119,11 @@ export type ImageSource =
   | Readonly<{ name: string }>;
 
 /**
- * Nodes that are defined or started externally. `compose`: the absolute path of a Compose file; `containers`: the label, as
- * `name=value`, of containers that are already running. `services` selects among them.
+ * Nodes that are defined or started externally. `compose`: the absolute paths of Compose files, with the `profiles` to enable;
+ * `containers`: the label, as `name=value`, of containers that are already running. `services` selects among them.
  */
 export type ForeignNodes = Readonly<{ services?: readonly string[] }> &
-  (Readonly<{ compose: string }> | Readonly<{ containers: string }>);
+  (Readonly<{ compose: readonly string[]; profiles?: readonly string[] }> | Readonly<{ containers: string }>);
 
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {
@@ -134,8 +140,11 @@ export interface ContainerSetup {
   readonly data: readonly string[];
   /** Files that the container gets before its first start: path → text. */
   files(node: ClusterNode): Readonly<Record<string, string>>;
-  /** The shell script that runs the node; null: use the image's default command. */
-  script(node: ClusterNode, occasion: StartOccasion): string | null;
+  /**
+   * The shell script that runs the node. A list is a program with its arguments, which needs no shell and is the same for every occasion;
+   * it may contain secrets. Null: use the image's default command.
+   */
+  script(node: ClusterNode, occasion: StartOccasion): string | readonly string[] | null;
   /**
    * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.

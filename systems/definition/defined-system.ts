@@ -26,7 +26,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
   const secrets = readSecrets(name, definition);
   const settings = { ...parts.settings, ...secrets };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
-  const at = ({ node, client, ports, hasGivenPort }: NodeAddress): ClusterNode => {
+  const at = ({ node, client, ports, aliases, published, hasGivenPort }: NodeAddress): ClusterNode => {
     // Drivers connect to localhost when they get no address.
     if (client.host === '') throw new Error(`${node} has no address`);
     return {
@@ -34,6 +34,8 @@ export function definedSystem(parts: DefinedSystemParts): System {
       index: nodes.indexOf(node),
       address: client.host,
       ...(ports !== undefined && { ports }),
+      ...(aliases !== undefined && { aliases }),
+      ...(published !== undefined && { published }),
       ...(hasGivenPort === true && { port: client.port }),
       all: nodes,
     };
@@ -102,7 +104,12 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) => launchScript(process, commandOf(node, inCommands))),
       );
-      return `${launches.join('')}${called('command', () => command(node, inCommands, occasion))}`;
+      const main = called('command', () => command(node, inCommands, occasion));
+      if (typeof main === 'string') return `${launches.join('')}${main}`;
+      if (launches.length > 0 || progress !== undefined) {
+        throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
+      }
+      return main;
     },
     progressScript: (node) => called('progress', () => progress?.(node, inCommands) ?? null),
     prepare: ([first]) => prepareAt(first, parts, secrets),
@@ -160,9 +167,10 @@ export function canRunInContainers(definition: SystemDefinition): boolean {
 }
 
 /** The externally defined nodes of a definition; null if it provides an image. */
-export function foreignNodes({ compose, containers, services }: SystemDefinition): ForeignNodes | null {
+export function foreignNodes({ compose, containers, profiles, services }: SystemDefinition): ForeignNodes | null {
   const selected = services === undefined ? {} : { services };
-  if (compose !== undefined) return { compose, ...selected };
+  if (compose !== undefined)
+    return { compose: [compose].flat(), ...(profiles !== undefined && { profiles }), ...selected };
   return containers === undefined ? null : { containers, ...selected };
 }
 

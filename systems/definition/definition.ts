@@ -41,9 +41,11 @@ export type SystemDefinition = Readonly<{
   packages?: readonly string[];
   image?: string;
   dockerfile?: string;
-  /** Alternatively, externally defined nodes: a Compose file, or the label of running containers, as `name=value`. */
-  compose?: string;
+  /** Alternatively, externally defined nodes: one or more Compose files, or the label of running containers, as `name=value`. */
+  compose?: string | readonly string[];
   containers?: string;
+  /** The Compose profiles to enable (default: those of `COMPOSE_PROFILES`). */
+  profiles?: readonly string[];
   /** Which services are the nodes (default: those with the same image; for running containers, all of them). */
   services?: readonly string[];
   /** The number of nodes; `--nodes` overrides it. Externally defined nodes determine their own count. */
@@ -63,8 +65,11 @@ export type SystemDefinition = Readonly<{
   environment?: (s: Settings, at: ClusterNode) => Readonly<Record<string, string>>;
   /** Files that a container gets before its first start: path → text. */
   files?: (at: ClusterNode, s: Settings) => Readonly<Record<string, string>>;
-  /** The shell command that runs a node in the foreground; absent: the image's default command. */
-  command?: (at: ClusterNode, s: Settings, occasion: StartOccasion) => string;
+  /**
+   * The shell command that runs a node in the foreground; absent: the image's default command. A list is a program with its arguments, for
+   * images without a shell. It is the same for every start.
+   */
+  command?: (at: ClusterNode, s: Settings, occasion: StartOccasion) => string | readonly string[];
   /** Shell commands that run beside `command` in each container, in the foreground. `kill@NAME` and `pause@NAME` hit only the named one. */
   processes?: Readonly<Record<string, (at: ClusterNode, s: Settings) => string>>;
   /**

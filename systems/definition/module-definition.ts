@@ -24,7 +24,7 @@ export async function moduleDefinition(path: string): Promise<SystemDefinition> 
   return {
     ...others,
     ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
-    ...(compose !== undefined && { compose: beside(compose) }),
+    ...(compose !== undefined && { compose: [compose].flat().map(beside) }),
     ...(process !== undefined && {
       process: (at, settings, occasion) => inFolder(dirname(file), process(at, settings, occasion)),
     }),
@@ -72,6 +72,7 @@ const keys: Readonly<Record<keyof SystemDefinition, true>> = {
   dockerfile: true,
   compose: true,
   containers: true,
+  profiles: true,
   services: true,
   nodes: true,
   zones: true,

@@ -50,7 +50,7 @@ describe('the nodes of a definition', () => {
 
 test('externally defined nodes need no port or node count', () => {
   const definition = load(`compose: c.yml\nservices: [a, b]\nneeds: 2\n${register}`);
-  expect(definition).toMatchObject({ compose: join(folder, 'c.yml'), services: ['a', 'b'], needs: 2 });
+  expect(definition).toMatchObject({ compose: [join(folder, 'c.yml')], services: ['a', 'b'], needs: 2 });
   expect(definition).not.toHaveProperty('nodes');
   expect(load(`containers: app=store\n${register}`)).toMatchObject({ containers: 'app=store' });
 });

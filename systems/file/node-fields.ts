@@ -15,6 +15,7 @@ export const nodeKeys = [
   'dockerfile',
   'compose',
   'containers',
+  'profiles',
   'services',
   'nodes',
   'zones',
@@ -46,7 +47,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const port = portIn(file, fields);
   const known = [...nodePlaceholders, ...Object.keys(settings), ...secrets];
   const command = fields.get('command');
-  const template = command === undefined ? null : templateIn(command, known);
+  const template = command === undefined ? null : commandIn(command, known);
   const process = fields.get('process');
   const processTemplate = process === undefined ? null : templateIn(process, [...known, 'data']);
   const environment = templatesIn(fields.get('environment'), known);
@@ -71,9 +72,9 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     environment: (s, at) => fill(environment, at, s),
     files: (at, s) =>
       Object.fromEntries(files.map(([path, content]) => [path, content(valuesOf(at, port, s, 'first'))])),
-    processes: processesIn(fields, known, port),
+    ...(fields.has('processes') && { processes: processesIn(fields, known, port) }),
     ...(template !== null && {
-      command: (at, s, occasion) => filled(template, valuesOf(at, port, s, occasion)),
+      command: (at, s, occasion) => template(valuesOf(at, port, s, occasion)),
     }),
     ...(processTemplate !== null && {
       process: (at, s, occasion) => inFolder(folder, filled(processTemplate, valuesOf(at, port, s, occasion))),
@@ -87,6 +88,28 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
 }
 
 type Placeholders = Readonly<Record<string, PlaceholderValue>>;
+
+/** A shell command, or a list: a program with its arguments. */
+function commandIn(value: YamlValue, known: readonly string[]): (values: Placeholders) => string | readonly string[] {
+  if (!isList(value)) {
+    const template = templateIn(value, known);
+    return (values) => filled(template, values);
+  }
+  const words = value.items().map((word) => templateIn(word, known));
+  if (words.length === 0) throw value.error('"command" is empty; name a program, or remove it.');
+  if (words.some((word) => word.includes('{occasion}'))) {
+    throw value.error('a list is the same for every start, so it cannot contain {occasion}; write one string.');
+  }
+  return (values) => words.map((word) => filled(word, values));
+}
+
+function isList(value: YamlValue): boolean {
+  try {
+    return Array.isArray(value.items());
+  } catch {
+    return false;
+  }
+}
 
 /** The content of a file for a node: a text, or `{ from: PATH }` for a file of this machine. */
 function contentIn(value: YamlValue, known: readonly string[], folder: string): (values: Placeholders) => string {
@@ -206,6 +229,10 @@ function runsAsProcessOnly(fields: Fields): boolean {
 /** Whether the nodes are defined elsewhere. @throws UsageError for keys that have no effect on them, or only on them */
 function refuseForForeign(fields: Fields): boolean {
   const isForeign = isAboutForeignNodes(fields);
+  const profiles = fields.get('profiles');
+  if (profiles !== undefined && !fields.has('compose')) {
+    throw profiles.error('"profiles" belong to "compose"; add it, or remove them.');
+  }
   for (const key of isForeign ? keysOfStart : (['services'] as const)) {
     const value = fields.get(key);
     if (value === undefined) continue;
@@ -225,7 +252,7 @@ function originIn(
   file: YamlValue,
   fields: Fields,
   folder: string,
-): Pick<SystemDefinition, (typeof origins)[number] | 'services'> {
+): Pick<SystemDefinition, (typeof origins)[number] | 'services' | 'profiles'> {
   const given = origins.filter((key) => fields.has(key));
   const [origin] = given;
   if (runsAsProcessOnly(fields)) return {};
@@ -238,8 +265,12 @@ function originIn(
   const services = fields.get('services')?.texts();
   if (origin === 'packages') return { packages: value.texts() };
   if (origin === 'dockerfile') return { dockerfile: folderOf(value, folder) };
-  const name = origin === 'compose' ? resolve(folder, value.text()) : value.text();
-  return { [origin]: name, ...(services !== undefined && { services }) };
+  const selected = { ...(services !== undefined && { services }) };
+  if (origin !== 'compose') return { [origin]: value.text(), ...selected };
+  const compose = value.texts().map((path) => resolve(folder, path));
+  if (compose.length === 0) throw value.error('"compose" is empty; name a Compose file.');
+  const profiles = fields.get('profiles')?.texts();
+  return { compose, ...(profiles !== undefined && { profiles }), ...selected };
 }
 
 /** The folder of a Dockerfile, given the path of the file or of the folder. */

@@ -6,7 +6,10 @@ import { projectNodes } from './project-nodes.ts';
 
 /** The names of externally defined nodes. Starts nothing. @throws UsageError when they cannot be determined or used */
 export async function foreignNodeNames(source: ForeignNodes): Promise<readonly string[]> {
-  if ('compose' in source) return projectNodes(await readComposeFile(source.compose), source.services, source.compose);
+  if ('compose' in source) {
+    const [path = ''] = source.compose;
+    return projectNodes(await readComposeFile(path), source.services, path);
+  }
   const { docker } = await engineOrThrow();
   return [...(await containersLabelled(docker, source)).keys()];
 }

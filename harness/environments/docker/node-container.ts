@@ -278,7 +278,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
     const { system, place, occasion } = this.#parts;
     if (system.container !== undefined) {
       const script = system.container.script(place, as === 'replacement' ? as : await occasion());
-      if (script !== null) await writeScript(this.files, script);
+      if (typeof script === 'string') await writeScript(this.files, script);
     }
     await this.#container.start();
   }
