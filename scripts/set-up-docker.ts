@@ -119,7 +119,7 @@ async function makeBase(): Promise<void> {
     const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
     await retry(3, '5s', async () => {
       await rm(directory, { recursive: true, force: true });
-      await $`debootstrap --variant=minbase --include=iptables,libfaketime --keyring=${keyring} bookworm ${directory}`;
+      await $`debootstrap --variant=minbase --include=iptables,libfaketime,libatomic1 --keyring=${keyring} bookworm ${directory}`;
     });
     const excluded = [
       './var/cache/apt',

@@ -1,48 +1,46 @@
 import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
 import { refusalStatus } from './engine.ts';
+import { failureLines } from './failure-lines.ts';
 
 /** A file of an image's context. */
 export type ContextFile = Readonly<{ name: string; content: Buffer; mode?: number }>;
 
-const printedLinesMax = 5;
+/** Why a build failed: the engine's error, and the last lines that the failed step printed. */
+export type BuildComplaint = Readonly<{ error: string; output: readonly string[] }>;
 
-/** Builds an image. Returns null, or the engine's error message. The same files give the same layers. */
+/**
+ * Builds one of Ballotproof's own images through the engine's API, so that it needs no `docker` command. Null when it succeeded. The same
+ * files give the same layers.
+ */
 export async function buildImage(
   docker: Docker,
   files: readonly ContextFile[],
   options: Docker.ImageBuildOptions,
-): Promise<string | null> {
+): Promise<BuildComplaint | null> {
   const context = pack();
   const mtime = new Date(0);
   for (const { content, ...entry } of files) context.entry({ ...entry, mtime }, content);
   context.finalize();
-  const progress = await docker.buildImage(Readable.from(context), { ...options, rm: true, forcerm: true });
-  return buildComplaint(docker, progress);
+  try {
+    return await complaintIn(await docker.buildImage(Readable.from(context), { ...options, rm: true, forcerm: true }));
+  } finally {
+    options.abortSignal?.throwIfAborted();
+  }
 }
 
 /** A line of the build's progress. `error` is deprecated in favour of `errorDetail`. */
 type BuildEvent = Readonly<{ stream?: string; error?: string; errorDetail?: Readonly<{ message?: string }> }>;
 
-/** Follows a build to its end; null when it succeeded, else its error with the end of its output. */
-async function buildComplaint(docker: Docker, progress: NodeJS.ReadableStream): Promise<string | null> {
-  const printed: string[] = [];
-  const errors: string[] = [];
-  await new Promise<void>((resolve, reject) => {
-    docker.modem.followProgress(
-      progress,
-      (failure: Error | null) => (failure === null ? resolve() : reject(failure)),
-      ({ stream, error, errorDetail }: BuildEvent) => {
-        if (stream !== undefined) printed.push(stream);
-        const message = errorDetail?.message ?? error;
-        if (message !== undefined) errors.push(message);
-      },
-    );
-  });
+/** Follows a build to its end. */
+async function complaintIn(progress: NodeJS.ReadableStream): Promise<BuildComplaint | null> {
+  const events = (await text(progress)).split('\n').filter((line) => line.trim() !== '');
+  const parsed = events.map((line) => JSON.parse(line) as BuildEvent);
+  const errors = parsed.flatMap(({ error, errorDetail }) => errorDetail?.message ?? error ?? []);
   if (errors.length === 0) return null;
-  const tail = printed.join('').trim().split('\n').slice(-printedLinesMax).join(' | ');
-  return `${errors.join(' ')} (${tail})`;
+  return { error: errors.join(' '), output: failureLines(parsed.map(({ stream }) => stream ?? '').join('')) };
 }
 
 /** Null when the engine has no such image. */

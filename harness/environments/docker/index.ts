@@ -2,7 +2,7 @@ export { DockerEnvironment, type DockerEnvironmentOptions } from './docker-envir
 export { endDockerFaults } from './end-faults.ts';
 export { type Engine, findEngine, isEngine } from './engine.ts';
 export type { NoEngine } from './engine-address.ts';
-export { baseImages, ensureNodeImage, nodeImageState } from './node-image.ts';
+export { baseImages, ensureNodeImage } from './node-image.ts';
 export { workingPacketFilter } from './packet-filter.ts';
 export { missingTunnels } from './relay/relayed-links.ts';
 export {

@@ -1,36 +1,52 @@
+import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { OperatingError, packageRoot } from '#foundation';
+import { promisify } from 'node:util';
+import { packageRoot } from '#foundation';
 
-export type NodeBinary = Readonly<{ binary: string; version: string }>;
+/** `libraries`: the shared libraries that the binary needs, except those of glibc, as name → path. */
+export type NodeBinary = Readonly<{ binary: string; version: string; libraries: Readonly<Record<string, string>> }>;
 
-/**
- * The Node binary for an image of `architecture`: the running one if it is compatible, otherwise one from an npm package.
- * @throws OperatingError IMAGE_NOT_BUILT, which names the package, when it is not installed
- */
-export async function nodeForImage(architecture: string): Promise<NodeBinary> {
-  if (process.arch === architecture && isPortable()) {
-    return { binary: process.execPath, version: process.versions.node };
+/** They work only with the loader that they came with, and the image has its own. */
+const glibc = /^(ld-|lib(c|m|mvec|dl|rt|pthread|util|resolv|anl)\.so)/;
+const lddTimeoutMs = 10_000;
+
+/** The Node binaries that may work in an image of `architecture`, best first: the running one, then one from an npm package. */
+export async function nodesForImage(architecture: string): Promise<readonly NodeBinary[]> {
+  const found = process.arch === architecture && usesGlibc() ? [[process.execPath, process.versions.node]] : [];
+  const manifest = packageFile(`node-linux-${architecture}/package.json`);
+  if (manifest !== null) {
+    const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string };
+    const binary = join(dirname(manifest), 'bin/node');
+    if (found[0]?.[0] !== binary) found.push([binary, version]);
   }
-  const name = `node-linux-${architecture}`;
-  const manifest = packageFile(`${name}/package.json`);
-  if (manifest === null) {
-    throw new OperatingError(
-      'IMAGE_NOT_BUILT',
-      `the image needs Node for linux ${architecture}: run "npm install --no-save --force ${name}@24".`,
-    );
-  }
-  const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string };
-  return { binary: join(dirname(manifest), 'bin/node'), version };
+  return Promise.all(
+    found.map(async ([binary = '', version = '']) => ({ binary, version, libraries: await librariesOf(binary) })),
+  );
 }
 
-/** Whether this Node is one file that runs on Debian: built for Linux with glibc, and without a libnode beside it. */
-function isPortable(): boolean {
+/** How to get a Node that works in the image. */
+export function nodeRemedy(architecture: string): string {
+  return `run "npm install --no-save --force node-linux-${architecture}@24"`;
+}
+
+/** The libraries in the output of `ldd`, except those of glibc. */
+export function librariesIn(printed: string): NodeBinary['libraries'] {
+  const found = Array.from(printed.matchAll(/^\s*([^\s/]+) => (\/.*) \(0x[0-9a-f]+\)$/gm));
+  return Object.fromEntries(found.flatMap(([, name = '', path = '']) => (glibc.test(name) ? [] : [[name, path]])));
+}
+
+/** None if this machine cannot load the binary. The image may still have all that it needs. */
+async function librariesOf(binary: string): Promise<NodeBinary['libraries']> {
+  const listed = await promisify(execFile)('ldd', [binary], { timeout: lddTimeoutMs }).catch(() => null);
+  return librariesIn(listed?.stdout ?? '');
+}
+
+function usesGlibc(): boolean {
   Object.assign(process.report, { excludeNetwork: true }); // otherwise the report looks up the names of all peers
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
-  const { node_shared: isShared } = process.config.variables as { node_shared?: boolean };
-  return process.platform === 'linux' && header.glibcVersionRuntime !== undefined && isShared !== true;
+  return process.platform === 'linux' && header.glibcVersionRuntime !== undefined;
 }
 
 function packageFile(specifier: string): string | null {

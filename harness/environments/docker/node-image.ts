@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import type Docker from 'dockerode';
 import { fileAsRun, isCheckout, OperatingError, packageRoot, programRoot } from '#foundation';
 import type { Installation } from '#ports';
-import { buildImage, type ContextFile, imageId } from './build-image.ts';
+import { type BuildComplaint, buildImage, type ContextFile, imageId } from './build-image.ts';
 import { type Engine, unlessRefused } from './engine.ts';
-import { nodeForImage } from './node-for-image.ts';
+import { type NodeBinary, nodeRemedy, nodesForImage } from './node-for-image.ts';
 import { type NodeUser, nodeUser } from './node-user.ts';
 
 /** The paths of Node and the sources in the image. */
@@ -23,65 +23,93 @@ const repository = 'ballotproof-node';
 const imageLabel = 'ballotproof.image';
 const dockerfile = new URL('harness/environments/docker/image/Dockerfile', packageRoot);
 
+/** The Dockerfile ends with this status if Node does not start. */
+const nodeDoesNotStart = /code: 86\b/;
+
 /**
  * The image for nodes and holders, built if the engine does not have it. Its tag is a hash of all its inputs. `announce` is
  * called when it has to be built, which takes a few seconds.
  * @throws OperatingError IMAGE_NOT_BUILT
  */
-export async function ensureNodeImage(engine: Engine, announce: () => void = () => {}): Promise<string> {
-  const { tag, ...build } = await describeImage(engine);
-  if ((await imageId(engine.docker, tag)) !== null) return tag;
-  announce();
-  await buildNodeImage(engine.docker, { tag, ...build });
-  await removeOldImages(engine.docker);
-  return tag;
-}
-
-/** The image of these sources, and whether the engine has it. */
-export async function nodeImageState(
+export async function ensureNodeImage(
   engine: Engine,
-): Promise<Readonly<{ tag: string; base: string; isBuilt: boolean }>> {
-  const { tag, base } = await describeImage(engine);
-  return { tag, base, isBuilt: (await imageId(engine.docker, tag)) !== null };
+  announce: () => void = () => {},
+  signal?: AbortSignal,
+): Promise<string> {
+  const { docker, architecture } = engine;
+  const builds = await possibleBuilds(engine);
+  for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return tag;
+  let problem = `the image needs Node for linux ${architecture}`;
+  if (builds.length > 0) announce();
+  for (const build of builds) {
+    const { tag, base, node } = build;
+    const complaint = await buildNodeImage(docker, build, signal);
+    if (complaint === null) {
+      await removeOldImages(docker);
+      return tag;
+    }
+    if (!nodeDoesNotStart.test(complaint.error)) {
+      const remedy =
+        base === baseImages.own || !isCheckout() ? '' : ' "npm run docker:setup" makes a base that needs no registry.';
+      const cause = `${complaint.error} (${complaint.output.join(' | ')})`;
+      throw new OperatingError(
+        'IMAGE_NOT_BUILT',
+        `the image of the nodes could not be built on ${base}: ${cause}.${remedy}`,
+      );
+    }
+    problem = `Node ${node.version} (${node.binary}) does not start in ${base} (${complaint.output.join(' | ')})`;
+  }
+  throw new OperatingError('IMAGE_NOT_BUILT', `${problem}: ${nodeRemedy(architecture)}.`);
 }
 
 type ImageBuild = Readonly<{
   tag: string;
   base: string;
-  nodeBinary: string;
+  node: NodeBinary;
   files: readonly ContextFile[];
   user: NodeUser;
 }>;
 
-async function describeImage(engine: Engine): Promise<ImageBuild> {
+/** One build for each Node that may work, best first. */
+async function possibleBuilds(engine: Engine): Promise<readonly ImageBuild[]> {
   const { docker, architecture } = engine;
   const ownBase = await imageId(docker, baseImages.own);
   const base = ownBase === null ? baseImages.public : baseImages.own;
   const files = await contextFiles();
-  const { binary: nodeBinary, version } = await nodeForImage(architecture);
   const user = nodeUser(engine);
-  const hash = createHash('sha256');
   const baseId = ownBase ?? (await imageId(docker, baseImages.public)) ?? 'not yet pulled';
-  hash.update(JSON.stringify({ base, baseId, version, architecture, user }));
-  for (const { name, content } of files) hash.update(`\n${name} ${content.length}\n`).update(content);
-  return { tag: `${repository}:${hash.digest('hex').slice(0, 16)}`, base, nodeBinary, files, user };
+  return (await nodesForImage(architecture)).map((node) => {
+    const hash = createHash('sha256');
+    const libraries = Object.keys(node.libraries);
+    hash.update(JSON.stringify({ base, baseId, version: node.version, libraries, architecture, user }));
+    for (const { name, content } of files) hash.update(`\n${name} ${content.length}\n`).update(content);
+    return { tag: `${repository}:${hash.digest('hex').slice(0, 16)}`, base, node, files, user };
+  });
 }
 
-async function buildNodeImage(docker: Docker, { tag, base, nodeBinary, files, user }: ImageBuild): Promise<void> {
-  const nodeFile = { name: 'node', mode: 0o755, content: await readFile(nodeBinary) };
-  const complaint = await buildImage(docker, [...files, nodeFile], {
+async function buildNodeImage(
+  docker: Docker,
+  { tag, base, node, files, user }: ImageBuild,
+  signal?: AbortSignal,
+): Promise<BuildComplaint | null> {
+  const libraries = Object.entries(node.libraries).map(([name, path]) => ({
+    name: `lib/node-libraries/${name}`,
+    path,
+  }));
+  const nodeFiles = await Promise.all(
+    [{ name: 'bin/node', path: node.binary }, ...libraries].map(async ({ name, path }) => ({
+      name: `node/${name}`,
+      mode: 0o755,
+      content: await readFile(path),
+    })),
+  );
+  return buildImage(docker, [...files, ...nodeFiles], {
     t: tag,
     buildargs: { BASE: base, USER_ID: String(user.id), GROUP_ID: String(user.group) },
     labels: { [imageLabel]: 'node' },
     ...(base === baseImages.own && { networkmode: 'none' }), // this base needs no downloads
+    ...(signal !== undefined && { abortSignal: signal }),
   });
-  if (complaint === null) return;
-  const remedy =
-    base === baseImages.own || !isCheckout() ? '' : ' "npm run docker:setup" makes a base that needs no registry.';
-  throw new OperatingError(
-    'IMAGE_NOT_BUILT',
-    `the image of the nodes could not be built on ${base}: ${complaint}.${remedy}`,
-  );
 }
 
 /** Removes unused images of earlier sources. They must be a day old, because a run may be about to use a newer one. */

@@ -35,7 +35,7 @@ export async function ensureSystemImage(
     buildargs: { BASE: await baseImage(docker) }, // for a Dockerfile that uses this argument
     labels: { 'ballotproof.image': 'system' },
   });
-  if (complaint !== null) throw new UsageError(`the image of ${system} could not be built: ${complaint}`);
+  if (complaint !== null) throw new UsageError(`the image of ${system} could not be built: ${complaint.error}`);
   return tag;
 }
 

@@ -3,8 +3,13 @@ ARG BASE
 FROM ${BASE}
 # A base that was not made by `npm run docker:setup` gets the packet filter and libfaketime from Debian.
 RUN command -v iptables-restore >/dev/null && ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null \
- || (apt-get update && apt-get install -y --no-install-recommends iptables libfaketime && rm -rf /var/lib/apt/lists/*)
-COPY node /usr/local/bin/node
+ || (apt-get update && apt-get install -y --no-install-recommends iptables libfaketime libatomic1 && rm -rf /var/lib/apt/lists/*)
+COPY node /usr/local/
+# The libraries that came with Node first only fill gaps, because they may need a newer glibc. If Node does not start, they replace
+# those of the image. Status 86 tells Ballotproof that this Node does not work here.
+RUN for place in zz 00; do \
+      echo /usr/local/lib/node-libraries >/etc/ld.so.conf.d/$place-node.conf; ldconfig; node -e 'require("http")' && exit; \
+    done; exit 86
 ARG USER_ID
 ARG GROUP_ID
 ENV NODE_COMPILE_CACHE=/opt/compile-cache
