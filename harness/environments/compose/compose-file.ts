@@ -16,7 +16,10 @@ export type ComposeService = Readonly<
   } & Record<string, unknown>
 >;
 
-export type PublishedPort = string | number | Readonly<{ target: number } & Record<string, unknown>>;
+export type PublishedPort =
+  | string
+  | number
+  | Readonly<{ target: number; published?: string | number } & Record<string, unknown>>;
 
 export type NetworkOfService = Readonly<
   { aliases?: readonly string[]; ipv4_address?: string } & Record<string, unknown>

@@ -54,6 +54,7 @@ export class ForeignCluster implements Cluster {
   readonly #parts: ForeignClusterParts;
   readonly #beganAtSeconds = Math.floor(Date.now() / 1000);
   readonly #unexpectedExits: UnexpectedExit[] = [];
+  #networks: readonly NodeNetwork[] = [];
   #members: readonly ForeignNode[] = [];
   #faults: FaultInjector | null = null;
   #isRemoved = false;
@@ -74,6 +75,7 @@ export class ForeignCluster implements Cluster {
     const containers = await this.#containers(signal);
     signal.throwIfAborted();
     const networks = this.nodes.map((node) => this.#network(node, containers));
+    this.#networks = networks;
     const links = new LinkFilter(networks, { hasKnownPorts: false });
     this.#members = networks.map((network) => this.#member(network, links));
     await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
@@ -81,7 +83,13 @@ export class ForeignCluster implements Cluster {
     await recordImages(place.directory, this.#members);
     // A container may have another address after each start.
     const places = (): readonly ClusterNode[] =>
-      networks.map(({ node: name, address, ports }, index) => ({ name, index, address, ports, all: this.nodes }));
+      networks.map(({ node: name, clientAddress, names }, index) => ({
+        name,
+        index,
+        address: clientAddress.host,
+        ...names,
+        all: this.nodes,
+      }));
     this.#faults = new NodeFaultInjector({
       system,
       places,
@@ -112,8 +120,8 @@ export class ForeignCluster implements Cluster {
     const { network } = this.#named(node);
     const listening = await network.listeningPorts();
     // Ports from the Compose file come first: clients use the first port if the definition names none.
-    const known = network.ports.filter((port) => listening.includes(port));
-    return { host: network.address, ports: [...new Set([...known, ...listening])] };
+    const known = network.names.ports.filter((port) => listening.includes(port));
+    return { host: network.clientAddress.host, ports: [...new Set([...known, ...listening])] };
   }
 
   async digest(node: string, timeoutMs: number): Promise<StateDigest | null> {
@@ -175,7 +183,16 @@ export class ForeignCluster implements Cluster {
     invariant(id !== undefined, 'each node has a container', { node });
     const labels = { ...this.#labels, ...(this.#isVisit && { [visitedLabel]: id }) };
     const container = engine.docker.getContainer(id);
-    return new NodeNetwork({ docker: engine.docker, node, container, name, image, packetFilter, labels });
+    return new NodeNetwork({
+      docker: engine.docker,
+      node,
+      container,
+      name,
+      image,
+      packetFilter,
+      labels,
+      all: () => this.#networks,
+    });
   }
 
   #member(network: NodeNetwork, links: LinkFilter): ForeignNode {

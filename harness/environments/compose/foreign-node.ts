@@ -9,6 +9,7 @@ import { containerOutput } from '../docker/container-output.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import type { FaultyNode, NodeLife } from '../faults/faulty-node.ts';
+import { logTail } from '../log-file.ts';
 import type { NodeFiles } from '../node-files.ts';
 import type { NodeNetwork } from './node-network.ts';
 
@@ -65,12 +66,13 @@ export class ForeignNode implements FaultyNode, StatedNode {
         const { Running, Restarting, ExitCode, restartCount } = await this.network.locate();
         seen.restarts = restartCount;
         if (!Running && !Restarting) seen.end = exitStatusText(ExitCode);
-        return seen.end !== null || (Running && (await this.isHealthy()));
+        if (seen.end !== null || (Running && (await this.isHealthy()))) return true;
+        this.network.tryNextAddress();
+        return false;
       },
       { timeoutMs, everyMs: 200, signal },
     );
     if (isSettled && seen.end === null) return;
-    await this.writeLog();
     throw new UsageError(`${this.#parts.system.name}: ${this.node} ${await this.#whyNotSettled(seen, timeoutMs)}`);
   }
 
@@ -84,7 +86,7 @@ export class ForeignNode implements FaultyNode, StatedNode {
         ? `was not ready within ${timeoutMs / 1000} s${refusal === null ? '' : ` (${refusal})`}. Check "port" and "ready" in the definition, or raise "startSeconds".`
         : `${end} before it was ready.`;
     const often = restarts === 0 ? '' : ` It was restarted ${restarts} times.`;
-    const said = await this.#output(logTailLines, ' / ');
+    const said = (await this.#logTail()).replaceAll('\n', ' / ');
     const hint = ' If it is not a node, list the nodes in "services".';
     return `${what}${often}${hint} ${said === '' ? 'Its log is empty' : `Its log ends with: ${said}`} (${this.files.log})`;
   }
@@ -113,8 +115,8 @@ export class ForeignNode implements FaultyNode, StatedNode {
   }
 
   get address(): NodeAddress {
-    const { clientAddress: client, ports } = this.network;
-    return { node: this.node, client, ports, adminPort: null };
+    const { clientAddress: client, names } = this.network;
+    return { node: this.node, client, ...names, adminPort: null };
   }
 
   async isHealthy(): Promise<boolean> {
@@ -195,18 +197,19 @@ export class ForeignNode implements FaultyNode, StatedNode {
     );
     this.network.left();
     current.status = status;
-    if (isAskedEnd(current.askedEnd, status) || this.#isClosed) return;
-    this.#parts.onUnexpectedExit({ node: this.node, status, logTail: await this.#output(logTailLines, '\n') });
+    if (isAskedEnd(current.askedEnd, status, { choosesStatus: true }) || this.#isClosed) return;
+    this.#parts.onUnexpectedExit({ node: this.node, status, logTail: await this.#logTail() });
     const isRunning = async (): Promise<boolean> => this.#isClosed || (await this.life()) !== null;
     const isBack = await waitUntil(isRunning, { timeoutMs: restartTimeoutMs, everyMs: 100 }).catch(() => false);
     if (isBack && !this.#isClosed)
       await this.start(restartTimeoutMs, AbortSignal.timeout(restartTimeoutMs)).catch(() => null);
   }
 
-  /** The last lines of output; empty when they cannot be read. */
-  async #output(lines: number, separator: string): Promise<string> {
-    const printed = await containerOutput(this.network.container, { tail: lines }).catch(() => '');
-    return hiddenSecrets(printed, this.#secrets).trim().split('\n').join(separator);
+  /** Writes the log, and returns its end; empty when it cannot be read. */
+  #logTail(): Promise<string> {
+    return this.writeLog()
+      .then(() => logTail(this.files.log, logTailLines))
+      .catch(() => '');
   }
 
   get #secrets(): Secrets {

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { OperatingError, UsageError } from '#foundation';
-import type { Address } from '#ports';
+import type { Address, ClusterNode } from '#ports';
 import { FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';
@@ -9,7 +9,8 @@ import { nodePorts } from '../docker/node-ports.ts';
 import { filterRights } from '../docker/packet-filter.ts';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { type LinkCounters, ruleNames } from '../docker/rule-set.ts';
-import { containerPorts } from './ports.ts';
+import { hostNames } from './host-names.ts';
+import { containerPorts, publishedPorts } from './ports.ts';
 
 export type NodeNetworkParts = Readonly<{
   docker: Docker;
@@ -20,7 +21,12 @@ export type NodeNetworkParts = Readonly<{
   image: string;
   packetFilter: PacketFilter;
   labels: Readonly<Record<string, string>>;
+  /** The networks of all nodes, including this one. */
+  all(): readonly NodeNetwork[];
 }>;
+
+/** The ports and names of a node. */
+export type NodeNames = Required<Pick<ClusterNode, 'ports' | 'aliases' | 'published'>>;
 
 /**
  * The network of an externally defined container. Each container start creates a new network, with no rules and possibly
@@ -32,7 +38,11 @@ export class NodeNetwork implements FilteredNetwork {
   readonly #parts: NodeNetworkParts;
   #address = '';
   #sources: readonly string[] = [];
-  #ports: readonly number[] = [];
+  #names: NodeNames = { ports: [], aliases: [], published: {} };
+  /** The container when it was last seen running. */
+  #inspected: ContainerInspectInfo | null = null;
+  /** The index in `sources` of the address that clients use. */
+  #clientIndex = 0;
   #rules = '';
   #agent: FilterAgent | null = null;
   #helper: Docker.Container | null = null;
@@ -44,7 +54,7 @@ export class NodeNetwork implements FilteredNetwork {
     this.container = parts.container;
   }
 
-  /** Empty while the container does not run. */
+  /** The address in the network that has the most nodes. Empty while the container does not run. */
   get address(): string {
     return this.#address;
   }
@@ -54,12 +64,18 @@ export class NodeNetwork implements FilteredNetwork {
     return this.#sources;
   }
 
-  get ports(): readonly number[] {
-    return this.#ports;
+  get names(): NodeNames {
+    return this.#names;
   }
 
   get clientAddress(): Address {
-    return { host: this.#address, port: this.#ports[0] ?? nodePorts.client };
+    const host = this.#address === '' ? '' : (this.#sources[this.#clientIndex] ?? this.#address);
+    return { host, port: this.#names.ports[0] ?? nodePorts.client };
+  }
+
+  /** Sends clients to the address in the next network. A node may serve them in only one of its networks. */
+  tryNextAddress(): void {
+    this.#clientIndex = (this.#clientIndex + 1) % Math.max(1, this.#sources.length);
   }
 
   /**
@@ -73,9 +89,15 @@ export class NodeNetwork implements FilteredNetwork {
     if (!State.Running || State.Restarting) this.left();
     else if (objection !== null) throw new UsageError(`${this.node} cannot be a node: ${objection}.`);
     else {
-      this.#ports = containerPorts(inspected);
+      this.#inspected = inspected;
+      const peers = this.#parts.all().flatMap((network) => network.#inspected ?? []);
+      this.#names = {
+        ports: containerPorts(inspected),
+        aliases: hostNames(inspected, peers),
+        published: publishedPorts(inspected.Config.Labels, inspected.NetworkSettings.Ports ?? {}),
+      };
       this.#sources = addresses;
-      this.#address = addresses[0] ?? '';
+      this.#address = sharedAddress(inspected, peers);
     }
     return { ...State, restartCount: inspected.RestartCount };
   }
@@ -133,6 +155,12 @@ export class NodeNetwork implements FilteredNetwork {
   async dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
     return (await this.#agent?.dial(host, port, timeoutMs)) ?? 'silent';
   }
+}
+
+function sharedAddress({ NetworkSettings }: ContainerInspectInfo, peers: readonly ContainerInspectInfo[]): string {
+  const count = (network: string): number => peers.filter((peer) => network in peer.NetworkSettings.Networks).length;
+  const networks = Object.entries(NetworkSettings.Networks).filter(([, { IPAddress }]) => IPAddress !== '');
+  return networks.toSorted(([one], [other]) => count(other) - count(one))[0]?.[1].IPAddress ?? '';
 }
 
 type AttachedNetwork = Readonly<{ IPAddress: string; GlobalIPv6Address?: string }>;

@@ -38,7 +38,12 @@ test('each service keeps its address across restarts, and static addresses are p
 test('ports are listed for the clients, but not published', () => {
   const service = inRun({ ports: ['8001:8000', { target: 9000 }], labels: ['team=db=1'] });
   expect(service).not.toHaveProperty('ports');
-  expect(service.labels).toEqual({ team: 'db=1', run: '1', 'ballotproof.ports': '8000,9000' });
+  expect(service.labels).toEqual({
+    team: 'db=1',
+    run: '1',
+    'ballotproof.ports': '8000,9000',
+    'ballotproof.published': '8001:8000',
+  });
 });
 
 test('writable folders are mounted as copies, and files as read-only', () => {

@@ -9,7 +9,7 @@ import {
   startedServices,
 } from './compose-file.ts';
 import { type Mount, mountOf, type PathKind } from './mounts.ts';
-import { listedPorts, portsLabel } from './ports.ts';
+import { listedMappings, listedPorts, portsLabel, publishedLabel } from './ports.ts';
 
 /** A network that was created for a run. `hasFreeAddresses`: its subnet was chosen here, and not by the Compose file. */
 export type ProjectNetwork = Readonly<{ name: string; subnet: string; hasFreeAddresses: boolean }>;
@@ -61,7 +61,12 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
     ...(image !== undefined && { image }),
     ...(networks.length > 0 && { networks: Object.fromEntries(networks) }),
     ...(volumes !== undefined && { volumes: volumes.map((volume) => ownMount(mountOf(volume), parts)) }),
-    labels: { ...labelsIn(service.labels), ...parts.labels, [portsLabel]: listedPorts(service).join(',') },
+    labels: {
+      ...labelsIn(service.labels),
+      ...parts.labels,
+      [portsLabel]: listedPorts(service).join(','),
+      [publishedLabel]: listedMappings(service).join(','),
+    },
   };
 }
 
