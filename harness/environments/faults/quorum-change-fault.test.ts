@@ -15,13 +15,17 @@ type Weakness = 'changes nothing' | 'decides nothing' | 'loses the answer' | nul
 /** A cluster whose quorums change at once, unless it is blocked. */
 class TestCluster {
   readonly changes: QuorumSystem[] = [];
+  faults: BegunFaults | null = null;
   isBlocked = false;
   weakness: Weakness = null;
+  /** The number of status requests. */
+  asked = 0;
   #decisions = 0;
 
   readonly nodes: readonly QuorumNode[] = ['n1', 'n2'].map((node, place) => ({
     node,
     known: async () => {
+      this.asked += 1;
       if (this.weakness !== 'decides nothing') this.#decisions += 1;
       const number = this.changes.length;
       return {
@@ -44,10 +48,10 @@ class TestCluster {
   inject(changed: Partial<QuorumsFault> = {}, prepare = (): PreparedFault => expect.fail('there is no other fault')) {
     const clock = new TestClock();
     const changer = new QuorumChanger(this.nodes, clock);
-    const faults = new BegunFaults(
+    this.faults = new BegunFaults(
       () => new QuorumChangeFault({ fault: { ...fault, ...changed }, changer, clock, prepare }),
     );
-    return faults.inject(fault, signal);
+    return this.faults.inject(fault, signal);
   }
 }
 
@@ -88,6 +92,23 @@ describe('a quorum change', () => {
     expect(await active.probe(signal)).toMatchObject({ healed: true });
     expect(cluster.changes).toEqual([to, from]);
   });
+
+  test.each(['audit', 'final heal'])(
+    'that is stuck contacts no node after the %s, when the links close',
+    async (last) => {
+      const cluster = new TestCluster();
+      const active = await cluster.inject();
+      cluster.isBlocked = true;
+      if (last === 'audit') {
+        await active.heal(signal);
+        expect(await active.probe(signal)).toMatchObject({ healed: false });
+      } else await cluster.faults?.healAll(signal);
+      const { asked } = cluster;
+      // The background work of the changer takes one step in each turn of the event loop.
+      for (let turn = 0; turn < 10; turn += 1) await new Promise(setImmediate);
+      expect(cluster.asked).toBe(asked);
+    },
+  );
 
   test('is retried while an earlier request may still take effect', async () => {
     const cluster = new TestCluster();

@@ -46,8 +46,7 @@ export class QuorumChangeFault implements PreparedFault {
   async healForGood(signal: AbortSignal): Promise<void> {
     this.#isHealing = true;
     await this.#endDuring(signal);
-    this.#parts.changer.begin(this.fault.from);
-    await this.#parts.changer.isDone(finalPatienceMs, signal);
+    await this.#parts.changer.finish(this.fault.from, finalPatienceMs, signal);
   }
 
   probe(signal: AbortSignal): Promise<ProbeResult> {
@@ -104,9 +103,7 @@ export class QuorumChangeFault implements PreparedFault {
   }
 
   async #probeHealed(signal: AbortSignal): Promise<ProbeResult> {
-    const { changer } = this.#parts;
-    changer.begin(this.fault.from);
-    const healed = await changer.isDone(finalPatienceMs, signal);
+    const healed = await this.#parts.changer.finish(this.fault.from, finalPatienceMs, signal);
     const evidence = healed ? 'the original quorums are restored' : 'the quorums were not changed back';
     return { effective: false, healed, evidence };
   }

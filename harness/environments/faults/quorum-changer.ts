@@ -26,6 +26,7 @@ export class QuorumChanger {
   #wanted: QuorumSystem | null = null;
   #endNs = 0;
   #isWorking = false;
+  #isStopped = false;
   /** A request without an outcome may still take effect until the number of quorum changes reaches this value. */
   #openNumber = 0;
   #turn = 0;
@@ -39,9 +40,20 @@ export class QuorumChanger {
   begin(wanted: QuorumSystem): void {
     this.#wanted = wanted;
     this.#endNs = this.#clock.nowNs() + patienceMs * 1e6;
+    this.#isStopped = false;
     if (this.#isWorking) return;
     this.#isWorking = true;
     void this.#work();
+  }
+
+  /** Like `begin` and `isDone`, but no node is contacted afterwards, because the cluster may be closed next. */
+  async finish(wanted: QuorumSystem, timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+    this.begin(wanted);
+    try {
+      return await this.isDone(timeoutMs, signal);
+    } finally {
+      this.#isStopped = true;
+    }
   }
 
   /** Waits until a node leads with the wanted quorums and the change is complete; false: not within `timeoutMs`. */
@@ -66,26 +78,26 @@ export class QuorumChanger {
 
   async #work(): Promise<void> {
     for (;;) {
-      const seen = await this.look();
+      const seen = this.#isStopped ? null : await this.look();
       // no await between the last check and the return, because `begin` relies on `#isWorking`
-      if (this.#areWanted(seen) || this.#clock.nowNs() >= this.#endNs) {
+      if (seen === null || this.#isStopped || this.#areWanted(seen) || this.#clock.nowNs() >= this.#endNs) {
         this.#isWorking = false;
         return;
       }
       const isUnderWay = seen.latest === null || !seen.latest.isSettled || this.#isWanted(seen.latest);
       if (isUnderWay) await this.#clock.sleep(lookAgainMs);
-      else await this.#ask(seen.nodes);
+      else await this.#ask(seen);
     }
   }
 
   /** Tries the nodes in sequence, because some of them may be cut off. */
-  async #ask(nodes: readonly QuorumNode[]): Promise<void> {
+  async #ask({ nodes, latest }: SeenQuorums): Promise<void> {
     const node = nodes[this.#turn % nodes.length];
     this.#turn += 1;
     if (this.#wanted === null || node === undefined) return;
     const { kind } = await node.change(this.#wanted, requestTimeoutMs);
     if (kind === 'unknown') {
-      const numbers = (await this.#askAll()).map(({ known }) => known.number);
+      const numbers = this.#isStopped ? [latest?.number ?? 0] : (await this.#askAll()).map(({ known }) => known.number);
       this.#openNumber = Math.max(this.#openNumber, ...numbers.map((number) => number + 1));
     }
     await this.#clock.sleep(lookAgainMs);
