@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -18,4 +18,22 @@ test('an unsafe change is rejected immediately, and a report page is written', a
   for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+See it happen: .* break 7\/4\/3\/5/);
   expect(page).toContain('4 + 4 = 8 &gt; 7');
   expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
+});
+
+const definition = join(import.meta.dirname, '../../../examples/systems/my-kv.yaml');
+
+test.each([
+  ['7/5/3/6', 2, /^NOT ENOUGH EVIDENCE: .*not tested on the nodes of your system/],
+  ['7/4/3/5', 1, /^DO NOT: the quorums are unsafe/],
+])('%s with --system ends with status %i, and records no test', async (setting, expected, answer) => {
+  const options = ['--system', definition, '--environment', 'process', '--store', join(store, 'own'), '--json'];
+  const { status, stdout, stderr } = await callBallotproof('quorum', 'certify', setting, ...options);
+  expect([status, stderr]).toEqual([expected, expect.stringMatching(answer)]);
+  expect(JSON.parse(stdout)).toMatchObject({ trials: [], controls: [], nodes: expect.stringMatching(/^No tests ran/) });
+});
+
+test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is refused', async (setting) => {
+  const options = ['--system', './absent.yaml', '--environment', 'process', '--store', join(store, 'absent')];
+  expect(await callBallotproof('quorum', 'certify', setting, ...options)).toMatchObject({ status: 254 });
+  expect(existsSync(join(store, 'absent'))).toBe(false);
 });

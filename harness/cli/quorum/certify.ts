@@ -11,6 +11,7 @@ import {
   todayOf,
   witnessText,
 } from '#quorums/report';
+import { loadDefinition } from '#systems';
 import { exitStatus } from '../../judge/exit-status.ts';
 import { environmentNames } from '../../plan/environment-names.ts';
 import { newDirectory, writeJson } from '../../run/run-store.ts';
@@ -41,6 +42,8 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
     environmentNames,
   );
   const timeLimitMs = durationMs('--time-limit', options.timeLimit);
+  const { system } = options;
+  if (system !== undefined) await loadDefinition(system);
   const store = resolve(options.store);
   const started = new Date();
   const startMs = performance.now();
@@ -48,13 +51,13 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
   const report = checkReport(candidate, { ...circumstances, today });
   const lost = lostText(report.zones);
-  if (lost !== null) say(`DO NOT: ${lost}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const isSafe = report.safety === 'safe';
-  const tests = isSafe
+  const isTested = isSafe && system === undefined;
+  if (isTested && lost !== null) say(`DO NOT: ${lost}. The tests run anyway; Ctrl-C writes the page immediately.`);
+  const tests = isTested
     ? await performTests({
         candidate,
         today,
-        system: options.system ?? null,
         environment: await environmentNamed(environment),
         delays: circumstances.delays,
         store,
@@ -85,14 +88,14 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
     delaysFrom: options.latency ?? null,
     environment,
     isInterrupted: interrupts.stop.aborted,
-    isBuiltIn: options.system === undefined,
-    nodes: nodesText(options.system),
+    isBuiltIn: system === undefined,
+    nodes: nodesText(system, isSafe),
     changeOver: changeOverText(today, candidate),
     notCovered: [
-      ...(isSafe && options.system === undefined && tests.measured.length === 0
+      ...(isTested && tests.measured.length === 0
         ? ['Answer times: there was no time to measure them, or the nodes did not start.']
         : []),
-      ...notCovered(options),
+      ...notCovered(options, isTested),
     ],
   };
   const answer = answerOf(certificate, lost);
@@ -127,35 +130,29 @@ function changeOverText(today: QuorumSystem, candidate: QuorumSystem): string {
     : `Old and new quorums need not share a node. Nodes with old and new quorums must never run at the same time: a rolling change can lose writes. ${how}`;
 }
 
-function nodesText(system: string | undefined): string {
-  return system === undefined
+function nodesText(system: string | undefined, isSafe: boolean): string {
+  if (system !== undefined) return `No tests ran. The new quorums were not tested on the nodes of ${system}.`;
+  return isSafe
     ? "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them."
-    : `The tests used ${system} nodes, with the quorums from its definition.`;
+    : 'No tests ran: only safe quorums are tested.';
 }
 
-function notCovered({ system, latency, zones, today, environment }: CertifyOptions): readonly string[] {
+function notCovered({ latency, zones, today, environment }: CertifyOptions, isTested: boolean): readonly string[] {
+  const ofTests = [
+    ...(environment === 'sim' ? ['Real nodes: all nodes in the tests were simulated.'] : []),
+    latency === undefined
+      ? 'The delays between your nodes: specify them with --latency.'
+      : 'Faults combined with your network delays: the delays were applied only when measuring answer times.',
+    'The load of your clients, and faults that last longer than the tests.',
+  ];
   return [
     ...(today === undefined ? ['Your current quorums: majorities were assumed; specify others with --today.'] : []),
-    ...(environment === 'sim' && system === undefined ? ['Real nodes: all nodes in the tests were simulated.'] : []),
-    ...(system === undefined
-      ? ['Your own implementation: certify it with --system, or check its votes with "ballotproof check --claims".']
-      : [
-          'Whether these nodes use the new quorums: their definition decides that.',
-          'The votes of the nodes: only what clients saw was checked.',
-          'Random clusters in the simulator.',
-        ]),
-    ...(system === undefined && latency === undefined
-      ? ['The delays between your nodes: specify them with --latency.']
-      : []),
-    ...(system === undefined && latency !== undefined
-      ? ['Faults combined with your network delays: the delays were applied only when measuring answer times.']
-      : []),
-    ...(system === undefined ? [] : ['The delays between your nodes, and how long clients wait for answers.']),
-    ...(zones === undefined
-      ? ['Which nodes may fail together: specify them with --zones.']
-      : ['The loss of a whole zone: it was computed, not tested.']),
+    'Your own implementation: give it these quorums and test it with "ballotproof run --system", or check its votes with "ballotproof check --claims".',
+    ...(isTested ? ofTests : ['Faults, load and answer times: no nodes ran.']),
+    zones === undefined
+      ? 'Which nodes may fail together: specify them with --zones.'
+      : 'The loss of a whole zone: it was computed, not tested.',
     'The change itself, from the old quorums to the new ones.',
-    'The load of your clients, and faults that last longer than the tests.',
   ];
 }
 
@@ -164,7 +161,12 @@ function commandOf(file: string, options: CertifyOptions): string {
     const value = options[name];
     return value === undefined ? [] : [`--${name} ${shellQuoted(value)}`];
   });
-  return ['npx ballotproof quorum certify', shellQuoted(file), ...given, `--time-limit ${options.timeLimit}`].join(' ');
+  return [
+    'npx ballotproof quorum certify',
+    shellQuoted(file),
+    ...given,
+    `--time-limit ${shellQuoted(options.timeLimit)}`,
+  ].join(' ');
 }
 
 function print(

@@ -30,7 +30,7 @@ ${throughputSection(certificate)}
 <p>Today: ${escapedXml(today)}</p>${preformatted(proof.today)}
 <h2>Tests performed</h2>
 <p>${escapedXml(nodes)}</p>
-${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'Nothing: only safe quorums are tested.')}
+${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'None.')}
 ${tightEvents(certificate)}
 <h2>Would these tests detect a bug?</h2>
 <p>The same random clusters with a deliberate bug:</p>

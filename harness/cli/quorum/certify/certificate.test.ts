@@ -49,13 +49,6 @@ test.each([
   expect(answerOf({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
 });
 
-test('third-party systems need no deliberately broken controls', () => {
-  expect(answerOf({ ...good, controls: [], isBuiltIn: false }, null)).toMatchObject({
-    verdict: 'valid',
-    reason: expect.stringContaining('is unknown'),
-  });
-});
-
 test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {
   const trials = [{ ...trial, verdict: 'unknown' } as const, trial];
   expect(answerOf({ ...good, trials }, null).verdict).toBe('valid');

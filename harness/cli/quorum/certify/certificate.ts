@@ -41,9 +41,9 @@ export type Certificate = Readonly<{
   /** Where the nodes ran: `sim`, `process` or `docker`. */
   environment: string;
   isInterrupted: boolean;
-  /** Whether the built-in node was tested. Other systems cannot be broken on purpose. */
+  /** Whether the request is about the built-in node. Other systems are not tested. */
   isBuiltIn: boolean;
-  /** The system whose nodes were tested. */
+  /** Which nodes were tested, as a sentence. */
   nodes: string;
   /** Whether nodes with the old and the new quorums may run at the same time. */
   changeOver: string;
@@ -69,6 +69,11 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const convicted = trials.find(({ verdict }) => verdict === 'invalid');
   if (convicted !== undefined) return doNot(`${convicted.what}: ${convicted.sentence}`);
   if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
+  if (!isBuiltIn) {
+    return notEnough(
+      'the quorums are safe, but they were not tested on the nodes of your system: --system cannot give them these quorums. Without --system, the built-in node is tested',
+    );
+  }
   if (isInterrupted) return notEnough('the certification was interrupted');
   const proved = new Set(trials.filter(({ verdict }) => verdict === 'valid').map(({ what }) => what));
   const open = trials.find(({ what }) => !proved.has(what));
@@ -78,13 +83,11 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     return notEnough(
       `the tests did not detect ${missed.what} in ${missed.seeds} random clusters; a longer --time-limit tries more`,
     );
-  if (trials.length === 0 || (isBuiltIn && controls.length === 0))
+  if (trials.length === 0 || controls.length === 0)
     return notEnough('there was not enough time for all tests; give a longer --time-limit');
   return {
     verdict: 'valid',
     words: 'NO OBJECTION FOUND',
-    reason: isBuiltIn
-      ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
-      : 'the tests found nothing wrong; it is unknown how many bugs in these nodes they would detect, and whether the nodes use these quorums',
+    reason: `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`,
   };
 }

@@ -11,8 +11,6 @@ import { runSeconds, runsWithin } from './runs-within.ts';
 export type CertifiedTests = Readonly<{
   candidate: QuorumSystem;
   today: QuorumSystem;
-  /** A user-defined system; null: the built-in node. */
-  system: string | null;
   environment: Environment;
   /** The delays between the nodes, for the answer times; null: there are none. */
   delays: DelayTable | null;
@@ -53,9 +51,9 @@ const endOfRunShare = 0.5;
 /** The time for one cluster that measures answer times (simulated, or real on a busy machine), and the time to remove it. */
 const measurementMs = { simulated: 2_000, real: 25_000, removal: 15_000 } as const;
 
-/** Tests the candidate and the negative controls until the time is up. */
+/** Tests the candidate and the negative controls on the built-in node until the time is up. */
 export async function performTests(request: CertifiedTests): Promise<Tested> {
-  const { candidate, system, timeLimitMs, nowMs, signal, say } = request;
+  const { candidate, timeLimitMs, nowMs, signal, say } = request;
   const endMs = nowMs() + timeLimitMs;
   const leftMs = (): number => (signal.aborted ? 0 : endMs - nowMs());
   const aroundMs = aroundRunMs[whereNodesRun(request)];
@@ -64,18 +62,16 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
   const simulatedMs = Math.max(0, timeLimitMs - realNodesMs);
   const trials: Trial[] = [];
   const controls: Control[] = [];
-  if (system === null) {
-    const planned = controlsOf(candidate);
-    const eachMs = (simulatedMs * shares.controls) / planned.length;
-    for (const { what, flags } of planned) {
-      if (leftMs() <= realNodesMs) break;
-      say(`deliberate bug: ${what}`);
-      controls.push(await control(request, what, flags, eachMs));
-    }
-    if (leftMs() > realNodesMs) {
-      say('random clusters in the simulator');
-      trials.push(await hunted(request, (leftMs() - realNodesMs) / 1000));
-    }
+  const planned = controlsOf(candidate);
+  const eachMs = (simulatedMs * shares.controls) / planned.length;
+  for (const { what, flags } of planned) {
+    if (leftMs() <= realNodesMs) break;
+    say(`deliberate bug: ${what}`);
+    controls.push(await control(request, what, flags, eachMs));
+  }
+  if (leftMs() > realNodesMs) {
+    say('random clusters in the simulator');
+    trials.push(await hunted(request, (leftMs() - realNodesMs) / 1000));
   }
   const run = (forSeconds: number): Promise<Trial> => {
     say('nodes under quorum faults');
@@ -84,14 +80,14 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
   // The certificate needs the verdict of a run, so the first run and its retry come before the answer times.
   const first = await runsWithin({ leftMs, aroundMs, runsMax: 1, run });
   const again = first[0]?.verdict === 'unknown' ? await runsWithin({ leftMs, aroundMs, runsMax: 1, run }) : [];
-  const measured = system === null ? await answerTimes(request, leftMs) : [];
+  const measured = await answerTimes(request, leftMs);
   const others = await runsWithin({ leftMs, aroundMs, run });
   const runs = first.length === 0 ? [notRun(request)] : [...first, ...again, ...others];
   return { trials: [...trials, ...runs], controls, measured };
 }
 
-function whereNodesRun({ system, environment }: CertifiedTests): keyof typeof aroundRunMs {
-  if (system !== null || environment.name === 'docker') return 'containers';
+function whereNodesRun({ environment }: CertifiedTests): keyof typeof aroundRunMs {
+  if (environment.name === 'docker') return 'containers';
   return environment.name === 'sim' ? 'simulated' : 'processes';
 }
 
@@ -184,13 +180,15 @@ function notRun(request: CertifiedTests): Trial {
 }
 
 /** Omits the delays between nodes: with long delays most proposals collide, so hardly any fast-round decision is tested. */
-function runArgs({ candidate, system, environment }: CertifiedTests, forSeconds: number): readonly string[] {
+function runArgs({ candidate, environment }: CertifiedTests, forSeconds: number): readonly string[] {
   return [
     'run',
     'register',
-    ...(system === null
-      ? ['--environment', environment.name, ...flagsOf(candidate), '--nemesis', 'quorum']
-      : ['--system', system, '--nemesis', 'partition,kill,pause']),
+    '--environment',
+    environment.name,
+    ...flagsOf(candidate),
+    '--nemesis',
+    'quorum',
     '--nemesis-interval',
     (forSeconds / 4).toFixed(1),
     '--time-limit',
@@ -199,7 +197,6 @@ function runArgs({ candidate, system, environment }: CertifiedTests, forSeconds:
 }
 
 function nodesOf(request: CertifiedTests): string {
-  if (request.system !== null) return `real ${request.system} nodes`;
   const where = { simulated: 'simulated nodes', processes: 'node processes', containers: 'nodes in containers' };
   return `${where[whereNodesRun(request)]}, under quorum faults`;
 }
