@@ -42,14 +42,14 @@ export function decimalNumber(
   return value;
 }
 
-/** `bare`: the unit of a number that has none; absent: a unit is required. The default range is 1 ms to 1000 days. */
+/** `bare`: the unit of a number that has none; absent: a unit is required. The default range is 1 ms to 24 days, the longest delay of a timer. */
 export type DurationRange = Readonly<{ bare?: 'seconds' | 'milliseconds'; minMs?: number; maxMs?: number }>;
 
 /** Parses a duration such as `500ms` or `1h30m`, into milliseconds, which may have a fraction. @throws UsageError */
 export function durationMs(
   option: string,
   text: string,
-  { bare, minMs = 1, maxMs = 1000 * dayMs }: DurationRange = {},
+  { bare, minMs = 1, maxMs = 24 * dayMs }: DurationRange = {},
 ): number {
   const ms = durationIn(text, bare === undefined ? undefined : { seconds: 1000, milliseconds: 1 }[bare]);
   if (ms !== null && ms >= minMs && ms <= maxMs) return ms;

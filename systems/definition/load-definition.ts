@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { nearestWord, UsageError } from '#foundation';
 import { knownSystems } from '../known-systems.ts';
@@ -29,6 +29,17 @@ function unknownSystem(source: string): string {
 }
 
 async function definitionIn(path: string): Promise<SystemDefinition> {
-  if (/\.ya?ml$/.test(path)) return (await import('../file/load-yaml-definition.ts')).loadYamlDefinition(path);
-  return moduleDefinition(path);
+  const expected = 'a definition is a .yaml, .json, .mts or .mjs file';
+  if (statSync(path).isDirectory()) throw new UsageError(`--system ${path} is a folder; ${expected}.`);
+  const extension = extname(path);
+  if (/^\.(ya?ml|json)$/i.test(extension)) {
+    return (await import('../file/load-yaml-definition.ts')).loadYamlDefinition(path);
+  }
+  if (!/^(\.[cm]?[jt]s)?$/i.test(extension)) {
+    throw new UsageError(`--system ${path}: the extension ${extension} is unknown; ${expected}.`);
+  }
+  if (extension === extension.toLowerCase()) return moduleDefinition(path);
+  throw new UsageError(
+    `--system ${path}: Node loads a module only if its extension is ${extension.toLowerCase()}; rename the file.`,
+  );
 }

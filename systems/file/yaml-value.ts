@@ -1,18 +1,19 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { readFileSync } from 'node:fs';
+import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import {
   countIn,
   type DurationRange,
+  decodedText,
   durationMs,
   type SizeRange,
   sizeBytes,
   suggestion,
   UsageError,
 } from '#foundation';
+import { startOf, YamlFile } from './yaml-file.ts';
 
 /** The values of an object, by key. */
 export type Fields = ReadonlyMap<string, YamlValue>;
-
-type YamlFile = Readonly<{ path: string; document: Document; lines: LineCounter }>;
 
 /** A value in a YAML file. Errors include the file and the line. */
 export class YamlValue {
@@ -24,26 +25,29 @@ export class YamlValue {
   private constructor(file: YamlFile, name: string, { node, offset }: Readonly<{ node: unknown; offset: number }>) {
     this.#file = file;
     this.#name = name;
-    this.#node = isAlias(node) ? node.resolve(file.document) : node;
+    this.#node = file.resolved(node);
     this.#offset = offset;
   }
 
-  /** The whole content of a file. @throws UsageError when it is not YAML */
+  /** The whole content of a file. @throws UsageError when it cannot be read, or is neither YAML nor JSON */
+  static read(path: string): YamlValue {
+    return YamlValue.parse(path, textIn(path));
+  }
+
+  /** The whole content of a file that has this text. @throws UsageError when it is neither YAML nor JSON */
   static parse(path: string, text: string): YamlValue {
-    const lines = new LineCounter();
-    const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-    const [error] = document.errors;
-    if (error !== undefined) {
-      const hint = /mapping/i.test(error.message) ? ' Quote any string that contains ": " or " #".' : '';
-      const what = error.message.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.');
-      throw new UsageError(`${path}:${lines.linePos(error.pos[0]).line}: ${what}${hint}`);
-    }
-    return new YamlValue({ path, document, lines }, 'the file', { node: document.contents, offset: 0 });
+    const file = new YamlFile(path, text);
+    return new YamlValue(file, 'the file', { node: file.contents, offset: 0 });
+  }
+
+  /** The file and the line of this value, such as `my-kv.yaml:7`. */
+  get place(): string {
+    return this.#file.placeOf(this.#offset);
   }
 
   /** An error at the line of this value. */
   error(message: string): UsageError {
-    return new UsageError(`${this.#file.path}:${this.#file.lines.linePos(this.#offset).line}: ${message}`);
+    return this.#file.error(this.#offset, message);
   }
 
   get isMap(): boolean {
@@ -55,18 +59,28 @@ export class YamlValue {
     const node = this.#node;
     if (!isMap(node)) throw this.error(`${this.#name} has to be lines of the form "key: value".`);
     return new Map(
-      node.items.map(({ key, value }) => {
-        const name = isScalar(key) ? String(key.value) : String(key);
-        return [name, new YamlValue(this.#file, name, { node: value, offset: startOf(key) ?? this.#offset })];
-      }),
+      Array.from(this.#file.pairsOf(node), ([name, { key, value }]) => [
+        name,
+        new YamlValue(this.#file, name, { node: value, offset: startOf(key) ?? this.#offset }),
+      ]),
     );
   }
 
-  /** The values of an object whose keys must be in `known`. @throws UsageError with the nearest known key */
+  /**
+   * The values of an object whose keys must be in `known`. As in Compose and GitLab files, a key that begins with `x-` or a dot may hold
+   * an anchor for other keys; it is left out.
+   * @throws UsageError with the nearest known key
+   */
   fields(known: readonly string[]): Fields {
-    const entries = this.entries();
+    const entries = new Map(this.entries());
     for (const [name, value] of entries) {
-      if (!known.includes(name)) throw value.error(`unknown key "${name}"; ${suggestion(name, known)}`);
+      if (known.includes(name)) continue;
+      const hasAnchor = holdsAnchor(value.#node);
+      if (!hasAnchor || !/^(x-|\.)/.test(name)) {
+        const hint = hasAnchor ? ` If it only holds an anchor, name it "x-${name}".` : '';
+        throw value.error(`unknown key "${name}"; ${suggestion(name, known)}${hint}`);
+      }
+      entries.delete(name);
     }
     return entries;
   }
@@ -153,8 +167,18 @@ export class YamlValue {
   }
 }
 
-function startOf(node: unknown): number | undefined {
-  if (typeof node !== 'object' || node === null || !('range' in node) || !Array.isArray(node.range)) return undefined;
-  const [start] = node.range as readonly unknown[];
-  return typeof start === 'number' ? start : undefined;
+function textIn(path: string): string {
+  try {
+    return decodedText(readFileSync(path));
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? error.code : null;
+    if (code === 'ENOENT') throw new UsageError(`${path}: there is no such file.`);
+    if (code === 'EISDIR') throw new UsageError(`${path} is a folder; give a YAML file.`);
+    throw new UsageError(`${path} cannot be read.`, { cause: error });
+  }
+}
+
+function holdsAnchor(node: unknown): boolean {
+  if (isNode(node) && 'anchor' in node && node.anchor !== undefined) return true;
+  return isMap(node) && node.items.some(({ value }) => holdsAnchor(value));
 }

@@ -1,0 +1,7 @@
+/** The text of a file that a person saved: UTF-8, or UTF-16 with a byte order mark, as Windows PowerShell writes it. */
+export function decodedText(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
+  if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes);
+  return new TextDecoder().decode(bytes);
+}

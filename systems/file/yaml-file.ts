@@ -1,0 +1,121 @@
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  type Pair,
+  Parser,
+  parseDocument,
+  visit,
+  type YAMLError,
+  type YAMLMap,
+} from 'yaml';
+import { UsageError } from '#foundation';
+
+/** Far more than any definition or suite needs. The parser needs seconds for a much deeper file, and then overflows the stack. */
+const depthMax = 100;
+
+/** A parsed YAML or JSON file. Resolves aliases and merge keys. */
+export class YamlFile {
+  readonly #path: string;
+  readonly #lines = new LineCounter();
+  readonly #document: Document;
+  /** The node that each alias names. */
+  readonly #targets = new Map<unknown, unknown>();
+  readonly #pairs = new Map<YAMLMap, ReadonlyMap<string, Pair>>();
+
+  /** @throws UsageError if the text is not YAML */
+  constructor(path: string, text: string) {
+    this.#path = path;
+    refuseDeepNesting(path, text);
+    this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: false });
+    const [error] = this.#document.errors;
+    if (error !== undefined) throw this.error(error.pos[0], sentenceOf(error));
+    this.#findTargets();
+  }
+
+  get contents(): unknown {
+    return this.#document.contents;
+  }
+
+  /** The file and the line of this position in the text. */
+  placeOf(offset: number): string {
+    return `${this.#path}:${this.#lines.linePos(offset).line}`;
+  }
+
+  error(offset: number, message: string): UsageError {
+    return new UsageError(`${this.placeOf(offset)}: ${message}`);
+  }
+
+  /** The node itself, or the node that it is an alias of. */
+  resolved(node: unknown): unknown {
+    return this.#targets.get(node) ?? node;
+  }
+
+  /** The pairs of a map by key, with those that `<<` merges. The map's own keys win, then the first merged map. @throws UsageError */
+  pairsOf(map: YAMLMap, depth = 0): ReadonlyMap<string, Pair> {
+    const known = this.#pairs.get(map);
+    if (known !== undefined) return known;
+    const pairs = new Map<string, Pair>();
+    for (const pair of map.items) {
+      const key = this.resolved(pair.key);
+      const name = isScalar(key) ? String(key.source ?? key.value) : String(key);
+      if (name !== '<<') pairs.set(name, pair);
+      else for (const [merged, its] of this.#merged(pair, depth)) if (!pairs.has(merged)) pairs.set(merged, its);
+    }
+    this.#pairs.set(map, pairs);
+    return pairs;
+  }
+
+  #merged({ key, value }: Pair, depth: number): readonly (readonly [string, Pair])[] {
+    const offset = startOf(key) ?? 0;
+    if (depth > depthMax) throw this.error(offset, `"<<" merges a map into itself, or more than ${depthMax} levels.`);
+    const sources = this.resolved(value);
+    return (isSeq(sources) ? sources.items : [sources]).flatMap((source) => {
+      const map = this.resolved(source);
+      if (isMap(map)) return [...this.pairsOf(map, depth + 1)];
+      throw this.error(offset, '"<<" takes a map or a list of maps, such as "<<: *defaults".');
+    });
+  }
+
+  #findTargets(): void {
+    const anchors = new Map<string, unknown>();
+    visit(this.#document, {
+      Node: (_key, node) => {
+        if (isAlias(node)) {
+          const { source } = node;
+          const why = `*${source} has no anchor &${source} before it. Quote any string that begins with "*".`;
+          if (!anchors.has(source)) throw this.error(startOf(node) ?? 0, why);
+          this.#targets.set(node, anchors.get(source));
+        } else if (node.anchor !== undefined) anchors.set(node.anchor, node);
+      },
+    });
+  }
+}
+
+/** The position of a node in the text of its file. */
+export function startOf(node: unknown): number | undefined {
+  if (typeof node !== 'object' || node === null || !('range' in node) || !Array.isArray(node.range)) return undefined;
+  const [start] = node.range as readonly unknown[];
+  return typeof start === 'number' ? start : undefined;
+}
+
+/** Stops at the first token that is too deep. */
+function refuseDeepNesting(path: string, text: string): void {
+  const parser = new Parser();
+  for (const token of new Lexer().lex(text)) {
+    Array.from(parser.next(token));
+    if (parser.stack.length <= depthMax) continue;
+    const line = text.slice(0, parser.offset).split('\n').length;
+    throw new UsageError(`${path}:${line}: the file is nested more than ${depthMax} levels deep.`);
+  }
+}
+
+function sentenceOf({ code, message }: YAMLError): string {
+  if (code === 'MULTIPLE_DOCS') return 'a second document begins here; remove this "---".';
+  const hint = /mapping/i.test(message) ? ' Quote any string that contains ": " or " #".' : '';
+  return `${message.replaceAll(/\s+/g, ' ').replace(/\.?$/, '.')}${hint}`;
+}
