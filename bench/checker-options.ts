@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { countIn, durationIn } from '#foundation';
 import type { CheckerBenchOptions } from './checker-benchmark.ts';
 import { BenchUsageError, positive } from './options.ts';
 
@@ -10,13 +11,13 @@ export function parseCheckerBenchOptions(argv: readonly string[]): CheckerBenchO
     seed: wholeNumber('seed', values.seed, 0),
     repetitions: wholeNumber('repetitions', values.repetitions, 1),
     limitSeconds: positive('limit', values.limit),
-    plainSeconds: values['plain-limit'] === '0' ? 0 : positive('plain-limit', values['plain-limit']),
+    plainSeconds: durationIn(values['plain-limit'], 1000) === 0 ? 0 : positive('plain-limit', values['plain-limit']),
   };
 }
 
 function wholeNumber(option: string, text: string, least: number): number {
-  const value = Number(text);
-  if (text.trim() !== '' && Number.isSafeInteger(value) && value >= least) return value;
+  const value = countIn(text) ?? Number.NaN;
+  if (Number.isSafeInteger(value) && value >= least) return value;
   throw new BenchUsageError(`--${option} ${text} is not a whole number of at least ${least}.`);
 }
 

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { countIn, durationIn } from '#foundation';
 
 export const protocols = ['classic', 'flexible', 'fast', 'fast-flexible'] as const;
 export type Protocol = (typeof protocols)[number];
@@ -45,6 +46,7 @@ export const benchUsage = `Usage: npm run bench [-- start]
   --record-inputs       nodes record their inputs, as in runs
   --link-delay MS       additional delay between nodes, in milliseconds: shows when fast rounds help (default: 0)
   --no-etcd             do not compare with etcd, even if it is installed
+Times take units (500ms, 2m), and so do counts (1k).
 Example: npm run bench -- node --protocols classic --clients 500`;
 
 /** Wrong usage: one line, exit status 254. */
@@ -99,7 +101,7 @@ function parsed(argv: readonly string[]) {
 
 /** @throws BenchUsageError */
 function delay(text: string): number {
-  const value = Number(text);
+  const value = durationIn(text, 1) ?? Number.NaN;
   if (!(value >= 0 && value <= 1_000))
     throw new BenchUsageError(`--link-delay ${text} is not a number of milliseconds from 0 to 1000.`);
   return value;
@@ -107,8 +109,9 @@ function delay(text: string): number {
 
 /** A number of seconds. @throws BenchUsageError */
 export function positive(option: string, text: string): number {
-  const value = Number(text);
-  if (!(value > 0 && value <= 3_600)) throw new BenchUsageError(`--${option} ${text} is not a number of seconds.`);
+  const value = (durationIn(text, 1000) ?? Number.NaN) / 1000;
+  if (!(value > 0 && value <= 3_600))
+    throw new BenchUsageError(`--${option} ${text} is not a number of seconds, or a time such as 500ms, up to 1h.`);
   return value;
 }
 
@@ -119,7 +122,7 @@ export function numberOfClients(text: string): number {
 
 /** Parses a count of at least one. @throws BenchUsageError */
 export function count(option: string, text: string): number {
-  const value = Number(text);
+  const value = countIn(text) ?? Number.NaN;
   if (!Number.isInteger(value) || value < 1 || value > 10_000) {
     throw new BenchUsageError(`--${option} ${text} is not a whole number from 1 to 10000.`);
   }

@@ -27,6 +27,7 @@ export {
 export { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
 export { nearestSafeSystem } from './nearest-safe-system.ts';
 export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';
+export { looksLikeSetting, parseSetting } from './parse-setting.ts';
 export { quorumObjection } from './quorum-objection.ts';
 export { type CrashesSurvived, checkSetting, type QuorumReport, type QuorumRequirement } from './requirement.ts';
 export { closestQuorums } from './safety/closest-quorums.ts';

@@ -4,6 +4,9 @@ import { environmentNames } from '../plan/environment-names.ts';
 export const exitStatuses =
   'Exit status: 0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 Ballotproof itself failed.';
 
+/** The units that options accept. */
+export const unitsHelp = 'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).';
+
 export const storeDefault = 'store';
 export const storeHelp = 'directory for the files of runs';
 export const jsonHelp = 'print the result as JSON';

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import { packageRoot, visibleText } from '#foundation';
 import { exitStatus } from '../judge/exit-status.ts';
 import { addWhenNamed } from './add-when-named.ts';
 import { exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
 import { errorLine, errorStatus } from './print-error.ts';
+import { withJoinedSettings } from './quorum/joined-settings.ts';
 import { withShippedFiles } from './shipped-files.ts';
 import { withVisibleText } from './visible-output.ts';
 
@@ -36,14 +37,14 @@ function withHelpLast(argv: readonly string[]): string[] {
 }
 
 /** Commander puts its suggestion on a second line; Ballotproof prints errors on one line. */
-function usageLine({ message, code }: CommanderError): string {
+export function usageLine({ message, code }: CommanderError): string {
   if (code === 'commander.help') return 'no command given; run "ballotproof --help".';
   return message.replace(/^error: /, '').replaceAll(/\s*\n\s*/g, ' ');
 }
 
 /** Builds the parser with all commands. A command calls `end` with its exit status. */
 export function commandLine(end: (status: number) => void): Command {
-  const program = new Command('ballotproof')
+  const program = new Program('ballotproof')
     .description(
       'Fault-injection tests for consensus clusters: start nodes, inject faults, record client histories and check them.',
     )
@@ -138,6 +139,12 @@ export function commandLine(end: (status: number) => void): Command {
       end(await (await import('./clean.ts')).cleanCommand(options)),
     );
   return program.helpCommand('help [command]', 'show the help of a command');
+}
+
+class Program extends Command {
+  override parseOptions(args: string[]): ParseOptionsResult {
+    return super.parseOptions(withJoinedSettings(args));
+  }
 }
 
 function packageVersion(): string {

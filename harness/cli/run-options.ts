@@ -4,7 +4,7 @@ import { simNodesMax } from '#simulator';
 import { knownSystems, paxosDefaults, quorumRunDefaults } from '#systems';
 import { runDefaults } from '../plan/run-request.ts';
 import { variantFlags } from './asked-variants.ts';
-import { environmentHelp, exitStatuses, inLines, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
+import { environmentHelp, exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
 import { type RunCommandOptions, runCommand } from './run.ts';
 
 /** Adds options and the action to the `run` command. */
@@ -61,8 +61,8 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
     ['--reads <how>', 'how reads are served: log, index, lease, or local (unsafe)', paxosDefaults.reads],
     ...variantFlags.map(([name, flags, help]): RunOption => [flags, help, paxosDefaults[name]]),
     [
-      '--link-delay <ms or file>',
-      'additional delay of each message between nodes, or a file with the delay of each link, as for "quorum check --latency"',
+      '--link-delay <time or file>',
+      'additional delay of each message between nodes, in milliseconds or such as 20ms, or a file with the delay of each link, as for "quorum check --latency"',
       runDefaults.linkDelay,
     ],
     ['--zones <zones>', 'groups of nodes that faults can hit: a=n1,n2;b=n3, or their sizes: 2,1'],
@@ -75,7 +75,10 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
     ['--phase1 <n>', 'size of a phase-1 quorum, L (default: depends on --protocol)'],
     ['--classic <n>', 'size of a phase-2 quorum in a classic round, R (default: depends on --protocol)'],
     ['--fast <n>', 'size of a phase-2 quorum in a fast round, F (default: depends on --protocol)'],
-    ['--quorums <file>', 'JSON file with nodes and quorums; replaces --nodes and the three sizes'],
+    [
+      '--quorums <N/L/R/F or file>',
+      'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; replaces --nodes and the three sizes',
+    ],
     ['--unsafe-quorums', 'allow unsafe quorums; does not change how the run is judged'],
     [
       '--on-broken-pick <how>',
@@ -89,10 +92,10 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
       'one of "ballotproof list", or several with commas, such as register,bank',
       runDefaults.workload,
     ],
-    ['--time-limit <seconds>', 'duration of the workload', runDefaults.timeLimit],
+    ['--time-limit <time>', 'duration of the workload, in seconds or such as 2m', runDefaults.timeLimit],
     [
       '--rate <per second>',
-      'total operations per second of all clients; 0 disables them; max: each client issues the next one as soon as the last one has ended',
+      'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended',
       `${runDefaults.rate}; ${quorumRunDefaults.rate} if all faults are quorum faults`,
     ],
     ['--concurrency <n>', 'number of clients; 2n means twice the number of nodes', runDefaults.concurrency],
@@ -101,7 +104,11 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
       'number of operations that a client sends without waiting for earlier answers',
       runDefaults.pipeline,
     ],
-    ['--op-timeout <seconds>', 'timeout of an operation; its outcome then counts as unknown', runDefaults.opTimeout],
+    [
+      '--op-timeout <time>',
+      'timeout of an operation, in seconds or such as 500ms; its outcome then counts as unknown',
+      runDefaults.opTimeout,
+    ],
     [
       '--consistency <model>',
       'model that append transactions must satisfy, as in "ballotproof check" (default: what the system promises)',
@@ -112,14 +119,14 @@ const runOptions: Readonly<Record<string, readonly RunOption[]>> = {
       'distribution of operations over registers: even, or skewed (half go to one, a quarter to the next, ...)',
       runDefaults.keys,
     ],
-    ['--value-size <bytes>', 'size of the values written to registers, such as 100 or 1k (default: a few digits)'],
+    ['--value-size <size>', 'size of the values written to registers, in bytes or such as 1KB (default: a few digits)'],
     ['--resend <percent>', 'share of operations sent more than once with the same id', runDefaults.resend],
   ],
   Faults: [
     ['--nemesis <faults>', 'faults to inject (see below), or "none"', runDefaults.nemesis],
     [
-      '--nemesis-interval <seconds>',
-      'length of a fault window: the fault is active in the first half and healed in the second',
+      '--nemesis-interval <time>',
+      'length of a fault window, in seconds or such as 1m: the fault is active in the first half and healed in the second',
       `${runDefaults.nemesisInterval}; ${quorumRunDefaults.nemesisInterval} if all faults are quorum faults`,
     ],
     [
@@ -134,5 +141,6 @@ Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined b
 ${faultWords.map((kind) => `  ${kind.padEnd(10)} ${inLines(faultVariants[kind], 13).trimStart()}`.trimEnd()).join('\n')}
 Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
 
+${unitsHelp}
 ${exitStatuses}
 Example: ballotproof run register --environment sim --nemesis kill@leader,partition:ring --seed 7`;

@@ -78,7 +78,8 @@ type Request = Omit<RunCommandOptions, 'testCount'> & Pick<AskedRun, 'linkDelays
 /** Lets the plan read the table of delays, if `--link-delay` names one. */
 function withLinkDelays(request: Request): Request {
   const { linkDelay } = request;
-  if (linkDelay === undefined || !/[./{]/.test(linkDelay) || Number.isFinite(Number(linkDelay))) return request;
+  // A dot before a digit is a decimal point.
+  if (linkDelay === undefined || !/[/{]|\.(?!\d)|^\p{L}.*\./u.test(linkDelay)) return request;
   const option = '--link-delay';
   return {
     ...request,

@@ -1,3 +1,5 @@
+import { durationIn } from '#foundation';
+import { commandWords } from '../command-runner/command-words.ts';
 import type { NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 
@@ -28,8 +30,8 @@ export function chooseTest(
 export function expectedMs(command: string, records: readonly NightRecord[]): number {
   const before = records.filter((record) => record.command === command).map(({ tookMs }) => tookMs);
   if (before.length > 0) return Math.max(...before);
-  const [, seconds] = /--time-limit[ =](\d+(?:\.\d+)?)/.exec(command) ?? [];
-  return (
-    (seconds === undefined ? (command.startsWith('hunt') ? huntMs : runDefaultMs) : Number(seconds) * 1000) + overheadMs
-  );
+  const words = commandWords(command).flatMap((word) => word.split(/(?<=^--time-limit)=/));
+  const place = words.lastIndexOf('--time-limit');
+  const limitMs = place === -1 ? null : durationIn(words[place + 1] ?? '', 1000);
+  return (limitMs ?? (command.startsWith('hunt') ? huntMs : runDefaultMs)) + overheadMs;
 }

@@ -1,5 +1,15 @@
 import { consistencyModel, ModelError } from '#checker';
-import { decimalNumber, oneOf, paddedBytesMin, seededRng, suggestion, UsageError, wholeNumber } from '#foundation';
+import {
+  decimalNumber,
+  durationMs,
+  oneOf,
+  paddedBytesMin,
+  seededRng,
+  sizeBytes,
+  suggestion,
+  UsageError,
+  wholeNumber,
+} from '#foundation';
 import {
   clockModeFor,
   type FaultNames,
@@ -19,7 +29,7 @@ import { type Scenario, scenarios } from './scenarios.ts';
 
 /**
  * Options of the command line. They override those of the scenario, which override the defaults. `linkDelaysFor`: the delays of a file that
- * `--link-delay` names; absent: it is a number.
+ * `--link-delay` names; absent: it is a time.
  */
 export type AskedRun = Partial<RunRequest> &
   Pick<RunRequest, 'seed'> &
@@ -81,8 +91,8 @@ export function prepareRun<Asked extends AskedRun, Own extends object>(
   const seed = wholeNumber('--seed', request.seed, 0, Number.MAX_SAFE_INTEGER);
   const pipeline = wholeNumber('--pipeline', request.pipeline, 1, pipelineMax);
   const concurrency = pipeline * clients(request.concurrency, nodes.length);
-  const timeLimitMs = secondsAsMs('--time-limit', request.timeLimit);
-  const nemesisIntervalMs = secondsAsMs('--nemesis-interval', request.nemesisInterval);
+  const timeLimitMs = wholeMs('--time-limit', request.timeLimit);
+  const nemesisIntervalMs = wholeMs('--nemesis-interval', request.nemesisInterval);
   const askedClock = request.clock === undefined ? null : oneOf('--clock', request.clock, ['wall', 'rate']);
   const workload = workloadNamed(request.workload, system);
   if (workload === 'append' && request.values !== runDefaults.values) {
@@ -126,7 +136,7 @@ export function prepareRun<Asked extends AskedRun, Own extends object>(
     ratePerSecond: ratePerSecond(request.rate),
     concurrency,
     ...(pipeline > 1 && { pipeline }),
-    opTimeoutMs: secondsAsMs('--op-timeout', request.opTimeout),
+    opTimeoutMs: wholeMs('--op-timeout', request.opTimeout),
     timeLimitMs,
     nemesis: request.nemesis,
     nemesisIntervalMs,
@@ -179,7 +189,7 @@ function refuseFaults(schedule: RunPlan['schedule'], { refusedFaults = {} }: Pla
 }
 
 function resendFraction(text: string, { canResend }: PlannedSystem<unknown>): number {
-  const fraction = decimalNumber('--resend', text, { min: 0, max: 100, unit: 'percent' }) / 100;
+  const fraction = decimalNumber('--resend', text.replace(/(?<=.)%$/, ''), { min: 0, max: 100, unit: 'percent' }) / 100;
   if (canResend || fraction === 0) return fraction;
   throw new UsageError('--resend: the system would execute a resent operation twice.');
 }
@@ -192,7 +202,6 @@ const opsPerKey = 300;
 const valueBytesMax = 16_384;
 const pipelineMax = 100;
 const clientsMax = 10_000;
-const secondsMax = 1_000_000;
 const linkDelayMsMax = 10_000;
 
 function withoutUndefined<Asked extends object>(asked: Asked): Partial<Asked> {
@@ -243,28 +252,28 @@ function refusePipeline(workload: string, { canResend }: PlannedSystem<unknown>)
   }
 }
 
-/** As in other tools, `1k` is 1024 bytes. */
 function valueBytes(text: string | undefined, workload: string): Pick<RunPlan, 'valueBytes'> {
   if (text === undefined) return {};
   if (!hasRegisters(workload)) {
     throw new UsageError(`--value-size applies only to registers, not to the workload ${workload}.`);
   }
-  const [, digits = '', unit = ''] = /^(\d{1,9})(k?)$/i.exec(text) ?? [];
-  const bytes = Number(digits) * (unit === '' ? 1 : 1024);
-  if (bytes >= paddedBytesMin && bytes <= valueBytesMax) return { valueBytes: bytes };
-  throw new UsageError(
-    `--value-size takes ${paddedBytesMin} to ${valueBytesMax} bytes, such as 100 or 1k, not "${text}".`,
-  );
+  return {
+    valueBytes: sizeBytes('--value-size', text, { bare: 'bytes', minBytes: paddedBytesMin, maxBytes: valueBytesMax }),
+  };
 }
 
 function ratePerSecond(text: string): RunPlan['ratePerSecond'] {
   if (text === 'max') return text;
-  return decimalNumber('--rate', text, { min: 0, max: 100_000, unit: 'operations per second', word: 'max' });
+  return decimalNumber('--rate', text.replace(/(?<=.)\/s$/, ''), {
+    min: 0,
+    max: 100_000,
+    unit: 'operations per second',
+    word: 'max',
+  });
 }
 
-function secondsAsMs(option: string, text: string): number {
-  const seconds = decimalNumber(option, text, { min: 0.001, max: secondsMax, unit: 'seconds' });
-  return Math.round(seconds * 1000);
+function wholeMs(option: string, text: string): number {
+  return Math.round(durationMs(option, text, { bare: 'seconds' }));
 }
 
 /** The delay of all links, or of each. */
@@ -275,7 +284,7 @@ function linkDelays(
   { linkDelaysFor }: AskedRun,
 ): Pick<RunPlan, 'linkDelayMs' | 'linkDelaysMs'> {
   if (linkDelaysFor !== undefined) return { linkDelayMs: 0, linkDelaysMs: linkDelaysFor(nodes, zones) };
-  return { linkDelayMs: wholeNumber('--link-delay', text, 0, linkDelayMsMax) };
+  return { linkDelayMs: durationMs('--link-delay', text, { bare: 'milliseconds', minMs: 0, maxMs: linkDelayMsMax }) };
 }
 
 /** Whether all faults are quorum faults. Such a run has its own defaults. */

@@ -31,7 +31,7 @@ const waysToAsk =
 const sizeMax = 1_000_000;
 
 /**
- * The quorum system from a file, from `N/L/R/F` or from options. Without F there are no fast rounds.
+ * The quorum system from a file, from `N/L/R/F`, from `N=5 L=3 R=3 F=4` or from options. Without F there are no fast rounds.
  * @throws UsageError if the system is missing, given twice or impossible, or if the file has different quorums for each round
  */
 export function askedSystem(file: string | undefined, sizes: AskedSystem): QuorumSystem {
@@ -48,10 +48,7 @@ export function askedQuorums(file: string | undefined, sizes: AskedSystem): Quor
   const [first] = Object.entries(onlySizes(sizes)).filter(([, size]) => size !== undefined);
   if (first !== undefined) throw new UsageError(`${file} and --${first[0]} cannot be combined; both set the quorums.`);
   if (file.trim() === '') throw new UsageError(`the argument is empty: ${waysToAsk}`);
-  if (/^[\d/]+$/.test(file) && !sizesInOneWord.test(file)) {
-    throw new UsageError(`${file} is not a setting; write N/L/R or N/L/R/F, such as 10/8/3/7.`);
-  }
-  return sizesInOneWord.test(file) ? meaningful(() => systemOfSizes(sizesIn(file))) : readQuorums(file);
+  return readQuorums(file);
 }
 
 /** The command-line arguments that select the same system. */
@@ -60,19 +57,6 @@ export function askedAgain(file: string | undefined, sizes: AskedSystem): string
   return Object.entries(onlySizes(sizes))
     .flatMap(([option, size]) => (size === undefined ? [] : [`--${option} ${size}`]))
     .join(' ');
-}
-
-/** `10/8/3/7`, or `10/6/5` without fast rounds. */
-const sizesInOneWord = /^\d+(\/\d+){2,3}$/;
-
-function sizesIn(word: string): AskedSystem {
-  const [nodes, phase1, classic, fast] = word.split('/');
-  return {
-    ...(nodes === undefined ? {} : { nodes }),
-    ...(phase1 === undefined ? {} : { phase1 }),
-    ...(classic === undefined ? {} : { classic }),
-    ...(fast === undefined ? {} : { fast }),
-  };
 }
 
 /** Drops all other options that commander passes. */

@@ -37,7 +37,8 @@ const priceOptions = [
   ],
 ] as const;
 
-const fileHelp = 'sizes as N/L/R/F, such as 10/8/3/7, or a JSON file such as examples/grid-2x3.json';
+const fileHelp =
+  'sizes as N/L/R/F, such as 10/8/3/7 or N=10 L=8 R=3 F=7, or a JSON file such as examples/grid-2x3.json';
 
 /** Adds the subcommands to `quorum`. Each loads its module when it runs. */
 export function addQuorum(quorum: Command, end: (status: number) => void): void {
@@ -56,7 +57,7 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
     .description('check whether quorums are safe, and show how many crashes they survive and what they cost')
     .option(
       '--steps <n>',
-      'maximum number of search steps per requirement; beyond it the answer is "undecided" (default: 1000000, up to about 5 seconds)',
+      'maximum number of search steps per requirement; beyond it the answer is "undecided" (default: 1M, up to about 5 seconds)',
     )
     .option('--svg <file>', 'draw the quorums with the smallest intersection to this file')
     .option('--json', jsonHelp)
@@ -149,9 +150,12 @@ function addChange(quorum: Command, end: (status: number) => void): void {
 function addCertify(quorum: Command, end: (status: number) => void): void {
   withPrices(quorum.command('certify').argument('<new>', fileHelp))
     .description('examine a change of the quorums, and write a page for the change request')
-    .option('--time-limit <duration>', 'total time limit, such as 20m', '20m')
+    .option('--time-limit <time>', 'total time limit, such as 20m or 1h30m', '20m')
     .option('--environment <name>', environmentHelp)
-    .option('--system <file>', 'test your own system instead of the built-in node')
+    .option(
+      '--system <file>',
+      'your own system; its nodes cannot be tested with the new quorums, so the exit status is 2 at best',
+    )
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', certifyHelp)
@@ -175,6 +179,7 @@ function withPrices(command: Command): Command {
 const checkHelp = `
 Exit status: 0 safe, 1 unsafe, 2 undecided, 254 wrong usage.
 Example: ballotproof quorum check --nodes 10 --phase1 8 --classic 3 --fast 7
+         ballotproof quorum check N=5 L=3 R=3 F=4
          ballotproof quorum check --nodes 10 --eF 2 --eC 4
          ballotproof quorum check examples/three-zones.json --zone-failure 0.001 --svg zones.svg`;
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parseJsonText, UsageError } from '#foundation';
+import { decodedText, parseJsonText, UsageError } from '#foundation';
 import type { Zone } from '#quorums';
 import { type DelayTable, delayTable } from '#quorums/report';
 
@@ -12,7 +12,7 @@ const form = '{"nodes": ["n1", "n2"], "ms": [[0, 5], [5, 0]], "leader": "n1", "c
  */
 export function readDelayTable(path: string, zones: readonly Zone[], option = '--latency'): DelayTable {
   try {
-    return delayTable(parseJsonText(path.trimStart().startsWith('{') ? path : readFileSync(path, 'utf8')), zones);
+    return delayTable(parseJsonText(path.trimStart().startsWith('{') ? path : decodedText(readFileSync(path))), zones);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const isMissing = 'code' in error && error.code === 'ENOENT';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
+import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { rowsDefault } from './diagram-options.ts';
 import { type HuntOptions, huntCommand, huntDefaults } from './hunt.ts';
 import { type ReplayOptions, replayCommand } from './replay.ts';
@@ -12,10 +12,13 @@ export function addHunt(hunt: Command, end: (status: number) => void): void {
     .argument('[scenario]', 'scenario file to run with each seed (default: each seed draws its own scenario)')
     .option('--seed <n>', 'first seed (default: random)')
     .option('--seeds <n>', 'number of seeds (default: as many as the time limit allows)')
-    .option('--time-limit <seconds>', `time limit of the hunt (default: ${huntDefaults.timeLimit}; none with --seeds)`)
     .option(
-      '--seed-limit <seconds>',
-      'time limit of one seed; a slower seed is skipped and reported',
+      '--time-limit <time>',
+      `time limit of the hunt, in seconds or such as 10m (default: ${huntDefaults.timeLimit}; none with --seeds)`,
+    )
+    .option(
+      '--seed-limit <time>',
+      'time limit of one seed, in seconds or such as 2m; a slower seed is skipped and reported',
       huntDefaults.seedLimit,
     )
     .option('--workers <n>', 'number of threads (default: one for each core)')
@@ -48,8 +51,8 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
     .argument('<run>', `${runHelp}; must be a failing run`)
     .option('--out <file>', 'file for the small scenario (default: STORE/shrunk/TIME/scenario.json)')
     .option(
-      '--time-limit <seconds>',
-      'time limit; the smallest scenario found by then is the result',
+      '--time-limit <time>',
+      'time limit, in seconds or such as 2m; the smallest scenario found by then is the result',
       shrinkDefaults.timeLimit,
     )
     .option(
@@ -79,6 +82,7 @@ function withScenarioOptions(command: Command): Command {
 const huntHelp = `
 A failing run is stored in STORE/hunts/TIME/seed-N/. Pass that directory to "replay" or "shrink".
 
+${unitsHelp}
 Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit or no run finished, 254 wrong usage,
 255 Ballotproof itself failed.
 Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;

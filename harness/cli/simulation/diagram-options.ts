@@ -1,4 +1,4 @@
-import { UsageError, wholeNumber } from '#foundation';
+import { countIn, durationIn, UsageError, wholeNumber } from '#foundation';
 import type { Around, DiagramScope } from '#simulator';
 import { refuseWithoutFolder } from '../refuse-without-folder.ts';
 
@@ -34,10 +34,10 @@ function parseAround(text: string | undefined, names: readonly string[]): Around
   if (text === undefined) return null;
   const node = names.indexOf(text);
   if (node !== -1) return { kind: 'node', node };
-  if (/^\d+$/.test(text))
+  if (countIn(text) !== null)
     return { kind: 'instance', instance: wholeNumber('--around', text, 0, Number.MAX_SAFE_INTEGER) };
-  const [, ms] = /^(\d+(?:\.\d+)?)ms$/.exec(text) ?? [];
-  if (ms !== undefined) return { kind: 'time', atMs: Number(ms) };
+  const atMs = durationIn(text);
+  if (atMs !== null) return { kind: 'time', atMs };
   throw new UsageError(
     `--around takes an instance such as 3, a time such as 1200ms, or a node (${names.join(', ')}), not "${text}".`,
   );

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '#foundation';
+import { countIn, UsageError } from '#foundation';
 import { drawScenario, type SimOutcome, type SimScenario } from '#simulator';
 import { keptRunIn } from './kept-run.ts';
 import { readScenarioFile } from './scenario-file.ts';
@@ -17,10 +17,10 @@ export type RunSource =
  */
 export function findRun(what: string, options: ScenarioOptions): RunSource {
   if (!existsSync(what)) {
-    if (!/^\d+$/.test(what)) {
+    const seed = countIn(what);
+    if (seed === null || !Number.isInteger(seed)) {
       throw new UsageError(`${what} does not exist; give the directory of a run, a scenario file, or a seed.`);
     }
-    const seed = Number(what);
     if (!Number.isSafeInteger(seed)) throw new UsageError(`a seed is at most ${Number.MAX_SAFE_INTEGER}, not ${what}.`);
     return { kind: 'scenario', scenario: drawScenario(seed, drawOptions(options)), recorded: null };
   }

@@ -29,7 +29,11 @@ export const scenarioFlags: readonly (readonly [name: keyof ScenarioOptions, fla
   ['phase1', '--phase1 <n>', 'size of a phase-1 quorum, L (default: random safe quorum sizes)'],
   ['classic', '--classic <n>', 'size of a phase-2 quorum in a classic round, R'],
   ['fast', '--fast <n>', 'size of a phase-2 quorum in a fast round, F'],
-  ['quorums', '--quorums <file>', 'JSON file with nodes and quorums; replaces --nodes and the three sizes'],
+  [
+    'quorums',
+    '--quorums <N/L/R/F or file>',
+    'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; replaces --nodes and the three sizes',
+  ],
   ['unsafeQuorums', '--unsafe-quorums', 'allow quorums that can choose two values; does not change the verdict'],
   [
     'onBrokenPick',

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
+import { commandWords } from '../command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
 
 export type CommandRequest = Readonly<{
@@ -55,7 +56,7 @@ export async function runCommand({
 }: CommandRequest): Promise<CommandOutcome> {
   const startMs = performance.now();
   const args = [
-    ...words(command),
+    ...commandWords(command),
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(store === undefined ? [] : ['--store', store]),
     '--json',
@@ -147,11 +148,4 @@ function lastJson<Value>(text: string): Value | null {
     }
   }
   return null;
-}
-
-/** Splits a command into words like a shell. Only quotes are supported. */
-export function words(command: string): readonly string[] {
-  return Array.from(command.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g), ([word]) =>
-    word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'),
-  );
 }

@@ -1,12 +1,21 @@
-import { readFileSync } from 'node:fs';
-import { parseJsonText, UsageError } from '#foundation';
-import { parseQuorumSystem, parseRoundFamilies, QuorumSettingError, type QuorumSystem } from '#quorums';
+import { existsSync, readFileSync } from 'node:fs';
+import { decodedText, parseJsonText, UsageError } from '#foundation';
+import {
+  assertMeaningfulSystem,
+  looksLikeSetting,
+  parseQuorumSystem,
+  parseRoundFamilies,
+  parseSetting,
+  QuorumSettingError,
+  type QuorumSystem,
+} from '#quorums';
 
 /**
- * Reads the value of `--quorums`: the path of a JSON file, or inline JSON that begins with a brace. @throws UsageError for an
+ * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file, or inline JSON that begins with a brace. @throws UsageError for an
  * unreadable file or an invalid quorum system
  */
 export function readQuorumSystem(fileOrJson: string): QuorumSystem {
+  if (isSetting(fileOrJson)) return systemOfSetting(fileOrJson, '--quorums: ');
   const name = isJson(fileOrJson) ? '--quorums' : `--quorums ${fileOrJson}`;
   return read(fileOrJson, name, (value) => {
     if (!isPerRound(value)) return parseQuorumSystem(value);
@@ -21,8 +30,24 @@ export function readQuorumSystem(fileOrJson: string): QuorumSystem {
  * @throws UsageError
  */
 export function readQuorums(fileOrJson: string): QuorumSystem | readonly QuorumSystem[] {
+  if (isSetting(fileOrJson)) return systemOfSetting(fileOrJson, '');
   const name = isJson(fileOrJson) ? 'the quorums given' : fileOrJson;
   return read(fileOrJson, name, (value) => (isPerRound(value) ? parseRoundFamilies(value) : parseQuorumSystem(value)));
+}
+
+function isSetting(text: string): boolean {
+  return looksLikeSetting(text) && !existsSync(text);
+}
+
+function systemOfSetting(text: string, prefix: string): QuorumSystem {
+  try {
+    const system = { kind: 'cardinality', ...parseSetting(text) } as const;
+    assertMeaningfulSystem(system);
+    return system;
+  } catch (error) {
+    if (error instanceof QuorumSettingError) throw new UsageError(`${prefix}${error.message}.`);
+    throw error;
+  }
 }
 
 function isJson(fileOrJson: string): boolean {
@@ -47,7 +72,7 @@ function read<Quorums>(fileOrJson: string, name: string, parse: (value: unknown)
 
 function fileText(path: string, name: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return decodedText(readFileSync(path));
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
     const why = error.code === 'ENOENT' ? 'there is no such file' : error.message;
