@@ -6,7 +6,7 @@ import { mergeCommand, type NightlyOptions, nightlyCommand } from './nightly.ts'
 export function addNightly(nightly: Command, end: (status: number) => void): void {
   nightly
     .argument('<file>', 'the suite, a YAML file; docs/nightly.md describes it')
-    .option('--time-limit <time>', 'total time limit, such as 15m or 2h; overrides the one in the file')
+    .option('--time-limit <time>', 'total time limit, such as 15m or 1h30m; overrides the one in the file')
     .option('--shard <k/n>', 'run only the k-th of n parts of the tests, such as 3/16')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
@@ -23,5 +23,5 @@ Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     .description('merge the latest nights of all shards')
     .configureHelp({ showGlobalOptions: true })
     .addHelpText('after', '\nExample: ballotproof nightly merge part-1/store part-2/store')
-    .action((stores: readonly string[]) => end(mergeCommand(stores, nightly.opts<NightlyOptions>())));
+    .action(async (stores: readonly string[]) => end(await mergeCommand(stores, nightly.opts<NightlyOptions>())));
 }

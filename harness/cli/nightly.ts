@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { durationMs, visibleText } from '#foundation';
+import { decodedText, durationMs, visibleText } from '#foundation';
 import { runCommand } from '../command-runner/adapters/run-command.ts';
 import { exitStatus } from '../judge/exit-status.ts';
 import { summarizeNight } from '../nightly/classify.ts';
@@ -13,16 +13,17 @@ import { parseShard, readShards, testsOfShard } from '../nightly/shards.ts';
 import { shrinkFinding, shrunkCommands } from '../nightly/shrink-finding.ts';
 import { readSuite, type Suite } from '../nightly/suite.ts';
 import { Interrupts } from './interrupts.ts';
+import { errorLine } from './print-error.ts';
+import { refuseWrongCommands } from './refuse-wrong-commands.ts';
 
 export type NightlyOptions = Readonly<{ store: string; timeLimit?: string; shard?: string; json?: boolean }>;
 
 /** Runs a suite for a limited time. Returns 0 if nothing needs attention, else 1; 2 if it was interrupted or proved nothing. */
 export async function nightlyCommand(path: string, options: NightlyOptions): Promise<number> {
-  const shard = parseShard(options.shard ?? '1/1');
-  const suite = suiteOf(path, shard, options);
   const store = resolve(options.store);
+  const { suite, shard } = await beforeNight(store, () => planNight(path, options));
   const started = new Date();
-  const files = NightFiles.open(store, readFileSync(path, 'utf8'), started);
+  const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
   const done = files.records;
   if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
   const spentMs = done.reduce((sum, { tookMs }) => sum + tookMs, 0);
@@ -54,10 +55,15 @@ export async function nightlyCommand(path: string, options: NightlyOptions): Pro
 }
 
 /** Merges the latest nights of several stores into one. Returns its exit status. */
-export function mergeCommand(stores: readonly string[], options: NightlyOptions): number {
+export async function mergeCommand(stores: readonly string[], options: NightlyOptions): Promise<number> {
   const store = resolve(options.store);
-  const { suitePath, records } = readShards(stores, store);
-  const suite = readSuite(suitePath);
+  const read = (): ReturnType<typeof readShards> & Readonly<{ suite: Suite }> => {
+    const shards = readShards(stores, store);
+    return { ...shards, suite: readSuite(shards.suitePath) };
+  };
+  // In the store of a shard, a record of the failure would hide that shard's night from the next try.
+  const isShard = stores.some((path) => resolve(path) === store);
+  const { suite, suitePath, records } = isShard ? read() : await beforeNight(store, read);
   const started = new Date();
   const files = NightFiles.open(store, readFileSync(suitePath, 'utf8'), started);
   return finishNight(files, records, {
@@ -92,13 +98,28 @@ function finishNight(
   return exitStatus[nightVerdicts[summary.verdict].kind];
 }
 
-function suiteOf(path: string, shard: Shard, { timeLimit }: NightlyOptions): Suite {
+/** Calls `prepare`. If it fails, the store records that the night did not start. */
+async function beforeNight<Prepared>(store: string, prepare: () => Prepared | Promise<Prepared>): Promise<Prepared> {
+  try {
+    return await prepare();
+  } catch (error) {
+    try {
+      NightFiles.recordNotStarted(store, errorLine(error), new Date());
+    } catch (unwritten) {
+      say(`${store} still shows an earlier night: ${errorLine(unwritten)}`);
+    }
+    throw error;
+  }
+}
+
+/** The part of the suite that this machine runs. The commands of all parts are checked. @throws UsageError */
+async function planNight(path: string, options: NightlyOptions): Promise<Pick<Ending, 'suite' | 'shard'>> {
+  const shard = parseShard(options.shard ?? '1/1');
   const suite = readSuite(path);
-  return {
-    ...suite,
-    tests: testsOfShard(suite.tests, shard),
-    ...(timeLimit !== undefined && { timeLimitMs: durationMs('--time-limit', timeLimit) }),
-  };
+  const { timeLimit } = options;
+  const timeLimitMs = timeLimit === undefined ? suite.timeLimitMs : durationMs('--time-limit', timeLimit);
+  await refuseWrongCommands(suite);
+  return { suite: { ...suite, tests: testsOfShard(suite.tests, shard), timeLimitMs }, shard };
 }
 
 function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {

@@ -14,6 +14,8 @@ import type { NightRecord, NightSummary } from './night.ts';
 import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
 
 const nightsName = 'nights';
+/** Ends the directory name of a night that did not start. */
+const notStartedSuffix = '_not-started';
 
 /** The nights of a store, one directory each, named after their start time. */
 export class NightFiles {
@@ -27,23 +29,51 @@ export class NightFiles {
 
   /** Resumes the interrupted night if its suite is the same. Otherwise opens a new night that begins at `now`. */
   static open(store: string, suiteText: string, now: Date): NightFiles {
+    removeNotStarted(store);
     const [last] = namesIn(store);
     if (last !== undefined) {
       const files = new NightFiles(store, last);
       const isOpen = !existsSync(join(files.directory, 'summary.json'));
       if (isOpen && readText(files.suitePath) === suiteText) return files;
     }
-    const files = new NightFiles(store, now.toISOString().replaceAll(/[-:]|\.\d+/g, ''));
+    const files = new NightFiles(store, nameAt(now));
     mkdirSync(files.directory, { recursive: true });
     writeFileSync(files.suitePath, suiteText);
     writeFileSync(join(files.directory, 'night.jsonl'), '');
     return files;
   }
 
+  /**
+   * Records that a night did not start, so that the newest summary of the store is not that of an earlier night. The record stays until
+   * the next night opens. A store without nights is left alone.
+   */
+  static recordNotStarted(store: string, reason: string, now: Date): void {
+    if (namesIn(store).length === 0) return;
+    removeNotStarted(store);
+    const summary: NightSummary = {
+      version: 1,
+      startedAt: now.toISOString(),
+      tookMs: 0,
+      verdict: 'red',
+      reasons: [`the night did not start: ${reason}`],
+      findings: [],
+      gone: [],
+      records: [],
+    };
+    const { directory } = new NightFiles(store, `${nameAt(now)}${notStartedSuffix}`);
+    mkdirSync(directory);
+    writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
+    writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)]));
+  }
+
   /** The last night of a store; null: there is none. */
   static last(store: string): NightFiles | null {
     const [last] = namesIn(store);
     return last === undefined ? null : new NightFiles(store, last);
+  }
+
+  get hasStarted(): boolean {
+    return !this.directory.endsWith(notStartedSuffix);
   }
 
   get suitePath(): string {
@@ -107,6 +137,16 @@ function summariesIn(store: string): readonly NightSummary[] {
 /** The summary in the directory of a night; null: there is none. */
 export function readNight(directory: string): NightSummary | null {
   return (readJson(join(directory, 'summary.json')) as NightSummary | undefined) ?? null;
+}
+
+function nameAt(time: Date): string {
+  return time.toISOString().replaceAll(/[-:]|\.\d+/g, '');
+}
+
+function removeNotStarted(store: string): void {
+  for (const name of namesIn(store)) {
+    if (name.endsWith(notStartedSuffix)) rmSync(join(store, nightsName, name), { recursive: true });
+  }
 }
 
 function namesIn(store: string): readonly string[] {

@@ -70,12 +70,12 @@ function pageOf({ command, directory }: NightRecord): string | null {
 
 /** The Markdown summary for a CI job's page. */
 export function summaryMarkdown(summary: NightSummary): string {
-  const { verdict, findings, gone, records, tookMs, notes = [] } = summary;
+  const { verdict, findings, gone, records, startedAt, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
   const lines = [
     `# ${headline(verdict)}`,
     '',
-    `${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
+    `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
     ...(findings.length === 0 ? [] : ['', '| state | finding | times | repeat |', '| --- | --- | --- | --- |']),
     ...findings.map(
@@ -102,7 +102,7 @@ function nightSection({
   records,
   tookMs,
 }: NightSummary): string {
-  return `<section><h2>${escapedXml(startedAt.replace('T', ' ').slice(0, 16))}</h2>
+  return `<section><h2>${escapedXml(minuteOf(startedAt))}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
 ${list(reasons.map(escapedXml))}
 ${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
@@ -127,6 +127,10 @@ function countsText(records: readonly NightRecord[]): string {
     records.filter((record) => record.verdict === verdict && record.kind !== 'control').length;
   const controls = records.filter(({ kind }) => kind === 'control');
   return `${count('valid')} valid, ${count('invalid')} invalid, ${count('unknown')} unknown, ${count('failed')} failed; ${controls.filter(({ verdict }) => verdict === 'invalid').length} of ${controls.length} controls detected`;
+}
+
+function minuteOf(isoTime: string): string {
+  return isoTime.replace('T', ' ').slice(0, 16);
 }
 
 function seconds(ms: number): string {

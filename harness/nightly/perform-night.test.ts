@@ -14,6 +14,7 @@ const suite: Suite = {
     { command: 'run b --time-limit 10', weight: 3 },
   ],
   known: [],
+  places: new Map(),
 };
 
 /** Performs a night in which each command takes 30 seconds. */

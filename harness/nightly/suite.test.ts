@@ -35,6 +35,7 @@ known:
   expect(suite).toEqual({
     timeLimitMs: 7_200_000,
     keepBytes: 5e8,
+    places: expect.any(Map),
     controls: [{ command: 'run register --reads local', weight: 1 }],
     tests: [
       { command: 'hunt --seeds 100', weight: 1 },
@@ -56,6 +57,10 @@ test.each([
   ['tests:\n  - command: run register\n    what: [a]', 'nightly.yaml:3: the command has no {what}'],
   ['tests: [run register]\nknown: [{ ticket: A }]', '"fingerprint" is missing'],
   ['tests: [run register]\nknown: [{ fingerprint: a, until: soon }]', '"soon" is not a date'],
+  ['tests: [hunt]\nknown: [{ fingerprint: a, until: 2027-13-01 }]', 'nightly.yaml:2: "2027-13-01" is not a date'],
+  ['tests: [hunt]\nknown: [{ fingerprint: a, until: 2027-02-29 }]', 'nightly.yaml:2: "2027-02-29" is not a date'],
+  ['tests:\n  - hunt\n  - command: run {what}\n    what: []', 'nightly.yaml:4: "what" has no values'],
+  ['tests: [{ command: hunt, weight: [1, 2] }]', '"weight" takes one value, not a list'],
   ['test: []', 'unknown key "test"; did you mean "tests"?'],
 ])('an invalid suite is rejected with the line number: %j', (text, why) => {
   expect(() => read(text)).toThrow(why);

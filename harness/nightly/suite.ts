@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { oneOf, UsageError } from '#foundation';
+import { oneOf } from '#foundation';
 import { type Fields, YamlValue } from '#systems';
 
 /** A suite of tests for one night. */
@@ -11,6 +10,8 @@ export type Suite = Readonly<{
   /** Tests that have to fail, because something in them is broken on purpose. */
   controls: readonly SuiteTest[];
   known: readonly KnownFinding[];
+  /** The file and the line of each command. */
+  places: ReadonlyMap<string, string>;
 }>;
 
 /** A Ballotproof command. Commands with a greater weight get more time. */
@@ -25,29 +26,26 @@ const combinationsMax = 1000;
 
 /** Reads a suite file. @throws UsageError with the line */
 export function readSuite(path: string): Suite {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch {
-    throw new UsageError(`${path}: there is no such file. docs/nightly.md has an example.`);
-  }
-  const file = YamlValue.parse(path, text);
+  const file = YamlValue.read(path);
   const fields = file.fields(['time-limit', 'keep', 'tests', 'controls', 'known']);
   const tests = testsIn(fields.get('tests'));
+  const controls = testsIn(fields.get('controls'));
   if (tests.length === 0) throw file.error('"tests" is missing: commands such as "- run register --environment sim".');
   return {
     timeLimitMs: fields.get('time-limit')?.durationMs() ?? 15 * 60_000,
     keepBytes: fields.get('keep')?.sizeBytes({ kilobyte: 1000 }) ?? keepDefaultBytes,
-    tests,
-    controls: testsIn(fields.get('controls')),
+    tests: tests.map(({ test }) => test),
+    controls: controls.map(({ test }) => test),
     known: (fields.get('known')?.items() ?? []).map(knownFinding),
+    places: new Map([...controls, ...tests].map(({ test, place }) => [test.command, place])),
   };
 }
 
-function testsIn(list: YamlValue | undefined): readonly SuiteTest[] {
-  return (list?.items() ?? []).flatMap((item) =>
-    item.isMap ? combinations(item) : [{ command: commandIn(item), weight: 1 }],
-  );
+function testsIn(list: YamlValue | undefined): readonly Readonly<{ test: SuiteTest; place: string }>[] {
+  return (list?.items() ?? []).flatMap((item) => {
+    const tests = item.isMap ? combinations(item) : [{ command: commandIn(item), weight: 1 }];
+    return tests.map((test) => ({ test, place: item.place }));
+  });
 }
 
 /** One test for each combination of the values of the placeholders. */
@@ -62,7 +60,10 @@ function combinations(item: YamlValue): readonly SuiteTest[] {
     if (name === 'command' || name === 'weight') continue;
     const placeholder = `{${name}}`;
     if (!texts[0]?.includes(placeholder)) throw value.error(`the command has no ${placeholder}.`);
-    texts = texts.flatMap((text) => value.texts().map((word) => text.replaceAll(placeholder, word)));
+    const words = value.texts();
+    if (words.length === 0)
+      throw value.error(`"${name}" has no values, so this test would never run; add one, or remove the test.`);
+    texts = texts.flatMap((text) => words.map((word) => text.replaceAll(placeholder, () => word)));
     if (texts.length > combinationsMax) throw value.error(`there are more than ${combinationsMax} combinations.`);
   }
   const left = /\{[\w-]+\}/.exec(texts[0] ?? '')?.[0];
@@ -73,11 +74,7 @@ function combinations(item: YamlValue): readonly SuiteTest[] {
 
 function commandIn(value: YamlValue): string {
   const text = value.text().replace(/^(npx )?ballotproof /, '');
-  try {
-    oneOf('the command', text.split(/\s+/)[0] ?? '', commands);
-  } catch (error) {
-    throw value.error(error instanceof Error ? error.message : String(error));
-  }
+  value.located(() => oneOf('the command', text.split(/\s+/)[0] ?? '', commands));
   return text;
 }
 
@@ -86,7 +83,14 @@ function knownFinding(item: YamlValue): KnownFinding {
   const fingerprint = fields.get('fingerprint');
   if (fingerprint === undefined) throw item.error('"fingerprint" is missing: copy it from the nightly report page.');
   const until = fields.get('until');
-  if (until !== undefined && !/^\d{4}-\d{2}-\d{2}$/.test(until.text()))
-    throw until.error(`"${until.text()}" is not a date; use the form 2027-01-31.`);
+  if (until !== undefined && !isDate(until.text()))
+    throw until.error(`"${until.text()}" is not a date; write year, month and day, such as 2027-01-31.`);
   return { fingerprint: fingerprint.text(), ticket: fields.get('ticket')?.text() ?? '', until: until?.text() ?? null };
+}
+
+function isDate(text: string): boolean {
+  const [, year = 0, month = 0, day = 0] = (/^(\d{4})-(\d{2})-(\d{2})$/.exec(text) ?? []).map(Number);
+  const isLeapYear = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
+  const days = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0;
+  return day >= 1 && day <= days;
 }

@@ -1,0 +1,38 @@
+import { type Command, CommanderError } from 'commander';
+import { UsageError } from '#foundation';
+import { commandWords } from '../command-runner/command-words.ts';
+import { exitStatus } from '../judge/exit-status.ts';
+import type { Suite } from '../nightly/suite.ts';
+import { commandLine, usageLine } from './main.ts';
+import { errorLine, errorStatus } from './print-error.ts';
+import { planRuns, type RunCommandOptions } from './run.ts';
+import { type HuntOptions, planHunt } from './simulation/hunt.ts';
+
+/** Parses and plans every command of a suite. Starts nothing. @throws UsageError with the line of the first wrong command */
+export async function refuseWrongCommands({ controls, tests, places }: Suite): Promise<void> {
+  for (const command of new Set([...controls, ...tests].map((test) => test.command))) {
+    const objection = await objectionTo(command);
+    if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
+  }
+}
+
+async function objectionTo(command: string): Promise<string | null> {
+  const silent = { writeOut: () => undefined };
+  const program = commandLine(() => undefined).configureOutput(silent);
+  program.hook('preSubcommand', (_program, named) => void named.configureOutput(silent).action(() => plan(named)));
+  try {
+    await program.parseAsync([...commandWords(command)], { from: 'user' });
+    return null;
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 'it only prints a text.' : usageLine(error);
+    // Other errors, such as a Docker engine that does not answer, fail only their own test.
+    return errorStatus(error) === exitStatus.usage ? errorLine(error) : null;
+  }
+}
+
+/** The night gives each command its seed. */
+async function plan(command: Command): Promise<void> {
+  const [argument] = command.args;
+  if (command.name() === 'hunt') planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
+  else await planRuns(argument, { ...command.opts<RunCommandOptions>(), seed: '1' });
+}
