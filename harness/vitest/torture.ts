@@ -1,4 +1,4 @@
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import { runCommand } from '../command-runner/adapters/run-command.ts';
 
 export type TortureOptions = Readonly<{
@@ -20,7 +20,10 @@ const endMs = 90_000;
  * ```
  */
 export function torture(name: string, run: string, { timeLimitMs = timeLimitUsualMs }: TortureOptions = {}): void {
-  test(`${name}`, { timeout: timeLimitMs + endMs }, ({ signal }) => expectValid(run, { timeLimitMs, signal }));
+  // Before Vitest 3.2, a test has no signal.
+  test(`${name}`, { timeout: timeLimitMs + endMs }, ({ signal }: Partial<TestContext>) =>
+    expectValid(run, { timeLimitMs, signal: signal ?? new AbortController().signal }),
+  );
 }
 
 /** @throws Error with the problem, the path of the run's page, and the command that repeats it */
