@@ -43,6 +43,14 @@ test('a failure is reported with the error message from Compose', async () => {
   expect(failure).toEqual(new ComposeFailure('ERROR: no such image: raft'));
 });
 
+test('a secret is hidden before the lines of an error are chosen and joined', async () => {
+  install('docker-compose', 'echo "invalid value: two   words" >&2; exit 1');
+  const call = { args: [], secrets: { PHRASE: 'two   words' }, timeoutMs: 5_000 };
+  await expect(runCompose({ file: 'docker-compose', args: [], version: '' }, call)).rejects.toThrow(
+    'invalid value: [PHRASE]',
+  );
+});
+
 test('an aborted call terminates its process before it rejects', async () => {
   install('docker-compose', 'trap \'echo > "$1"; exit 1\' TERM; echo > "$2"; while :; do :; done');
   const [ended, began] = [join(directory, 'ended'), join(directory, 'began')];

@@ -1,6 +1,6 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
-import { isCheckout, UsageError } from '#foundation';
+import { hiddenSecrets, isCheckout, type Secrets, UsageError } from '#foundation';
 
 /** The installed Compose: the `docker` plugin or the standalone program. */
 export type ComposeCommand = Readonly<{ file: string; args: readonly string[]; version: string }>;
@@ -38,6 +38,10 @@ export type ComposeCall = Readonly<{
   args: readonly string[];
   /** Standard input for the command (default: empty). */
   input?: string;
+  /** The folder of the project (default: the working directory). */
+  folder?: string;
+  /** Hidden in error messages. */
+  secrets?: Secrets;
   environment?: Readonly<Record<string, string>>;
   timeoutMs: number;
   signal?: AbortSignal;
@@ -48,10 +52,15 @@ export type ComposeCall = Readonly<{
 /** Runs Compose and returns its output. @throws ComposeFailure with its error message */
 export async function runCompose(
   { file, args }: ComposeCommand,
-  { args: more, input = '', environment = {}, timeoutMs, signal, onStart }: ComposeCall,
+  { args: more, input = '', folder, secrets = {}, environment = {}, timeoutMs, signal, onStart }: ComposeCall,
 ): Promise<string> {
   signal?.throwIfAborted();
-  const child = spawn(file, [...args, ...more], { env: { ...process.env, ...environment }, timeout: timeoutMs });
+  const place = folder === undefined ? [] : ['--project-directory', folder];
+  const child = spawn(file, [...args, ...place, ...more], {
+    cwd: folder,
+    env: { ...process.env, ...environment },
+    timeout: timeoutMs,
+  });
   if (child.pid !== undefined) onStart?.(child.pid);
   const output: Buffer[] = [];
   const complaints: Buffer[] = [];
@@ -66,7 +75,7 @@ export async function runCompose(
   signal?.throwIfAborted();
   if (status === 0) return Buffer.concat(output).toString();
   if (status === null) throw new ComposeFailure(`it did not finish within ${timeoutMs / 1000} s`);
-  throw new ComposeFailure(complaintIn(Buffer.concat([...output, ...complaints]).toString()));
+  throw new ComposeFailure(complaintIn(hiddenSecrets(Buffer.concat([...output, ...complaints]).toString(), secrets)));
 }
 
 /** After an abort, waits for the process to exit, so that Compose creates nothing while its containers are removed. */
@@ -88,6 +97,14 @@ async function endedOrAborted<End>(child: ChildProcess, end: Promise<End>, signa
 /** Compose has refused a file, or could not start it. */
 export class ComposeFailure extends Error {
   override readonly name = 'ComposeFailure';
+}
+
+/** Turns a failure of Compose into a UsageError about `path`. */
+export function complainAbout(path: string): (error: unknown) => never {
+  return (error) => {
+    if (error instanceof ComposeFailure) throw new UsageError(`${path}: ${error.message}`);
+    throw error;
+  };
 }
 
 const linesMax = 4;

@@ -10,6 +10,7 @@ export type ComposeService = Readonly<
     networks?: readonly string[] | Readonly<Record<string, NetworkOfService | null>>;
     network_mode?: string;
     profiles?: readonly string[];
+    depends_on?: Readonly<Record<string, Readonly<{ condition?: string; required?: boolean }>>>;
     deploy?: Readonly<{ replicas?: number } & Record<string, unknown>>;
     scale?: number;
     labels?: unknown;
@@ -31,23 +32,33 @@ export type MountedVolume =
 
 export type ComposeNetwork = Readonly<
   {
+    name?: string;
     internal?: boolean;
-    ipam?: Readonly<{ config?: readonly Readonly<{ subnet?: string; gateway?: string }>[] }>;
+    ipam?: Readonly<{ config?: readonly Partial<AddressPool>[] }>;
   } & Record<string, unknown>
 >;
+
+/** An entry of `ipam.config`. */
+export type AddressPool = Readonly<{
+  subnet: string;
+  gateway?: string;
+  ip_range?: string;
+  aux_addresses?: Readonly<Record<string, string>>;
+}>;
 
 /** A Compose file as `docker compose config` prints it: variables are filled in, paths are absolute, and mistakes are refused. */
 export type ComposeFile = Readonly<
   {
+    name?: string;
     services: Readonly<Record<string, ComposeService>>;
     networks?: Readonly<Record<string, ComposeNetwork | null>>;
     volumes?: Readonly<Record<string, unknown>>;
   } & Record<string, unknown>
 >;
 
-/** The services that start by default: those without a profile. */
-export function startedServices({ services }: ComposeFile): Readonly<Record<string, ComposeService>> {
-  return Object.fromEntries(Object.entries(services).filter(([, { profiles = [] }]) => profiles.length === 0));
+/** The number of containers of a service. */
+export function instancesOf({ deploy, scale }: ComposeService): number {
+  return deploy?.replicas ?? scale ?? 1;
 }
 
 /** The networks of a service. A service without any is in the `default` network. */

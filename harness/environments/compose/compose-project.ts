@@ -1,34 +1,25 @@
 import { statSync } from 'node:fs';
-import { dirname } from 'node:path';
 import type Docker from 'dockerode';
-import { parse, stringify } from 'yaml';
-import { OperatingError, UsageError } from '#foundation';
+import { OperatingError, type Secrets, UsageError } from '#foundation';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { createRunNetwork } from '../docker/run-network.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
-import { ComposeFailure, composeOrThrow, runCompose } from './compose-command.ts';
-import { type ComposeFile, type ComposeNetwork, networksOf, startedServices } from './compose-file.ts';
+import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
+import { type ComposeFile, networksOf } from './compose-file.ts';
+import { composeText } from './compose-text.ts';
 import { createFixedNetwork } from './fixed-network.ts';
 import { type PathKind, writableFolders } from './mounts.ts';
 import { ownProject, type ProjectNetwork } from './own-project.ts';
+import { projectAddresses } from './project-addresses.ts';
+import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
 
-const readTimeoutMs = 60_000;
 /** Images may have to be built and pulled first. */
 const startTimeoutMs = 1_800_000;
 
-/** Reads a Compose file as Compose does, with its variables and included files. @throws UsageError */
-export async function readComposeFile(path: string): Promise<ComposeFile> {
-  if (kindOf(path) !== 'file') throw new UsageError(`there is no Compose file ${path}.`);
-  const compose = await composeOrThrow();
-  const args = ['--project-directory', dirname(path), '-f', path, 'config'];
-  const text = await runCompose(compose, { args, timeoutMs: readTimeoutMs }).catch(complainAbout(path));
-  return parse(text) as ComposeFile;
-}
-
 export type ProjectStart = Readonly<{
   docker: Docker;
-  /** The path of the Compose file. */
-  path: string;
+  source: ProjectSource;
+  secrets: Secrets;
   /** The project name. With a suffix, it also names the networks and volumes. */
   name: string;
   labels: Readonly<Record<string, string>>;
@@ -41,58 +32,76 @@ export type ProjectStart = Readonly<{
 
 /** Starts the services of a Compose file as a separate project. Everything that it creates has `labels`. @throws UsageError */
 export async function startProject(start: ProjectStart): Promise<void> {
-  const { path, name, labels, announce, signal, run } = start;
-  const compose = await composeOrThrow();
-  const file = await readComposeFile(path);
+  const { source, secrets, name, labels, announce, signal, run } = start;
+  const user = await readProject(source, secrets);
+  const { compose, file, path, folder } = user;
   const folders = writableFolders(file, { path, kindOf });
-  const networks = await createNetworks(file, start);
-  const copies = new Map(folders.map((folder, index) => [folder, `${name}-copy-${index + 1}`] as const));
-  for (const [folder, volume] of copies) await copyFolder(folder, volume, start);
+  const networks: Record<string, ProjectNetwork> = {};
+  for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
+    networks[key] = await createNetwork(key, user, start);
+  }
+  const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
+  for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
   const project = ownProject(file, { networks, copies, kindOf, labels });
-  // The file may contain secrets, so it is never written.
-  const input = stringify(project);
-  const command = ['--project-name', projectName(name), '--project-directory', dirname(path), '-f', '-'];
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
-  const perform = (...args: readonly string[]): Promise<string> =>
+  const perform: Perform = (args, environment = {}) =>
     runCompose(compose, {
-      args: [...command, ...args],
-      input,
-      environment: owned?.environment ?? {},
+      args: ['--project-name', projectName(name), '-f', '-', ...args],
+      // The file may contain secrets, so it is never written.
+      input: composeText(project),
+      folder,
+      secrets,
+      environment: { ...owned?.environment, ...environment },
       onStart: (pid) => void owned?.add('compose', pid),
       timeoutMs: startTimeoutMs,
       signal,
-    }).catch(complainAbout(path));
-  if (Object.values(project.services).some(({ build }) => build !== undefined)) {
-    announce(`building the images of ${path} ...`);
-    await perform('build');
+    });
+  const builders = buildersIn(project);
+  announce(`${builders.length > 0 ? 'building and starting' : 'starting'} the services of ${path} ...`);
+  if (builders.length > 0) await buildImages(builders, perform).catch(complainAbout(path));
+  await perform(['up', '--detach']).catch(complainAbout(path));
+}
+
+type Perform = (args: readonly string[], environment?: Readonly<Record<string, string>>) => Promise<string>;
+
+/** One service for each image that must be built. */
+function buildersIn({ services }: ComposeFile): readonly string[] {
+  const built = Object.entries(services).filter(([, { build }]) => build !== undefined);
+  return [...new Map(built.map(([name, { image }]) => [image, name])).values()];
+}
+
+/** Older versions of `docker` use BuildKit only on request, and newer ones refuse the request if they lack the plugin. */
+async function buildImages(services: readonly string[], perform: Perform): Promise<void> {
+  const args = ['build', ...services];
+  if (process.env['DOCKER_BUILDKIT']) return void (await perform(args));
+  try {
+    await perform(args, { DOCKER_BUILDKIT: '1' });
+  } catch (error) {
+    if (!(error instanceof ComposeFailure && /buildx|buildkit not supported/i.test(error.message))) throw error;
+    await perform(args, { DOCKER_BUILDKIT: '0' });
   }
-  await perform('up', '--detach');
 }
 
-/** Compose allows lowercase letters, digits, dashes and underscores. */
-function projectName(name: string): string {
-  return name.toLowerCase().replaceAll(/[^a-z0-9_-]/g, '');
-}
-
-async function createNetworks(
-  file: ComposeFile,
-  { docker, name, labels, path }: ProjectStart,
-): Promise<Readonly<Record<string, ProjectNetwork>>> {
-  const used = new Set(Object.values(startedServices(file)).flatMap((service) => Object.keys(networksOf(service))));
-  const networks: Record<string, ProjectNetwork> = {};
-  for (const key of used) {
-    const request = { name: `${name}-${key}`, labels, isInternal: isInternal(file.networks?.[key]) };
-    const subnet = file.networks?.[key]?.ipam?.config?.find((range) => range.subnet?.includes('.'))?.subnet;
-    networks[key] =
-      subnet === undefined
-        ? { ...(await createRunNetwork(docker, { ...request, reachesOutside: true })), hasFreeAddresses: true }
-        : { ...(await createFixedNetwork(docker, { ...request, subnet, key, path })), hasFreeAddresses: false };
+async function createNetwork(
+  key: string,
+  { file, path }: UserProject,
+  { docker, name, labels }: ProjectStart,
+): Promise<ProjectNetwork> {
+  const network = file.networks?.[key];
+  const request = { name: `${name}-${key}`, labels, isInternal: network?.internal === true };
+  const given = network?.ipam?.config?.find((range) => range.subnet?.includes('.'));
+  if (given?.subnet !== undefined) {
+    const { fixed, pool } = projectAddresses(file, { key, pool: { ...given, subnet: given.subnet }, path });
+    await createFixedNetwork(docker, { ...request, pool, key, path });
+    return { name: request.name, addresses: fixed };
   }
-  return networks;
-}
-
-function isInternal(network: ComposeNetwork | null | undefined): boolean {
-  return network?.internal === true;
+  if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
+    throw new UsageError(
+      `${path}: services have fixed addresses in the network ${key}, which each run creates anew; define it in the file, with a subnet in "ipam".`,
+    );
+  }
+  const { subnet } = await createRunNetwork(docker, { ...request, reachesOutside: true });
+  return { name: request.name, addresses: projectAddresses(file, { key, pool: { subnet }, path }).fixed };
 }
 
 /** Creates a volume with the files of a folder, so that containers can change them. */
@@ -132,11 +141,4 @@ function kindOf(path: string): PathKind {
   if (found === undefined) return 'missing';
   if (found.isDirectory()) return 'folder';
   return found.isFile() ? 'file' : 'other';
-}
-
-function complainAbout(path: string): (error: unknown) => never {
-  return (error) => {
-    if (error instanceof ComposeFailure) throw new UsageError(`${path}: ${error.message}`);
-    throw error;
-  };
 }

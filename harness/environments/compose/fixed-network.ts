@@ -1,12 +1,12 @@
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
 import { refusalStatus } from '../docker/engine.ts';
-import type { RunNetwork } from '../docker/run-network.ts';
 import { overlaps } from '../docker/subnet.ts';
+import type { AddressPool } from './compose-file.ts';
 
 export type FixedNetworkRequest = Readonly<{
   name: string;
-  subnet: string;
+  pool: AddressPool;
   labels: Readonly<Record<string, string>>;
   isInternal: boolean;
   /** The name of the network in the Compose file `path`. */
@@ -14,9 +14,16 @@ export type FixedNetworkRequest = Readonly<{
   path: string;
 }>;
 
-/** Creates a network with the subnet that a Compose file requires. @throws UsageError when another network has it */
-export async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<RunNetwork> {
-  const { name, subnet, labels, isInternal, key, path } = request;
+/** Creates a network with the addresses that a Compose file requires. @throws UsageError when another network has it */
+export async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<void> {
+  const { name, pool, labels, isInternal, key, path } = request;
+  const { subnet, gateway, ip_range: range, aux_addresses: reserved } = pool;
+  const config = {
+    Subnet: subnet,
+    ...(gateway !== undefined && { Gateway: gateway }),
+    ...(range !== undefined && { IPRange: range }),
+    ...(reserved !== undefined && { AuxiliaryAddresses: reserved }),
+  };
   try {
     await docker.createNetwork({
       Name: name,
@@ -24,9 +31,8 @@ export async function createFixedNetwork(docker: Docker, request: FixedNetworkRe
       CheckDuplicate: true,
       Labels: { ...labels },
       Internal: isInternal,
-      IPAM: { Driver: 'default', Config: [{ Subnet: subnet }] },
+      IPAM: { Driver: 'default', Config: [config] },
     });
-    return { name, subnet };
   } catch (error) {
     if (refusalStatus(error) === null || !(error instanceof Error)) throw error;
     const others = (await docker.listNetworks()).filter((network) =>

@@ -170,8 +170,8 @@ export class ForeignCluster implements Cluster {
     const { docker } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
-    const [path = ''] = source.compose;
-    await startProject({ docker, path, name, labels: this.#labels, toolImage, run, announce, signal });
+    const { secrets = {} } = this.#parts.setup;
+    await startProject({ docker, source, secrets, name, labels: this.#labels, toolImage, run, announce, signal });
     const label = [`${clusterLabel}=${name}`, serviceLabel];
     const listed = await docker.listContainers({ all: true, filters: { label } });
     return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));

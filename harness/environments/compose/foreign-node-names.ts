@@ -1,15 +1,16 @@
+import type { Secrets } from '#foundation';
 import type { ForeignNodes } from '#ports';
 import { engineOrThrow } from '../docker/engine.ts';
-import { readComposeFile } from './compose-project.ts';
 import { containersLabelled } from './foreign-containers.ts';
 import { projectNodes } from './project-nodes.ts';
+import { readProject } from './read-project.ts';
 
-/** The names of externally defined nodes. Starts nothing. @throws UsageError when they cannot be determined or used */
-export async function foreignNodeNames(source: ForeignNodes): Promise<readonly string[]> {
-  if ('compose' in source) {
-    const [path = ''] = source.compose;
-    return projectNodes(await readComposeFile(path), source.services, path);
-  }
+/**
+ * The names of externally defined nodes. Starts nothing.
+ * @throws UsageError, without `secrets`, when they cannot be determined or used
+ */
+export async function foreignNodeNames(source: ForeignNodes, secrets: Secrets = {}): Promise<readonly string[]> {
+  if ('compose' in source) return projectNodes(await readProject(source, secrets), source);
   const { docker } = await engineOrThrow();
   return [...(await containersLabelled(docker, source)).keys()];
 }

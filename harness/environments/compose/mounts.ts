@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import { type ComposeFile, type MountedVolume, startedServices } from './compose-file.ts';
+import type { ComposeFile, MountedVolume } from './compose-file.ts';
 
 /** A mounted volume in the long form of the Compose file. */
 export type Mount = Exclude<MountedVolume, string>;
@@ -33,7 +33,7 @@ export function writableFolders(
   { path, kindOf }: Readonly<{ path: string; kindOf(path: string): PathKind }>,
 ): readonly string[] {
   const folders = new Set<string>();
-  for (const [name, { volumes = [] }] of Object.entries(startedServices(file))) {
+  for (const [name, { volumes = [] }] of Object.entries(file.services)) {
     for (const { type, source, read_only: isReadOnly } of volumes.map(mountOf)) {
       if (type !== 'bind' || source === undefined) continue;
       if (engineSockets.some((socket) => socket === source || socket.startsWith(`${source.replace(/\/$/, '')}/`))) {

@@ -4,8 +4,8 @@ import { ownProject } from './own-project.ts';
 
 const parts = {
   networks: {
-    default: { name: 'run-default', subnet: '198.18.3.0/24', hasFreeAddresses: true },
-    raft: { name: 'run-raft', subnet: '10.5.0.0/16', hasFreeAddresses: false },
+    default: { name: 'run-default', addresses: { node1: '198.18.3.10' } },
+    raft: { name: 'run-raft', addresses: {} },
   },
   copies: new Map([['/repo/disk', 'run-copy-1']]),
   kindOf: (path: string) => (path.endsWith('.conf') ? ('file' as const) : ('folder' as const)),
@@ -13,26 +13,26 @@ const parts = {
 };
 
 function inRun(service: ComposeService, others: Readonly<Record<string, ComposeService>> = {}): ComposeService {
-  return ownProject({ services: { node1: service, ...others } }, parts).services['node1'] ?? {};
+  return ownProject({ name: 'shop', services: { node1: service, ...others } }, parts).services['node1'] ?? {};
 }
 
 test('a container name becomes a host name, because the name may already be in use', () => {
   const { networks, ...service } = inRun({ image: 'raft', container_name: 'leader-1' });
   expect(service).not.toHaveProperty('container_name');
-  expect(networks).toEqual({ default: { ipv4_address: '198.18.3.10', aliases: ['leader-1'] } });
+  expect(networks).toEqual({
+    default: { ipv4_address: '198.18.3.10', aliases: ['leader-1', 'node1.shop_default', 'leader-1.shop_default'] },
+  });
 });
 
-test('each service keeps its address across restarts, and static addresses are preserved', () => {
-  const { services } = ownProject(
-    { services: { a: {}, b: {}, c: { networks: { raft: { ipv4_address: '10.5.0.7' } } }, d: { networks: ['raft'] } } },
-    parts,
-  );
-  expect(Object.values(services).map(({ networks }) => networks)).toEqual([
-    { default: { ipv4_address: '198.18.3.10' } },
-    { default: { ipv4_address: '198.18.3.11' } },
-    { raft: { ipv4_address: '10.5.0.7' } },
-    { raft: {} },
-  ]);
+test('the default container names of both generations of Compose are host names', () => {
+  expect(inRun({}).networks).toMatchObject({
+    default: { aliases: expect.arrayContaining(['shop-node1-1', 'shop_node1_1']) },
+  });
+});
+
+test('a service starts without its profile, and without optional services that do not start', () => {
+  const service = inRun({ profiles: ['big'], depends_on: { db: {}, tool: { required: false } } }, { db: {} });
+  expect([service.profiles, service.depends_on]).toEqual([undefined, { db: {} }]);
 });
 
 test('ports are listed for the clients, but not published', () => {
@@ -58,14 +58,18 @@ test('writable folders are mounted as copies, and files as read-only', () => {
   ]);
 });
 
-test('an image built by the file is renamed, also in services that only use it', () => {
-  const built = { image: 'raft:latest', build: { context: '/repo' } };
-  const { services } = ownProject(
-    { services: { a: built, b: { image: 'raft:latest' }, c: { image: 'nginx' } } },
-    parts,
-  );
-  const images = Object.values(services).map(({ image }) => image);
-  expect(images).toEqual([expect.stringMatching(/^ballotproof-compose:\w{16}$/), images[0], 'nginx']);
+test.each([
+  ['raft:latest', 'raft:latest'],
+  ['raft', 'raft:latest'],
+  ['docker.io/library/raft:latest', 'raft'],
+  [undefined, 'shop-builder'],
+])('an image built as %s is renamed, also in a service that uses it as %s', (name, used) => {
+  const builder = { ...(name !== undefined && { image: name }), build: { context: '/repo', tags: ['raft:1'] } };
+  const services = { builder, user: { image: used, pull_policy: 'always' }, other: { image: 'raft:2' } };
+  const own = ownProject({ name: 'shop', services }, parts).services;
+  const images = Object.values(own).map(({ image }) => image);
+  expect(images).toEqual([expect.stringMatching(/^ballotproof-compose:\w{16}$/), images[0], 'raft:2']);
+  expect(JSON.stringify(own)).not.toMatch(/raft:1|pull_policy/);
 });
 
 test('volumes and networks are private to the run, even external ones with fixed names', () => {

@@ -1,18 +1,16 @@
-import { createHash } from 'node:crypto';
-import { nodeAddress } from '../docker/subnet.ts';
+import { buildOf, ownImage } from './built-images.ts';
 import {
   type ComposeFile,
   type ComposeService,
   type MountedVolume,
   type NetworkOfService,
   networksOf,
-  startedServices,
 } from './compose-file.ts';
 import { type Mount, mountOf, type PathKind } from './mounts.ts';
 import { listedMappings, listedPorts, portsLabel, publishedLabel } from './ports.ts';
 
-/** A network that was created for a run. `hasFreeAddresses`: its subnet was chosen here, and not by the Compose file. */
-export type ProjectNetwork = Readonly<{ name: string; subnet: string; hasFreeAddresses: boolean }>;
+/** A network that was created for a run, with the address of each service. */
+export type ProjectNetwork = Readonly<{ name: string; addresses: Readonly<Record<string, string>> }>;
 
 export type OwnProjectParts = Readonly<{
   /** Keyed by their names in the file. */
@@ -30,13 +28,11 @@ export type OwnProjectParts = Readonly<{
  */
 export function ownProject(file: ComposeFile, parts: OwnProjectParts): ComposeFile {
   const { networks, copies, labels } = parts;
-  const services = Object.entries(startedServices(file));
-  const images = builtImages(services.map(([, service]) => service));
   const { version: _version, name: _name, ...others } = file;
   return {
     ...others,
     services: Object.fromEntries(
-      services.map(([name, service], index) => [name, ownService(service, { ...parts, images, index })]),
+      Object.entries(file.services).map(([name, service]) => [name, ownService(service, { ...parts, file, name })]),
     ),
     networks: Object.fromEntries(
       Object.entries(networks).map(([key, { name }]) => [key, { external: true, name }] as const),
@@ -48,17 +44,25 @@ export function ownProject(file: ComposeFile, parts: OwnProjectParts): ComposeFi
   };
 }
 
-type ServiceParts = OwnProjectParts & Readonly<{ images: ReadonlyMap<string, string>; index: number }>;
+type ServiceParts = OwnProjectParts & Readonly<{ file: ComposeFile; name: string }>;
 
 function ownService(service: ComposeService, parts: ServiceParts): ComposeService {
-  const { container_name: host, ports: _ports, logging: _logging, networks: _networks, volumes, ...others } = service;
-  const networks = Object.entries(networksOf(service)).map(
-    ([key, network]) => [key, ownNetwork(network, { host, network: parts.networks[key], index: parts.index })] as const,
+  const {
+    container_name: _name,
+    ports: _ports,
+    logging: _logging,
+    networks: _networks,
+    profiles: _profiles,
+    ...kept
+  } = service;
+  const { volumes, depends_on: needed, ...others } = withOwnImage(kept, parts.file);
+  const networks = Object.keys(networksOf(service)).map((key) => [key, ownNetwork(service, key, parts)] as const);
+  const started = Object.entries(needed ?? {}).filter(
+    ([name, { required }]) => required !== false || name in parts.file.services,
   );
-  const image = imageOf(service, parts.images);
   return {
     ...others,
-    ...(image !== undefined && { image }),
+    ...(started.length > 0 && { depends_on: Object.fromEntries(started) }),
     ...(networks.length > 0 && { networks: Object.fromEntries(networks) }),
     ...(volumes !== undefined && { volumes: volumes.map((volume) => ownMount(mountOf(volume), parts)) }),
     labels: {
@@ -70,17 +74,15 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
   };
 }
 
-/** Every service gets an address that stays the same when its container starts again. */
-function ownNetwork(
-  given: NetworkOfService | null,
-  { host, network, index }: Readonly<{ host: string | undefined; network: ProjectNetwork | undefined; index: number }>,
-): NetworkOfService {
-  const aliases = [...(given?.aliases ?? []), ...(host === undefined ? [] : [host])];
-  return {
-    ...(network?.hasFreeAddresses === true && { ipv4_address: nodeAddress(network.subnet, index) }),
-    ...given,
-    ...(aliases.length > 0 && { aliases }),
-  };
+/** The names that the container has in the user's own project become aliases, because peers may use them. */
+function ownNetwork(service: ComposeService, key: string, { file, name, networks }: ServiceParts): NetworkOfService {
+  const given = networksOf(service)[key];
+  const address = networks[key]?.addresses[name];
+  const numbered = address === undefined ? [] : [`${file.name}-${name}-1`, `${file.name}_${name}_1`];
+  const hosts = service.container_name === undefined ? numbered : [service.container_name];
+  const network = file.networks?.[key]?.name ?? `${file.name}_${key}`;
+  const aliases = [...(given?.aliases ?? []), ...hosts, ...[name, ...hosts].map((host) => `${host}.${network}`)];
+  return { ...given, ...(address !== undefined && { ipv4_address: address }), aliases: [...new Set(aliases)] };
 }
 
 function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume {
@@ -92,19 +94,13 @@ function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume
   return kindOf(source) === 'file' ? { ...mount, read_only: true } : mount;
 }
 
-/** Images that the file builds, each with its name in the run: the user's own image of that name is not replaced. */
-function builtImages(services: readonly ComposeService[]): ReadonlyMap<string, string> {
-  const built = services.filter(({ image, build }) => image !== undefined && build !== undefined);
-  return new Map(built.map((service) => [service.image ?? '', ownImage(service.build)]));
-}
-
-function imageOf({ image, build }: ComposeService, images: ReadonlyMap<string, string>): string | undefined {
-  if (build !== undefined) return ownImage(build);
-  return image === undefined ? undefined : (images.get(image) ?? image);
-}
-
-function ownImage(build: ComposeService['build']): string {
-  return `ballotproof-compose:${createHash('sha256').update(JSON.stringify(build)).digest('hex').slice(0, 16)}`;
+/** An image that the file builds gets only Ballotproof's name, and is never pulled. */
+function withOwnImage(service: ComposeService, file: ComposeFile): ComposeService {
+  const source = buildOf(service, file);
+  if (source === undefined) return service;
+  const { pull_policy: _policy, build, ...others } = service;
+  const untagged = typeof build === 'object' ? { ...build, tags: undefined } : build;
+  return { ...others, image: ownImage(source), ...(untagged !== undefined && { build: untagged }) };
 }
 
 /** Labels are a list of `name=value`, or a map. */

@@ -1,0 +1,95 @@
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { type Secrets, suggestion, UsageError } from '#foundation';
+import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
+import type { ComposeFile, ComposeService } from './compose-file.ts';
+import { type ComposeVariables, composePaths, composeVariableNames } from './compose-paths.ts';
+import { parsedConfig } from './compose-text.ts';
+
+/** The Compose files of a definition. `isList`: they were given as a list, so no override file is added. */
+export type ProjectSource = Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>;
+
+/** The user's project, as Compose would start it. */
+export type UserProject = Readonly<{
+  compose: ComposeCommand;
+  /** The files, for messages. */
+  path: string;
+  /** The folder of the first file. */
+  folder: string;
+  /** It has only the services that start. */
+  file: ComposeFile & Readonly<{ name: string }>;
+  /** The services that do not start, because none of their profiles is enabled. */
+  disabled: Readonly<Record<string, ComposeService>>;
+}>;
+
+const readTimeoutMs = 60_000;
+
+/** Lets Compose merge the files, fill in their variables, and resolve `extends`, `include` and `env_file`. @throws UsageError */
+export async function readProject(source: ProjectSource, secrets: Secrets): Promise<UserProject> {
+  const missing = source.compose.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile() !== true);
+  if (missing !== undefined) throw new UsageError(`there is no Compose file ${missing}.`);
+  const [first = ''] = source.compose;
+  const folder = dirname(first);
+  const compose = await composeOrThrow();
+  const run = (args: readonly string[], input = ''): Promise<string> =>
+    runCompose(compose, { args, input, folder, secrets, timeoutMs: readTimeoutMs });
+  const variables = await variablesIn(folder, run).catch(complainAbout(join(folder, '.env')));
+  const paths = source.compose.length > 1 || source.isList === true ? source.compose : composePaths(first, variables);
+  const path = paths.join(', ');
+  const config = (profiles: readonly string[], ...options: readonly string[]): Promise<string> =>
+    run([
+      ...paths.flatMap((file) => ['-f', file]),
+      ...profiles.flatMap((profile) => ['--profile', profile]),
+      'config',
+      ...options,
+    ]);
+  const enabled = source.profiles ?? variables.COMPOSE_PROFILES.match(/[^,\s]+/g) ?? [];
+  const file = fileIn(await config(enabled).catch(complainAbout(path)));
+  // Compose 1 prints all services. Later versions print the enabled ones, and some profiles cannot be combined.
+  const others = compose.version.startsWith('1.')
+    ? []
+    : ((await config(enabled, '--profiles').catch(complainAbout(path))).match(/\S+/g) ?? []);
+  const more = await Promise.all(
+    (others.length === 0 ? [] : ['*', ...others]).map((profile) => config([profile]).then(fileIn, () => file)),
+  );
+  const all = [...more, file].flatMap(({ services }) => Object.entries(services));
+  const known = [...new Set([...others, ...all.flatMap(([, { profiles = [] }]) => profiles)])];
+  const unknown = source.profiles?.find((profile) => profile !== '*' && !known.includes(profile));
+  if (unknown !== undefined) {
+    const remedy = known.length === 0 ? 'remove "profiles".' : suggestion(unknown, known);
+    throw new UsageError(`${path}: there is no profile "${unknown}"; ${remedy}`);
+  }
+  const starts = ([, { profiles = [] }]: readonly [string, ComposeService]): boolean =>
+    profiles.length === 0 || enabled.some((profile) => profile === '*' || profiles.includes(profile));
+  const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || basename(folder));
+  return {
+    compose,
+    path,
+    folder,
+    file: { ...file, name, services: Object.fromEntries(Object.entries(file.services).filter(starts)) },
+    disabled: Object.fromEntries(all.filter((service) => !starts(service))),
+  };
+}
+
+/** Compose allows lowercase letters, digits, dashes and underscores. */
+export function projectName(name: string): string {
+  return name.toLowerCase().replaceAll(/[^a-z0-9_-]/g, '');
+}
+
+function fileIn(config: string): ComposeFile {
+  return { services: {}, ...(parsedConfig(config) as Partial<ComposeFile>) };
+}
+
+/** If there is a `.env`, Compose reads it and fills the variables into a small file. */
+async function variablesIn(
+  folder: string,
+  run: (args: readonly string[], input: string) => Promise<string>,
+): Promise<ComposeVariables> {
+  const filled = (text: (name: string) => string): ComposeVariables =>
+    Object.fromEntries(composeVariableNames.map((name) => [name, text(name)])) as ComposeVariables;
+  if (!existsSync(join(folder, '.env'))) return filled((name) => process.env[name] ?? '');
+  const services = { probe: { image: 'probe', environment: filled((name) => `\${${name}:-}`) } };
+  const printed = fileIn(await run(['-f', '-', 'config'], JSON.stringify({ services })));
+  const environment = printed.services['probe']?.['environment'] as Partial<Record<string, string | number>>;
+  return filled((name) => String(environment[name] ?? ''));
+}
