@@ -1,4 +1,7 @@
-"""A key-value store for trying Ballotproof: the first node has the data, and the others pass requests on to it."""
+"""A key-value store for trying Ballotproof: the first node has the data, and the others pass requests on to it.
+
+Usage: server.py NODE PORT ADDRESSES [DATA_FOLDER]
+"""
 
 import os
 import sys
@@ -8,10 +11,13 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qs, urlsplit
 
 node, port, first = sys.argv[1], int(sys.argv[2]), sys.argv[3].split(",")[0]
+log_path = os.path.join(sys.argv[4] if len(sys.argv) > 4 else "/", "data.log")
+first_host = first.split(":")[0]
+is_first = node in ("n1", first_host)  # the addresses of local processes have no names
 data, lock = {}, threading.Lock()
 
-if os.path.exists("/data.log"):
-    for line in open("/data.log"):
+if os.path.exists(log_path):
+    for line in open(log_path):
         if line.endswith("\n"):
             key, value = line.split()
             data[key] = value
@@ -27,7 +33,7 @@ class Handler(BaseHTTPRequestHandler):
         self.handle_request(self.rfile.read(int(self.headers["Content-Length"])).decode())
 
     def handle_request(self, value):
-        if first != f"{node}:{port}":
+        if not is_first:
             return self.pass_on(value)
         address = urlsplit(self.path)
         key, expected = address.path.removeprefix("/kv/"), parse_qs(address.query).get("prev")
@@ -62,6 +68,7 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
-log = open("/data.log", "a")
+log = open(log_path, "a")
 print(f"{node} listens on {port}", flush=True)
-ThreadingHTTPServer(("", port), Handler).serve_forever()
+host = "127.0.0.1" if first_host == "127.0.0.1" else "0.0.0.0"
+ThreadingHTTPServer((host, port), Handler).serve_forever()
