@@ -11,7 +11,7 @@ nightly:
       - store/nights/*/summary.json
   script:
     - npm ci
-    - npx ballotproof nightly nightly.yaml --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
+    - npx --no ballotproof nightly nightly.yaml --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
   artifacts:
     when: always
     expire_in: 2 weeks

@@ -7,15 +7,15 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2 # the first parent is the target branch
       - id: quorums
         run: git diff --quiet HEAD^1 HEAD -- quorums.json || echo changed=yes >> "$GITHUB_OUTPUT"
       - if: steps.quorums.outputs.changed
-        uses: actions/setup-node@v4
+        uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
       - if: steps.quorums.outputs.changed
         run: npm ci
       # Status 1 is an objection. Status 2, not enough evidence, stops the merge too: nobody has shown that the change is harmless. Raise the
@@ -23,9 +23,9 @@ jobs:
       - if: steps.quorums.outputs.changed
         run: |
           if git show HEAD^1:quorums.json > quorums-today.json; then set -- --today quorums-today.json; fi
-          npx ballotproof quorum certify quorums.json "$@" --time-limit 20m >> "$GITHUB_STEP_SUMMARY"
+          npx --no ballotproof quorum certify quorums.json "$@" --time-limit 20m >> "$GITHUB_STEP_SUMMARY"
       - if: always() && steps.quorums.outputs.changed
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: quorum-certificate
           path: store/certificates
