@@ -68,6 +68,53 @@ test(
   installMs,
 );
 
+const vitestFile = `
+import { expect, test } from 'vitest';
+import { torture } from 'ballotproof/vitest';
+
+const run = 'bank --environment sim --nemesis none --time-limit 5 --seed 3';
+torture('a correct node', run);
+torture('a broken node', run + ' --mutant no-rollback');
+
+const reading = (value: number) => [
+  { process: 0, type: 'invoke', f: 'write', value: 1 },
+  { process: 0, type: 'ok', f: 'write', value: 1 },
+  { process: 1, type: 'invoke', f: 'read', value: null },
+  { process: 1, type: 'ok', f: 'read', value },
+];
+test('the matchers', async () => {
+  expect(reading(1)).toBeLinearizable('register');
+  expect(reading(2)).not.toBeLinearizable('register');
+  expect({ events: reading(1) }).toEqual({ events: expect.toBeLinearizable() });
+  await expect(Promise.resolve(reading(1))).resolves.toBeLinearizable();
+  // @ts-expect-error the model is missing
+  void (() => expect([]).toSatisfyConsistency());
+});
+`;
+
+// 3.0 gives a test no signal. The other tests of this project use Vitest 5.
+test.each(['3.0.9', '4.1.12'])(
+  'npm installs the tarball beside Vitest %s, and "ballotproof/vitest" works, with types',
+  async (version) => {
+    const project = newProject(`vitest-${version}`);
+    await run('npm', ['install', '--save-exact', `vitest@${version}`, '@types/node@24.19.2'], project);
+    await run('npm', ['install', tarball], project);
+    writeFileSync(join(project, 'use.test.mts'), vitestFile);
+    const report = await run('npx', ['--no', '--', 'vitest', 'run', '--reporter', 'json'], project, 1);
+    expect(JSON.parse(report)).toHaveProperty(
+      'testResults.0.assertionResults',
+      [
+        { title: 'a correct node', status: 'passed' },
+        { title: 'a broken node', failureMessages: [expect.stringContaining('INVALID: ')] },
+        { title: 'the matchers', status: 'passed' },
+      ].map((result) => expect.objectContaining(result)),
+    );
+    const compile = '--noEmit --strict --skipLibCheck --module nodenext --types node use.test.mts';
+    await run(join(binDirectory, 'tsc'), compile.split(' '), project);
+  },
+  installMs,
+);
+
 /** Checks a history, runs a cluster of processes, and uses the library. */
 async function expectMainJob(
   file: string,

@@ -5,9 +5,14 @@ import { type HistoryMatchers, historyMatchers } from './history-matchers.ts';
 export type { HistoryMatchers } from './history-matchers.ts';
 export { type TortureOptions, torture } from './torture.ts';
 
+// Vitest's `Matchers` has other type parameters in each major version. These two interfaces have none.
+declare global {
+  namespace Chai {
+    interface Assertion extends HistoryMatchers<void> {}
+  }
+}
 declare module 'vitest' {
-  // The type parameters have to be those of vitest.
-  interface Matchers<R extends void | Promise<void> = void | Promise<void>, T = unknown> extends HistoryMatchers<R> {}
+  interface AsymmetricMatchersContaining extends HistoryMatchers<unknown> {}
 }
 
 expect.extend(historyMatchers);
