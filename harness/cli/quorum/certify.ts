@@ -36,14 +36,12 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   const candidate = askedSystem(file, {});
   const circumstances = askedCircumstances(options, [candidate]);
   const today = todayOf(candidate, circumstances);
-  const environment = oneOf(
-    '--environment',
-    options.environment ?? (await defaultEnvironment()).name,
-    environmentNames,
-  );
-  const timeLimitMs = durationMs('--time-limit', options.timeLimit);
   const { system } = options;
   if (system !== undefined) await loadDefinition(system);
+  // Finding the default may build an image, and no nodes run with --system.
+  const named = options.environment ?? (system === undefined ? (await defaultEnvironment()).name : null);
+  const environment = named === null ? null : oneOf('--environment', named, environmentNames);
+  const timeLimitMs = durationMs('--time-limit', options.timeLimit);
   const store = resolve(options.store);
   const started = new Date();
   const startMs = performance.now();
@@ -52,7 +50,7 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
   const report = checkReport(candidate, { ...circumstances, today });
   const lost = lostText(report.zones);
   const isSafe = report.safety === 'safe';
-  const isTested = isSafe && system === undefined;
+  const isTested = isSafe && system === undefined && environment !== null;
   if (isTested && lost !== null) say(`DO NOT: ${lost}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const tests = isTested
     ? await performTests({
@@ -72,7 +70,7 @@ export async function certifyCommand(file: string, options: CertifyOptions): Pro
     version: 1,
     startedAt: started.toISOString(),
     tookMs: Math.round(nowMs()),
-    command: commandOf(file, { ...options, environment }),
+    command: commandOf(file, { ...options, ...(environment !== null && { environment }) }),
     candidate: systemText(candidate),
     today: systemText(today),
     safety: report.safety,

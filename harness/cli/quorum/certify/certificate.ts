@@ -38,8 +38,8 @@ export type Certificate = Readonly<{
   measured: readonly AnswerTime[];
   /** The file with the delays between the user's nodes; null: they are unknown. */
   delaysFrom: string | null;
-  /** Where the nodes ran: `sim`, `process` or `docker`. */
-  environment: string;
+  /** Where the nodes ran: `sim`, `process` or `docker`. Null: none was needed. */
+  environment: string | null;
   isInterrupted: boolean;
   /** Whether the request is about the built-in node. Other systems are not tested. */
   isBuiltIn: boolean;
