@@ -26,21 +26,31 @@ test.each([
   ['  - run bank --help', 'it only prints a text'],
   ['  - run register --system ./absent.yaml', 'there is no file or system'],
   ['  - run register --quorums absent.json', 'there is no such file'],
+  ['  - run bank --environment sim --nemesis starve', 'does not support'],
   ['  - hunt absent.json', 'absent.json cannot be read'],
   ['  - hunt --seeds many', '--seeds takes'],
   ['  - { command: "run bank --nemesis {fault}", fault: [kill, pause, kil] }', '"run bank --nemesis kil": --nemesis'],
   ['controls: [run register --mutant absent]', '--mutant'],
 ])('a suite with %j is refused before the night begins', async (text, why) => {
   const store = join(folder, 'unused');
-  const { status, stderr } = await callBallotproof('nightly', suiteWith(text), '--store', store, '--shard', '1/4');
+  const { status, stderr } = await callBallotproof('nightly', suiteWith(text), '--store', store);
   expect([status, stderr]).toEqual([254, expect.stringMatching(/^\S+suite\.yaml:4: [^\n]+\n$/)]);
   expect(stderr).toContain(why);
   expect(existsSync(store)).toBe(false);
 });
 
+test('a shard checks the commands of other shards, but does not load their systems', async () => {
+  const check = (command: string): Promise<void> => {
+    const suite = readSuite(suiteWith(`  - ${command}`));
+    return refuseWrongCommands(suite, suite.tests.slice(0, 1));
+  };
+  await expect(check('run bnak')).rejects.toThrow('unknown scenario');
+  await expect(check('run --system ./elsewhere.yaml')).resolves.toBeUndefined();
+});
+
 test('the example suite is accepted, whatever this machine can run', async () => {
   const suite = readSuite(join(import.meta.dirname, '../../examples/ci/nightly.yaml'));
-  await expect(refuseWrongCommands(suite)).resolves.toBeUndefined();
+  await expect(refuseWrongCommands(suite, suite.tests)).resolves.toBeUndefined();
 });
 
 test('a night that does not start replaces the last night as the newest one, until the next night opens', async () => {

@@ -118,8 +118,9 @@ async function planNight(path: string, options: NightlyOptions): Promise<Pick<En
   const suite = readSuite(path);
   const { timeLimit } = options;
   const timeLimitMs = timeLimit === undefined ? suite.timeLimitMs : durationMs('--time-limit', timeLimit);
-  await refuseWrongCommands(suite);
-  return { suite: { ...suite, tests: testsOfShard(suite.tests, shard), timeLimitMs }, shard };
+  const tests = testsOfShard(suite.tests, shard);
+  await refuseWrongCommands(suite, tests);
+  return { suite: { ...suite, tests, timeLimitMs }, shard };
 }
 
 function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {
