@@ -52,6 +52,15 @@ test('a missing or unfinished shard fails the merge', async () => {
   });
 });
 
+test('a summary that a cache kept from an earlier night is not merged', async () => {
+  const cached = storeWith('2/2', passed);
+  rmSync(NightFiles.last(cached)?.suitePath ?? '');
+  expect(await merge(storeWith('1/2', passed), cached)).toMatchObject({
+    status: 254,
+    stderr: expect.stringContaining('only the summary of an earlier night'),
+  });
+});
+
 test('no shard is empty, even with fewer tests than shards', () => {
   const tests = ['a', 'b'].map((command) => ({ command, weight: 1 }));
   expect([1, 2, 3].map((part) => testsOfShard(tests, { part, parts: 3 }))).toEqual([

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { UsageError } from '#foundation';
 import type { NightRecord, Shard } from './night.ts';
@@ -32,6 +33,9 @@ export function readShards(
     const { summary, suitePath } = files;
     if (summary === null)
       throw new UsageError(`the nightly run in ${path} has not finished; rerun its command to resume it.`);
+    // A CI cache keeps only the summaries.
+    if (!existsSync(suitePath))
+      throw new UsageError(`${path} has only the summary of an earlier night; run this shard again.`);
     return { path, summary, suitePath };
   });
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));
