@@ -11,6 +11,7 @@ export { neededQuorums } from './definition/needed-nodes.ts';
 export { ownFaultsOf } from './definition/own-faults.ts';
 export { ownWorkloads } from './definition/own-workloads.ts';
 export type { PlannedDefinition } from './definition/planned-definition.ts';
+export { readSecrets } from './definition/secrets.ts';
 export type { HistoryJudge, WorkloadDefinition } from './definition/workload-definition.ts';
 export { type Fields, YamlValue } from './file/yaml-value.ts';
 export { type Finding, findingArguments, findingOptions, findings } from './findings.ts';

@@ -10,6 +10,7 @@ import {
   type PaxosRequest,
   paxosDefaults,
   readQuorumSystem,
+  readSecrets,
   systemTitle,
 } from '#systems';
 import { preparePaxosRun } from '../built-in/prepare-paxos-run.ts';
@@ -108,7 +109,7 @@ async function planDefined(source: string, request: Request): Promise<PlanOne> {
   }
   const loaded = await loadDefinition(source);
   const foreign = foreignNodes(loaded.definition);
-  const nodes = foreign === null ? null : await foreignNodeNames(foreign);
+  const nodes = foreign === null ? null : await foreignNodeNames(foreign, readSecrets(loaded.name, loaded.definition));
   return (scenario, seed) => {
     const plan = prepareDefinedRun(scenario, { ...request, seed }, { ...loaded, nodes });
     return { plan, system: systemOfDefinedPlan(plan, loaded) };
