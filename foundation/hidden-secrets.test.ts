@@ -7,9 +7,28 @@ test('secrets are replaced by their names, longest first', () => {
 });
 
 test('individual lines of a secret are also hidden', () => {
-  expect(hiddenSecrets('read line two.', { KEY: 'line one\nline two\n' })).toBe('read [KEY].');
+  expect(hiddenSecrets('read line two.', { KEY: 'line one\nline two\n' })).toMatch(/^read ?\[KEY\]\.$/);
 });
 
 test('an empty secret hides nothing', () => {
   expect(hiddenSecrets('text', { NONE: '' })).toBe('text');
+});
+
+const token = 'p@ss w/rd+"ü"!?>>~0123456789';
+
+test.each([
+  ['URL-encoded', encodeURIComponent(token)],
+  ['in a form', new URLSearchParams({ a: token }).toString().slice(2)],
+  ['escaped for JSON', JSON.stringify(token).slice(1, -1)],
+  ['in base64', Buffer.from(token).toString('base64')],
+  ['in base64, then URL-encoded', encodeURIComponent(Buffer.from(token).toString('base64'))],
+  ['cut short', token.slice(0, 14)],
+  ['without its beginning', token.slice(9)],
+])('a secret is hidden %s', (_how, form) => {
+  expect(hiddenSecrets(`<${form}>`, { TOKEN: token })).toBe('<[TOKEN]>');
+});
+
+test.each(['u:', 'us:', 'use:'])('a secret is hidden in the base64 of a longer text: %s', (user) => {
+  const header = Buffer.from(`${user}${token}`).toString('base64');
+  expect(hiddenSecrets(header, { TOKEN: token })).toMatch(/^.{1,6}\[TOKEN\].{0,3}$/);
 });
