@@ -1,8 +1,8 @@
 /** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
 
-/** As in a shell, the status after a signal is 128 plus the signal number. */
-const firstSignalStatus = 128;
+/** As in a shell, the status after a signal is 128 plus its number. These are SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+const crashStatuses: readonly number[] = [132, 133, 134, 135, 136, 139];
 
 const askedStatus: Readonly<Record<AskedEnd, readonly string[]>> = {
   none: [],
@@ -12,7 +12,7 @@ const askedStatus: Readonly<Record<AskedEnd, readonly string[]>> = {
 
 /**
  * Whether `status`, for example `was ended by SIGKILL`, is the expected result of that end. `choosesStatus`: a third-party program may exit
- * with any status after SIGTERM, unless a signal ended it.
+ * with any status after SIGTERM, such as the 143 of a JVM, unless it means a crash.
  */
 export function isAskedEnd(
   asked: AskedEnd,
@@ -21,5 +21,5 @@ export function isAskedEnd(
 ): boolean {
   if (askedStatus[asked].includes(status)) return true;
   const [, number] = /^exited with status (\d+)$/.exec(status) ?? [];
-  return choosesStatus && asked === 'stop' && number !== undefined && Number(number) < firstSignalStatus;
+  return choosesStatus && asked === 'stop' && number !== undefined && !crashStatuses.includes(Number(number));
 }
