@@ -56,6 +56,8 @@ export class SimNode {
   #asleep: (() => void)[] | null = null;
   #incarnation = 0;
   #steps = 0;
+  #wallErrorMs = 0;
+  #monotonicErrorMs = 0;
 
   constructor(parts: {
     configuration: ReplicaConfiguration;
@@ -114,6 +116,12 @@ export class SimNode {
   /** Number of events that its processes have handled. */
   get steps(): number {
     return this.#steps;
+  }
+
+  /** The clocks as its replica gets them. They differ from `clock` only if a change of `clock` does not reach the replica. */
+  get replicaClocks(): Readonly<{ wallMs: number; monotonicMs: number }> {
+    const { wallMs, monotonicMs } = this.clock;
+    return { wallMs: wallMs + this.#wallErrorMs, monotonicMs: monotonicMs + this.#monotonicErrorMs };
   }
 
   /** The durable content of its disk. */
@@ -222,6 +230,8 @@ export class SimNode {
       replica: {
         step: (event, nowMs, wallMs) => {
           this.#steps += 1;
+          this.#wallErrorMs = wallMs - this.clock.wallMs;
+          this.#monotonicErrorMs = nowMs - this.clock.monotonicMs;
           const effects = replica.step(event, nowMs, wallMs);
           observeInternal?.({ kind: 'stepped', node, input: event, effects });
           return effects;

@@ -136,7 +136,7 @@ function turn({ clock }: SimNode, setting: ClockSetting): void {
 }
 
 /** The clocks of a node; null when it is down or paused. */
-function statusOf({ clock, status, isPaused }: SimNode): unknown {
+function statusOf({ replicaClocks: clock, status, isPaused }: SimNode): unknown {
   if (status === null || isPaused) return null;
   return { wallMs: clock.wallMs, monotonicNs: clock.monotonicMs * 1e6, leaseReads: status.leaseReads };
 }
