@@ -25,6 +25,8 @@ export type NemesisEvent =
       fault: WindowFault;
       effective: boolean;
       evidence: string;
+      /** A partition has stopped no traffic of the nodes so far. */
+      isIdle?: boolean;
       /** The clock readings of the nodes, for clock faults. */
       clocks?: readonly ClockObservation[];
     }>

@@ -187,8 +187,8 @@ class Performer {
     const { fault } = active;
     const seen = await this.#attempt(window, 'probe', fault, () => active.probe(this.#signal));
     if (seen === null) return;
-    const { effective, evidence, clocks } = seen;
-    const told = clocks === undefined ? {} : { clocks };
+    const { effective, evidence, clocks, isIdle } = seen;
+    const told = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
     this.#record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...told });
   }
 

@@ -14,6 +14,7 @@ export function together(seen: readonly ProbeResult[]): ProbeResult {
     effective: seen.length > 0 && seen.every(({ effective }) => effective),
     healed: seen.every(({ healed }) => healed),
     evidence: seen.map(({ evidence }) => evidence).join('; '),
+    ...(seen.some(({ isIdle }) => isIdle === true) && { isIdle: true }),
     ...(clocks.length > 0 && { clocks }),
   };
 }

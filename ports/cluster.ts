@@ -50,6 +50,8 @@ export interface Cluster extends AsyncDisposable {
   /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   unexpectedExits(): readonly UnexpectedExit[];
+  /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
+  mishaps?(): readonly string[];
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }

@@ -124,6 +124,8 @@ export type ProbeResult = Readonly<{
   effective: boolean;
   healed: boolean;
   evidence: string;
+  /** For partitions: no traffic of the nodes themselves was stopped so far (default: false). */
+  isIdle?: boolean;
   /** For clock faults: one observation for each node that answered. */
   clocks?: readonly ClockObservation[];
 }>;

@@ -15,6 +15,8 @@ export type PlannedOp = Readonly<{
   /** The node that gets this operation (default: the home node of the process). */
   node?: string;
   final?: boolean;
+  /** Whether a custom workload named the operation, so that `f` says nothing about it (default: false). */
+  isCustom?: boolean;
 }>;
 
 /** `op`: issue it; `pending`: ask again at `untilNs` or after a completion; `done`: there are no more operations. */

@@ -9,7 +9,7 @@ export type {
   SystemTable,
   SystemWitness,
 } from './audit.ts';
-export type { Attempt, Completion, Endpoint } from './client.ts';
+export type { Attempt, Completion, Endpoint, Receipt } from './client.ts';
 export type { Clock } from './clock.ts';
 export type { Cluster, CollectedNode, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
 export type { Capabilities, Environment, RunPlace } from './environment.ts';

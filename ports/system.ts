@@ -120,10 +120,14 @@ export type ImageSource =
 
 /**
  * Nodes that are defined or started externally. `compose`: the absolute paths of Compose files, with the `profiles` to enable;
+ * `isList`: the definition lists the files, so no override file is added.
  * `containers`: the label, as `name=value`, of containers that are already running. `services` selects among them.
  */
 export type ForeignNodes = Readonly<{ services?: readonly string[] }> &
-  (Readonly<{ compose: readonly string[]; profiles?: readonly string[] }> | Readonly<{ containers: string }>);
+  (
+    | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>
+    | Readonly<{ containers: string }>
+  );
 
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {

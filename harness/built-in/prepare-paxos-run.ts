@@ -3,6 +3,7 @@ import { quorumFamily } from '#quorums';
 import { simNodesMax } from '#simulator';
 import { type PaxosPlan, type PaxosRequest, planPaxos, quorumRunDefaults } from '#systems';
 import { type AskedRun, type PlannedSystem, prepareRun } from '../plan/prepare-run.ts';
+import { warmUpMs } from '../plan/run-plan.ts';
 import { offeredWorkloads } from './offered-workloads.ts';
 import type { PaxosRunPlan } from './paxos-run-plan.ts';
 
@@ -15,7 +16,11 @@ export function preparePaxosRun(scenario: string, asked: AskedPaxosRun): PaxosRu
   const plan = prepareRun(scenario, asked, planned, scenario.includes(',') ? [combination] : []);
   const workloads = plan.workload.split(',').length;
   const takesSnapshots = plan.scenario === 'long' && plan.environment !== 'sim';
-  if (plan.concurrency >= workloads) return { ...plan, ...(takesSnapshots && { takesSnapshots }) };
+  // A seed repeats a simulated run event by event, so that keeps its timing.
+  const warmsUp = plan.environment !== 'sim' && plan.schedule.length > 0;
+  if (plan.concurrency >= workloads) {
+    return { ...plan, ...(takesSnapshots && { takesSnapshots }), ...(warmsUp && { warmUpMs }) };
+  }
   throw new UsageError(`--concurrency ${plan.concurrency}: each of the ${workloads} workloads needs its own client.`);
 }
 

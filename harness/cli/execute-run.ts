@@ -15,7 +15,6 @@ import { type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
 import { openRun, type StoredRun, writeJson } from '../run/run-store.ts';
 import { runWorkload } from '../run/run-workload.ts';
-import { tryClients } from '../run/try-clients.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
@@ -83,19 +82,17 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad(cluster.clock);
-  if (plan.system !== undefined) {
-    await withNodeLog(cluster, () => tryClients({ plan, workload, cluster }, stopOrAbandon), {
-      system,
-      signal: abandon,
-    });
-  }
 
   observe({ kind: 'phase', phase: 'workload' });
   const steps =
     messages === null ? null : await performScript(playScript(messages), { ...stage.forPlay, signal: stopOrAbandon });
-  const processes = await whileWatching([watch, guard, load], abandon, () =>
-    runWorkload(stage, { firstProcess: messages?.operations.length ?? 0, signal: stopOrAbandon }),
-  );
+  const perform = (): Promise<readonly number[]> =>
+    whileWatching([watch, guard, load], abandon, () =>
+      runWorkload(stage, { firstProcess: messages?.operations.length ?? 0, signal: stopOrAbandon }),
+    );
+  const processes = await (plan.system === undefined
+    ? perform()
+    : withNodeLog(cluster, perform, { system, signal: abandon }));
   abandon.throwIfAborted();
 
   observe({ kind: 'phase', phase: 'heal' });
@@ -110,6 +107,7 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
 
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
+  const mishaps = cluster.mishaps?.() ?? [];
   const observations: RunObservations = {
     version: 1,
     isInterrupted: stop.aborted,
@@ -120,6 +118,8 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
     alarms: watch.alarms(),
     leaders: watch.leaders.all,
     unexpectedExits: cluster.unexpectedExits(),
+    ...(stage.receipts !== null && { receipts: stage.receipts.all }),
+    ...(mishaps.length > 0 && { mishaps }),
     // A delay of this process does not matter in virtual time.
     recorderLagP99Ms: plan.environment === 'sim' ? 0 : stage.recorder.lagP99Ms(),
     hostClockMovedMs: guard.movedMs,

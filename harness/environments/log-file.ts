@@ -1,13 +1,8 @@
-import { once } from 'node:events';
-import { createWriteStream, type WriteStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 
-/** Opens a log for a child process, which appends to it. */
-export async function openLog(path: string): Promise<WriteStream> {
-  const log = createWriteStream(path, { flags: 'a' });
-  await once(log, 'open');
-  return log;
-}
+/** A Go program that dies may print the stacks of all its goroutines. */
+const tailBytesMax = 1_000_000;
+const tailLengthMax = 8192;
 
 /** Size of the log. */
 export async function logSizeBytes(path: string): Promise<number> {
@@ -27,8 +22,15 @@ export async function readLogFrom(path: string, startBytes: number): Promise<str
   }
 }
 
-/** The last lines of a log, at most `linesMax` and about `sizeBytesMax`. */
-export async function logTail(path: string, linesMax: number, sizeBytesMax = 8_192): Promise<string> {
-  const text = await readLogFrom(path, Math.max(0, (await logSizeBytes(path)) - sizeBytesMax));
-  return text.trimEnd().split('\n').slice(-linesMax).join('\n');
+/** The lines that the runtimes of Go, Java, Rust and Node print after the error that ended a program. */
+const afterError =
+  /^(\s|$|goroutine \d|created by |runtime stack:|\[signal |exit status \d|\.\.\.|[\w./*()[\]{}·-]+\(.*\)$|Node\.js v|\}$|stack backtrace:|note: )/;
+
+/** The last lines of a log, at most `linesMax`. If it ends with a stack trace, they are the lines up to the error. */
+export async function logTail(path: string, linesMax: number): Promise<string> {
+  const text = await readLogFrom(path, Math.max(0, (await logSizeBytes(path)) - tailBytesMax));
+  const lines = text.trimEnd().split('\n');
+  const error = lines.findLastIndex((line) => !afterError.test(line));
+  const isTrace = error !== -1 && lines.length - error > 2;
+  return (isTrace ? lines.slice(0, error + 1) : lines).slice(-linesMax).join('\n').slice(-tailLengthMax);
 }

@@ -5,13 +5,13 @@ import { logTail } from './log-file.ts';
 const linesMax = 3;
 
 /** Runs `act`. If it finds a mistake in the definition, stops the nodes and adds the end of a log, which often has the cause. */
-export async function withNodeLog(
+export async function withNodeLog<Result>(
   cluster: Pick<Cluster, 'collect'>,
-  act: () => Promise<void>,
+  act: () => Promise<Result>,
   { system, signal }: Readonly<{ system: System; signal: AbortSignal }>,
-): Promise<void> {
+): Promise<Result> {
   try {
-    await act();
+    return await act();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const [first] = await cluster.collect(signal);

@@ -7,6 +7,8 @@ export type Testimony = Readonly<{
   audit: Pick<SystemAudit, 'verdicts' | 'alarms' | 'witness'>;
   /** Contradictions in the record itself. */
   contradictions: readonly string[];
+  /** Kills and restarts that did not happen as planned (default: none). */
+  mishaps?: readonly string[];
 }>;
 
 /**
@@ -22,8 +24,9 @@ export type Believed = Readonly<{
  * If the record of the harness is wrong, a violation in the history says nothing about the system, and that verdict becomes
  * `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
  */
-export function believed({ history, audit, contradictions }: Testimony): Believed {
-  const { contradictions: seen = [], mistreatedNodes = [], explainsHistory = null } = audit.witness ?? {};
+export function believed({ history, audit, contradictions, mishaps = [] }: Testimony): Believed {
+  const { contradictions: seen = [], explainsHistory = null } = audit.witness ?? {};
+  const mistreatedNodes = [...(audit.witness?.mistreatedNodes ?? []), ...mishaps];
   const isRefuted = history.verdict.kind === 'invalid' && explainsHistory === true;
   const isTooLenient = history.verdict.kind === 'valid' && explainsHistory === false;
   const found = [

@@ -43,7 +43,7 @@ export function faultCoverage(
       target,
       isAsked: outcomes.length > 0 || asked.some((spec) => covers(spec, { kind, fault, target })),
       effective: count('effective'),
-      withoutEffect: count('not-effective', 'failed'),
+      withoutEffect: count('not-effective', 'idle', 'failed'),
       skipped: count('no-target', 'skipped'),
     };
   });

@@ -10,7 +10,7 @@ export type FaultWindow = Readonly<{
   kind: FaultKind;
   fault: WindowFault | null;
   text: string;
-  outcome: 'effective' | 'not-effective' | 'no-target' | 'failed';
+  outcome: 'effective' | 'not-effective' | 'idle' | 'no-target' | 'failed';
   evidence: string;
   /** The time in which the fault was proved to be in force; without a proof, from injection to healing. */
   startNs: number;
@@ -197,7 +197,11 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
   };
 }
 
-type Proof = Readonly<{ outcome: 'effective' | 'not-effective' | 'failed'; evidence: string; sinceNs: number | null }>;
+type Proof = Readonly<{
+  outcome: Exclude<FaultWindow['outcome'], 'no-target'>;
+  evidence: string;
+  sinceNs: number | null;
+}>;
 
 /** A fault is effective when every probe of its window saw it. A probe that failed or is missing proves nothing. */
 function proofOf(lines: readonly Line[]): Proof {
@@ -208,5 +212,7 @@ function proofOf(lines: readonly Line[]): Proof {
   if (first === undefined) return { outcome: 'not-effective', evidence: neverProbed, sinceNs: null };
   const refuting = probes.find(({ effective }) => !effective);
   if (refuting !== undefined) return { outcome: 'not-effective', evidence: refuting.evidence, sinceNs: first.atNs };
+  const idle = probes.every(({ isIdle }) => isIdle === true) ? probes.at(-1) : undefined;
+  if (idle !== undefined) return { outcome: 'idle', evidence: idle.evidence, sinceNs: first.atNs };
   return { outcome: 'effective', evidence: first.evidence, sinceNs: first.atNs };
 }

@@ -68,12 +68,13 @@ export function gatherFacts(run: GatheredRun): Gathered {
     alarms: areAlarmsEvidence ? alarms : [],
     unexpectedExits: observations?.unexpectedExits ?? [],
     isDefined: plan.system !== undefined,
+    ...(!areAlarmsEvidence && { wereNodesMistreated: true }),
     digests: observations?.digests ?? null,
     recorderLagP99Ms: observations?.recorderLagP99Ms ?? null,
     hostClockMovedMs: observations?.hostClockMovedMs ?? null,
     hostLoad: observations?.hostLoad ?? null,
     clocks: clockFacts(faultWindows(ops), { countsLeaseReads: audit.countsLeaseReads }),
-    lists: plan.workload === 'append' ? listFacts(operations) : null,
+    lists: plan.workload === 'append' && !isCustom(plan) ? listFacts(operations) : null,
     verdicts,
     selfTests,
     contradictions,
@@ -88,7 +89,7 @@ export function gatherFacts(run: GatheredRun): Gathered {
 /** Counts each key once per node, however often the read was tried. */
 function finalReadsOk(operations: readonly Operation[]): number {
   const read = operations.filter(({ final, type }) => final && type === 'ok');
-  return new Set(read.map(({ key, input, node }) => `${key ?? JSON.stringify(input)} ${node}`)).size;
+  return new Set(read.map(({ f, key, input, node }) => `${f} ${key} ${JSON.stringify(input)} ${node}`)).size;
 }
 
 function uniqueAlarms(alarms: RunFacts['alarms']): RunFacts['alarms'] {
@@ -113,6 +114,11 @@ function windowFacts(
     operations,
     windows.map((window, place) => afterWindow(window, windows[place + 1], endNs)),
   );
+  // The names of custom operations do not say whether they write.
+  const successes = (seen: Availability | undefined): Successes =>
+    isCustom(plan)
+      ? { reads: 0, writes: seen?.counts.ok ?? 0 }
+      : { reads: seen?.okReads ?? 0, writes: seen?.okWrites ?? 0 };
   const facts = windows.map((window, place): WindowFacts => {
     const { number, kind, text, outcome, evidence, startNs, endNs: untilNs, fault } = window;
     return {
@@ -148,6 +154,6 @@ function afterWindow(
   return { name: `after window ${number}`, kind, startNs, endNs: Math.max(startNs, next?.startNs ?? lastNs) };
 }
 
-function successes(availability: Availability | undefined): Successes {
-  return { reads: availability?.okReads ?? 0, writes: availability?.okWrites ?? 0 };
+function isCustom({ system }: RunPlan): boolean {
+  return system?.hasOwnWorkload === true;
 }

@@ -51,6 +51,7 @@ export async function judgeRun(files: RunFiles, limits: JudgingLimits): Promise<
     history: { checker: workload.checker, verdict: clientsView },
     audit,
     contradictions: checkRecord({ plan, ops, observations }),
+    mishaps: observations?.mishaps ?? [],
   });
   const { facts, summary } = gatherFacts({ plan, workload, ops, observations, audit, selfTests, ...testimony });
   const found = findings(facts);

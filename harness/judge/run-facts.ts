@@ -13,8 +13,11 @@ export type WindowFacts = Readonly<{
   text: string;
   /** The nodes or links that it hit; empty when there was no target. */
   targets: string;
-  /** `no-target`: there was no leader to hit; `not-effective`: injected, but the probe saw no effect. */
-  outcome: 'effective' | 'not-effective' | 'no-target' | 'failed';
+  /**
+   * `no-target`: there was no leader to hit; `not-effective`: injected, but the probe saw no effect; `idle`: it cut links that the nodes did
+   * not use.
+   */
+  outcome: 'effective' | 'not-effective' | 'idle' | 'no-target' | 'failed';
   /** The probe's observation, or why nothing was injected. */
   evidence: string;
   startMs: number;
@@ -87,6 +90,8 @@ export type RunFacts = Readonly<{
   alarms: readonly Readonly<{ node: string; message: string }>[];
   /** Whether the system has a definition, unlike the built-in node (default: false). */
   isDefined?: boolean;
+  /** Whether the harness did something to the nodes that the plan does not say (default: false). */
+  wereNodesMistreated?: boolean;
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
   /** The state digests of the nodes that answered after the final reads; null: not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;

@@ -33,6 +33,39 @@ const cases: readonly Case[] = [
     'n3 ended by itself (exited with status 2); last log line: panic',
   ],
   [
+    'unexpected exit of a node',
+    {
+      isDefined: true,
+      wereNodesMistreated: true,
+      unexpectedExits: [{ node: 'n3', status: 'exited with status 1', logTail: 'the data is locked' }],
+    },
+    'unknown',
+    2,
+    'n3 ended by itself (exited with status 1); last log line: the data is locked',
+  ],
+  [
+    'partitions that stopped no traffic',
+    {
+      windows: [goodWindow(), goodWindow({ number: 2, kind: 'partition', text: 'partition isolate', outcome: 'idle' })],
+    },
+    'unknown',
+    2,
+    'window 2 (partition isolate) stopped no traffic of the nodes, so it does not count. The nodes may talk past the links that are cut: on processes they must use the addresses in {peers} or {nodes}, and in containers they must reach each other directly',
+  ],
+  [
+    'a partition of links that the nodes do not use',
+    {
+      faultKinds: ['partition'],
+      windows: [
+        goodWindow({ kind: 'partition' }),
+        goodWindow({ number: 2, kind: 'partition', text: 'partition bridge', outcome: 'idle' }),
+      ],
+    },
+    'valid',
+    0,
+    'window 2 (partition bridge) cut only links that the nodes did not use, so it does not count',
+  ],
+  [
     'stall after the final heal',
     { final: { wanted: 30, ok: 0, waitedMs: 30_000 } },
     'invalid',

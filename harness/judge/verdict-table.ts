@@ -126,6 +126,23 @@ export const verdictTable: readonly VerdictRow[] = [
         .map((window) => `${windowName(window)} was injected, but no effect was proved: ${window.evidence}`),
   },
   {
+    name: 'partitions that stopped no traffic',
+    verdict: 'unknown',
+    find: (facts) =>
+      idleWindows(facts, { counts: false }).map(
+        (window) =>
+          `${windowName(window)} stopped no traffic of the nodes, so it does not count. The nodes may talk past the links that are cut: on processes they must use the addresses in {peers} or {nodes}, and in containers they must reach each other directly`,
+      ),
+  },
+  {
+    name: 'a partition of links that the nodes do not use',
+    verdict: 'valid',
+    find: (facts) =>
+      idleWindows(facts, { counts: true }).map(
+        (window) => `${windowName(window)} cut only links that the nodes did not use, so it does not count`,
+      ),
+  },
+  {
     name: 'not healed',
     verdict: 'unknown',
     find: ({ notHealed }) => notHealed.map((sentence) => `not everything was healed at the end: ${sentence}`),
@@ -280,8 +297,8 @@ function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): bool
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** The built-in node reports its bugs by alarms. SIGKILL and SIGTERM come from outside, for example when memory runs out. */
-function isCrash({ status }: UnexpectedExit, { isDefined = false }: RunFacts): boolean {
-  return isDefined && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
+function isCrash({ status }: UnexpectedExit, { isDefined = false, wereNodesMistreated = false }: RunFacts): boolean {
+  return isDefined && !wereNodesMistreated && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
 }
 
 function exitSentence({ node, status, logTail }: UnexpectedExit): string {
@@ -322,6 +339,13 @@ function digestSentences({ digests, system: { hasDigests, nodeCount } }: RunFact
 
 function isEffective({ outcome }: WindowFacts): boolean {
   return outcome === 'effective';
+}
+
+/** `counts`: whether another window of the same kind was effective. */
+function idleWindows({ windows }: RunFacts, { counts }: Readonly<{ counts: boolean }>): readonly WindowFacts[] {
+  const isProved = (kind: WindowFacts['kind']): boolean =>
+    windows.some((other) => isEffective(other) && (other.kind === kind || other.kind === 'partition'));
+  return windows.filter(({ outcome, kind }) => outcome === 'idle' && isProved(kind) === counts);
 }
 
 function leavesQuorum(window: WindowFacts): boolean {

@@ -1,4 +1,4 @@
-import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import { durationIn, oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import { clientsSender } from '#nemesis';
 import {
   canRunInContainers,
@@ -8,7 +8,7 @@ import {
   type PlannedDefinition,
 } from '#systems';
 import { type AskedRun, type PlannedSystem, prepareRun } from './prepare-run.ts';
-import type { RunPlan } from './run-plan.ts';
+import { type RunPlan, warmUpMs } from './run-plan.ts';
 import { runDefaults } from './run-request.ts';
 
 /** The options of `run` for a defined system. `set`: `key=value` each. */
@@ -23,7 +23,7 @@ const nodesMax = 31;
 export function prepareDefinedRun(scenario: string, asked: AskedDefinedRun, loaded: DefinitionToRun): RunPlan {
   const own = Object.keys(loaded.definition.ownWorkloads ?? {});
   const ownScenarios = own.map((name) => ({ name, description: '', options: { workload: name } }));
-  return prepareRun(scenario, asked, (given) => planned(given, loaded), ownScenarios);
+  return { ...prepareRun(scenario, asked, (given) => planned(given, loaded), ownScenarios), warmUpMs };
 }
 
 function planned(
@@ -67,6 +67,7 @@ function planned(
         hasLeader,
         promisesRecovery: definition.promisesRecovery === true,
         hasOwnWorkload: Object.hasOwn(definition.ownWorkloads ?? {}, given.workload ?? ''),
+        ...(definition.failStatuses !== undefined && { failStatuses: definition.failStatuses }),
       },
     },
     defaults: { ...pace, resend: '0' },
@@ -110,7 +111,7 @@ function ownFaultObjections(
 }
 
 function refuseLinkDelay({ linkDelay = '0' }: Partial<AskedDefinedRun>, name: string): void {
-  if (Number(linkDelay) === 0) return;
+  if (durationIn(linkDelay, 1) === 0) return;
   throw new UsageError(
     `--link-delay: the networks of ${name} are defined elsewhere, so its links cannot be delayed; leave it out.`,
   );

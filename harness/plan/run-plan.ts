@@ -22,6 +22,9 @@ export type WorkloadName = (typeof workloadNames)[number];
 /** With ten lists of up to 128 elements, clients compete for the same lists, and responses stay within a few hundred bytes. */
 export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128, microsMax: 4 };
 
+/** The shortest warm-up of a run on real nodes. */
+export const warmUpMs = 1000;
+
 /**
  * Everything that a run will do, decided before it starts. Plain data, stored as `plan.json`, together with the fields that only the
  * tested system has.
@@ -53,6 +56,8 @@ export type RunPlan = Readonly<{
   pipeline?: number;
   opTimeoutMs: number;
   timeLimitMs: number;
+  /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
+  warmUpMs?: number;
   /** The value of --nemesis. */
   nemesis: string;
   nemesisIntervalMs: number;

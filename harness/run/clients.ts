@@ -46,7 +46,7 @@ export class Clients implements AsyncDisposable {
   /** Performs one operation of an idle process. An operation that names a node is sent once, to that node. */
   perform(op: PlannedOp): Promise<Completion> {
     const { valueBytes } = this.#options;
-    if (valueBytes === undefined || !isOnRegister(op)) return this.#send(op);
+    if (valueBytes === undefined || op.isCustom === true || !isOnRegister(op)) return this.#send(op);
     return this.#send(withPadding(op, valueBytes)).then((completion) => withoutPadding(completion, op));
   }
 
@@ -64,7 +64,8 @@ export class Clients implements AsyncDisposable {
     const nextNode = (failed: string): string => this.#nodeInstead(op, failed);
     return client.perform(op, attempts, timeoutMs, nextNode).then((completion) => {
       // Reads and writes have no condition that could fail, so a rejection means that the node does not serve clients.
-      if (completion.kind === 'rejected' && (op.f === 'read' || op.f === 'write')) nextNode(home);
+      const isUnconditional = op.isCustom !== true && (op.f === 'read' || op.f === 'write');
+      if (completion.kind === 'rejected' && isUnconditional) nextNode(home);
       return completion;
     });
   }

@@ -2,11 +2,14 @@ import type { Op, OpType } from '#checker';
 import { assertNever } from '#foundation';
 import type { Clock, Completion, Generator, GeneratorContext, PlannedOp, Recorder, Rng } from '#ports';
 import type { Clients } from './clients.ts';
+import type { Receipts } from './receipts.ts';
 
 export type Interpretation = Readonly<{
   generator: Generator;
   clients: Pick<Clients, 'home' | 'perform' | 'retire'>;
   recorder: Recorder;
+  /** Null or absent: receipts are not kept. */
+  receipts?: Receipts | null;
   clock: Clock;
   rng: Rng;
   /** The initial processes, all idle. */
@@ -103,7 +106,8 @@ class Interpreter {
     const { type, value, error } = outcome(op, completion);
     const next = type === 'info' ? this.#replacement(op.process) : op.process;
     this.#idle = [...this.#idle, next];
-    this.#tell(op, type, value, error);
+    const recorded = this.#tell(op, type, value, error);
+    this.#given.receipts?.add(op, recorded, completion.receipt ?? null);
     this.#wake.resolve();
   }
 
@@ -113,7 +117,7 @@ class Interpreter {
     return process + processes.length;
   }
 
-  #tell(op: PlannedOp, type: OpType, value: unknown, error?: string): void {
+  #tell(op: PlannedOp, type: OpType, value: unknown, error?: string): Op {
     const { recorder, clients } = this.#given;
     const recorded: Op = recorder.record({
       process: op.process,
@@ -126,6 +130,7 @@ class Interpreter {
       ...(op.final !== undefined && { final: op.final }),
     });
     this.#generator = this.#generator.update(recorded, this.#context());
+    return recorded;
   }
 
   #context(): GeneratorContext {
@@ -160,11 +165,17 @@ function newWake(): PromiseWithResolvers<void> {
 /** Operations that record the request, because their response adds no information. */
 const echoed: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'enqueue', 'release']);
 
+/** An operation of a custom workload records the response, or its request if the client returned nothing. */
+function recordedValue({ f, value: request, isCustom }: PlannedOp, response: unknown): unknown {
+  if (isCustom === true) return response === undefined ? request : response;
+  return echoed.has(f) ? request : (response ?? null);
+}
+
 /** `fail` only if the operation certainly had no effect: the response says so, or no byte was sent. */
 function outcome(op: PlannedOp, completion: Completion): Readonly<{ type: OpType; value: unknown; error?: string }> {
   switch (completion.kind) {
     case 'ok':
-      return { type: 'ok', value: echoed.has(op.f) ? op.value : (completion.value ?? null) };
+      return { type: 'ok', value: recordedValue(op, completion.value) };
     case 'rejected':
       return { type: 'fail', value: op.value, error: completion.error };
     case 'indefinite':

@@ -1,9 +1,11 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
 import { seededRng } from '#foundation';
-import type { Generator } from '#ports';
+import type { Generator, Rng } from '#ports';
 import type { HistoryJudge, WorkloadDefinition } from '#systems';
 import { each, type Intent, onNodes, opFor, untilOk } from '#workloads';
 import type { RunWorkload } from './workloads.ts';
+
+type Operation = ReturnType<WorkloadDefinition['next']>;
 
 const finalAttemptsMax = 1000;
 
@@ -13,9 +15,15 @@ export function ownWorkload(
   { next, final = [], check, plant }: WorkloadDefinition,
   plantings: RunWorkload['plantings'],
 ): RunWorkload {
-  const finalIntents = final.map((operation): Intent => ({ value: null, ...operation, final: true }));
+  // A data model defines what its operations mean. With a function, their names mean nothing to the harness.
+  const intentOf = (operation: Operation): Intent => ({
+    value: null,
+    ...operation,
+    isCustom: typeof check !== 'string',
+  });
+  const finalIntents = final.map((operation): Intent => ({ ...intentOf(operation), final: true }));
   return {
-    ops: () => opsFrom(0, next),
+    ops: () => opsFrom(0, (number, rng) => intentOf(next(number, rng))),
     finalReads: (_keys, nodes) =>
       finalIntents.length === 0 ? each([]) : untilOk(finalAttemptsMax, onNodes(nodes, finalIntents)),
     finalReadCount: (_keys, nodes) => finalIntents.length * nodes.length,
@@ -28,11 +36,10 @@ export function ownWorkload(
   };
 }
 
-function opsFrom(number: number, draw: WorkloadDefinition['next']): Generator {
+function opsFrom(number: number, draw: (number: number, rng: Rng) => Intent): Generator {
   const generator: Generator = {
     next(context) {
-      const intent = { value: null, ...draw(number, context.rng.fork(`op ${number}`)) };
-      const op = opFor(intent, context);
+      const op = opFor(draw(number, context.rng.fork(`op ${number}`)), context);
       if (op === null) return { kind: 'pending', untilNs: null, generator };
       return { kind: 'op', op, generator: opsFrom(number + 1, draw) };
     },

@@ -22,6 +22,6 @@ export function withPadding(op: PlannedOp, bytes: number): PlannedOp {
 export function withoutPadding(completion: Completion, { f }: Pick<PlannedOp, 'f'>): Completion {
   if (f !== 'read' || completion.kind !== 'ok') return completion;
   const { value } = completion;
-  if (typeof value !== 'number') return { kind: 'ok', value: numberOfPadded(value) };
+  if (typeof value !== 'number') return { ...completion, value: numberOfPadded(value) };
   return { kind: 'rejected', error: `the client returned the number ${value} instead of the text that was written` };
 }

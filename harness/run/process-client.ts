@@ -47,6 +47,7 @@ export class ProcessClient implements AsyncDisposable {
       f: op.f,
       ...(op.key !== undefined && { key: op.key }),
       value: op.value,
+      ...(op.isCustom === true && { isCustom: true }),
     };
     this.#open.add(request.sequence);
     const end = (): void => void this.#open.delete(request.sequence);

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import type { CollectedNode } from '#ports';
 import type { StepOutcome } from '../replay/play/perform-script.ts';
 import type { LeaderSpan } from './leader-spans.ts';
+import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';
 
 /**
@@ -24,6 +25,10 @@ export type RunObservations = Readonly<{
   /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
+  /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
+  receipts?: readonly ReceiptCount[];
+  /** Kills and restarts that did not happen as planned, in sentences. Absent: none. */
+  mishaps?: readonly string[];
   recorderLagP99Ms: number;
   /** How far the host's wall clock moved relative to its monotonic clock. */
   hostClockMovedMs: number;

@@ -5,9 +5,11 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlayStage } from '../replay/play/perform-script.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
+import { Receipts } from './receipts.ts';
 import { FileRecorder } from './recorder.ts';
 import type { RunObserver } from './run-event.ts';
 import type { StoredRun } from './run-store.ts';
+import { WarmUp } from './warm-up.ts';
 import type { RunWorkload } from './workloads.ts';
 
 export type RunStageOptions = Readonly<{
@@ -28,6 +30,10 @@ export class RunStage implements AsyncDisposable {
   readonly rng: Rng;
   readonly recorder: FileRecorder;
   readonly clients: Clients;
+  /** Null: the plan has none. */
+  readonly warmUp: WarmUp | null;
+  /** Null: the nodes keep their own record of their clients. */
+  readonly receipts: Receipts | null;
   readonly #keys = new Set<string>();
 
   constructor({ run, plan, workload, cluster, quorums, observe }: RunStageOptions) {
@@ -36,8 +42,11 @@ export class RunStage implements AsyncDisposable {
     this.quorums = quorums;
     this.workload = workload;
     this.rng = seededRng(plan.seed);
+    this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload);
+    this.receipts = plan.system === undefined ? null : new Receipts();
     this.recorder = new FileRecorder(run.files.history, cluster.clock, (op) => {
       if (op.process !== 'nemesis') for (const key of this.workload.keysOf(op)) this.#keys.add(key);
+      this.warmUp?.take(op);
       observe({ kind: 'op', op });
     });
     const { resendFraction, opTimeoutMs, valueBytes } = plan;

@@ -9,26 +9,40 @@ const recoveryMsMax = 4000;
 
 /**
  * Runs the clients while the nemesis performs the fault schedule, and records both in one history. Heals all faults at the end.
- * Returns the process numbers in use at that time.
+ * Returns the process numbers in use at that time. The schedule and the time limit begin after the warm-up.
+ * @throws UsageError of the warm-up
  */
 export async function runWorkload(
-  { plan, cluster, quorums, workload, recorder, clients, rng }: RunStage,
+  { plan, cluster, quorums, workload, recorder, receipts, warmUp, clients, rng }: RunStage,
   { firstProcess, signal }: Readonly<{ firstProcess: number; signal: AbortSignal }>,
 ): Promise<readonly number[]> {
   const { clock } = cluster;
-  const startNs = clock.nowNs();
+  let startNs = warmUp === null ? clock.nowNs() : null;
   let healedNs: number | null = null;
   // Clients continue for the full recovery time even if the last heal is late on a busy machine.
   const endNs = (): number =>
-    Math.max(startNs + plan.timeLimitMs * 1e6, (healedNs ?? clock.nowNs()) + recoveryMs(plan) * 1e6);
+    Math.max((startNs ?? clock.nowNs()) + plan.timeLimitMs * 1e6, (healedNs ?? clock.nowNs()) + recoveryMs(plan) * 1e6);
   const ops = workload.ops(plan);
   const generator = until(endNs, plan.ratePerSecond === 'max' ? ops : stagger(plan.ratePerSecond, ops));
   let processes: readonly number[] = Array.from({ length: plan.concurrency }, (_, index) => firstProcess + index);
   await together(signal, [
     async (signal) => {
-      processes = await interpret({ generator, clients, recorder, clock, rng: rng.fork('ops'), processes, signal });
+      processes = await interpret({
+        generator,
+        clients,
+        recorder,
+        receipts,
+        clock,
+        rng: rng.fork('ops'),
+        processes,
+        signal,
+      });
     },
     async (signal) => {
+      if (warmUp !== null) {
+        await warmUp.wait(cluster, signal);
+        startNs = clock.nowNs();
+      }
       const { schedule } = plan;
       await performSchedule({ schedule, cluster, quorums, recorder, signal });
       healedNs = clock.nowNs();

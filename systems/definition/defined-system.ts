@@ -1,11 +1,22 @@
 import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
-import type { ClusterNode, ContainerSetup, ForeignNodes, ImageSource, NodeAddress, ProcessSetup, System } from '#ports';
-import type { Session, Settings, SystemDefinition } from './definition.ts';
+import type {
+  ClusterNode,
+  ContainerSetup,
+  ForeignNodes,
+  ImageSource,
+  NodeAddress,
+  ProcessSetup,
+  Receipt,
+  System,
+} from '#ports';
+import type { Settings, SystemDefinition } from './definition.ts';
 import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
-import { ownFaultsOf } from './own-faults.ts';
-import { readSecrets, shellReferences } from './secrets.ts';
+import { NodeDirectory } from './node-directory.ts';
+import { ownFaultsOf, withoutSecrets } from './own-faults.ts';
+import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
+import { type WitnessedSession, witnessed } from './witnessed-session.ts';
 
 export type DefinedSystemParts = Readonly<{
   name: string;
@@ -41,6 +52,13 @@ export function definedSystem(parts: DefinedSystemParts): System {
     };
   };
   const refusals = new Map<string, string>();
+  // The nodes enter their own addresses, when they are asked whether they are ready. The addresses of the clients are looked up in it.
+  const directory = new NodeDirectory();
+  const receiptOf = ({ exchange: { reached, isPassedOn, answers } }: WitnessedSession): Receipt => ({
+    node: reached === null ? null : (directory.at(reached.host, reached.port)?.name ?? reached.host),
+    isPassedOn,
+    answers,
+  });
   return {
     name,
     nodes,
@@ -49,9 +67,13 @@ export function definedSystem(parts: DefinedSystemParts): System {
       throw new Error(`${name} has no command of the built-in node`);
     },
     connect: (address) =>
-      new SessionEndpoint(address.node, () => openSession(definition, workload, at(address), settings), explain),
+      new SessionEndpoint(address.node, () => openSession(definition, workload, at(address), settings), {
+        secrets,
+        receiptOf,
+      }),
     isReady: async (address) => {
       try {
+        directory.add(at(address));
         if (await within(definition.ready(at(address), settings), readyTimeoutMs)) return true;
         refusals.set(address.node, '"ready" was not true');
       } catch (error) {
@@ -66,7 +88,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
       const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
       return leads === null ? null : { node, leads, alarms: [] };
     },
-    ownFaults: ownFaultsOf(definition),
+    ownFaults: withoutSecrets(ownFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets) }),
     ...(definition.process !== undefined && { process: processSetup(parts, secrets) }),
@@ -78,16 +100,17 @@ async function openSession(
   workload: string,
   at: ClusterNode,
   settings: Settings,
-): Promise<Session> {
+): Promise<WitnessedSession> {
   const open = workloads[workload];
   if (open === undefined) throw new Error(`there is no client for ${workload}`);
-  return open(at, settings);
+  return witnessed(await open(at, settings), { host: at.address, port: at.port ?? null });
 }
 
 function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerSetup {
   const { name, definition, settings: chosen, image } = parts;
   const settings = { ...chosen, ...secrets };
-  const inCommands = { ...chosen, ...shellReferences(secrets) };
+  const inCommands = { ...chosen, ...secretMarks(secrets) };
+  const inShell = (script: string): string => withSecretVariables(script, secrets);
   const { files, command, environment, progress, start } = definition;
   const { startSeconds = startSecondsDefault, data = [], processes = {} } = definition;
   const called = caller(name, secrets);
@@ -95,23 +118,27 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
     image: foreignNodes(definition) ?? imageSource(name, definition, image),
     startsFirstAlone: start === 'first-alone',
     readyTimeoutMs: startSeconds * 1000,
-    environment: (node) => called('environment', () => ({ ...secrets, ...environment?.(settings, node) })),
+    environment: (node) =>
+      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, node) })),
     secrets,
     data,
     files: (node) => called('files', () => files?.(node, settings) ?? {}),
     script: (node, occasion) => {
       if (command === undefined) return null;
       const launches = called('processes', () =>
-        Object.entries(processes).map(([process, commandOf]) => launchScript(process, commandOf(node, inCommands))),
+        Object.entries(processes).map(([process, commandOf]) =>
+          launchScript(process, inShell(commandOf(node, inCommands))),
+        ),
       );
       const main = called('command', () => command(node, inCommands, occasion));
-      if (typeof main === 'string') return `${launches.join('')}${main}`;
+      if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
       if (launches.length > 0 || progress !== undefined) {
         throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
       }
-      return main;
+      return main.map((word) => withSecretValues(word, secrets));
     },
-    progressScript: (node) => called('progress', () => progress?.(node, inCommands) ?? null),
+    progressScript: (node) =>
+      called('progress', () => (progress === undefined ? null : inShell(progress(node, inCommands)))),
     prepare: ([first]) => prepareAt(first, parts, secrets),
   };
 }
@@ -120,13 +147,15 @@ function processSetup(parts: DefinedSystemParts, secrets: Secrets): ProcessSetup
   const { definition, settings: chosen } = parts;
   const { process, environment, startSeconds = startSecondsDefault } = definition;
   const settings = { ...chosen, ...secrets };
+  const inCommands = { ...chosen, ...secretMarks(secrets) };
   const called = caller(parts.name, secrets);
   return {
     readyTimeoutMs: startSeconds * 1000,
-    environment: (node) => called('environment', () => ({ ...secrets, ...environment?.(settings, node) })),
+    environment: (node) =>
+      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, node) })),
     secrets,
     script: (node, occasion) =>
-      called('process', () => process?.(node, { ...chosen, ...shellReferences(secrets) }, occasion) ?? ''),
+      called('process', () => withSecretVariables(process?.(node, inCommands, occasion) ?? '', secrets)),
     prepare: ([first]) => prepareAt(first, parts, secrets),
   };
 }
@@ -137,7 +166,7 @@ function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T)
     try {
       return call();
     } catch (error) {
-      if (error instanceof UsageError) throw error;
+      if (error instanceof UsageError) throw new UsageError(hiddenSecrets(error.message, secrets));
       throw new UsageError(
         `${name}: "${key}" failed: ${hiddenSecrets(textOf(error), secrets)}. Correct it in the definition.`,
       );
@@ -170,7 +199,12 @@ export function canRunInContainers(definition: SystemDefinition): boolean {
 export function foreignNodes({ compose, containers, profiles, services }: SystemDefinition): ForeignNodes | null {
   const selected = services === undefined ? {} : { services };
   if (compose !== undefined)
-    return { compose: [compose].flat(), ...(profiles !== undefined && { profiles }), ...selected };
+    return {
+      compose: [compose].flat(),
+      isList: typeof compose !== 'string',
+      ...(profiles !== undefined && { profiles }),
+      ...selected,
+    };
   return containers === undefined ? null : { containers, ...selected };
 }
 

@@ -105,6 +105,8 @@ export type SystemDefinition = Readonly<{
   promises?: (s: Settings) => string;
   /** The default load for the system. The command line overrides it. */
   load?: Load;
+  /** @internal The HTTP statuses that a YAML definition lists in `fail`. */
+  failStatuses?: readonly number[];
   /** Unsupported operations, such as `cas`. The workloads omit them. */
   without?: readonly string[];
   /**

@@ -24,7 +24,7 @@ export async function moduleDefinition(path: string): Promise<SystemDefinition> 
   return {
     ...others,
     ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
-    ...(compose !== undefined && { compose: [compose].flat().map(beside) }),
+    ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
     ...(process !== undefined && {
       process: (at, settings, occasion) => inFolder(dirname(file), process(at, settings, occasion)),
     }),
@@ -66,7 +66,7 @@ function lineIn(file: string, error: unknown): string {
 const checkTimeoutMs = 10_000;
 
 /** All keys of a definition. The compiler reports a missing one. */
-const keys: Readonly<Record<keyof SystemDefinition, true>> = {
+const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, true>> = {
   packages: true,
   image: true,
   dockerfile: true,

@@ -1,8 +1,35 @@
+import { hiddenSecrets, type Secrets } from '#foundation';
 import type { OwnFault } from '#ports';
 import type { SystemDefinition } from './definition.ts';
 import { processFaults } from './named-processes.ts';
+import { textOf } from './session-endpoint.ts';
 
 /** All faults that a definition adds, by their name in `--nemesis`. */
 export function ownFaultsOf({ ownFaults, processes = {} }: SystemDefinition): Readonly<Record<string, OwnFault>> {
   return { ...processFaults(Object.keys(processes)), ...ownFaults };
+}
+
+/** The same faults, with `secrets` hidden in their evidence and their errors. */
+export function withoutSecrets(
+  faults: Readonly<Record<string, OwnFault>>,
+  secrets: Secrets,
+): Readonly<Record<string, OwnFault>> {
+  if (Object.keys(secrets).length === 0) return faults;
+  const guarded = async <T>(step: () => Promise<T>): Promise<T> => {
+    try {
+      return await step();
+    } catch (error) {
+      throw new Error(hiddenSecrets(textOf(error), secrets));
+    }
+  };
+  const hiding = (fault: OwnFault): OwnFault => ({
+    ...fault,
+    inject: (...given) => guarded(() => fault.inject(...given)),
+    heal: (...given) => guarded(() => fault.heal(...given)),
+    probe: async (...given) => {
+      const { isInForce, evidence } = await guarded(() => fault.probe(...given));
+      return { isInForce, evidence: hiddenSecrets(evidence, secrets) };
+    },
+  });
+  return Object.fromEntries(Object.entries(faults).map(([name, fault]) => [name, hiding(fault)]));
 }

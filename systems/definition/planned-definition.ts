@@ -17,4 +17,6 @@ export type PlannedDefinition = Readonly<{
   promisesRecovery?: boolean;
   /** Whether the run's workload is a custom workload of the definition. */
   hasOwnWorkload?: boolean;
+  /** The HTTP statuses after which a request certainly had no effect; absent: none. */
+  failStatuses?: readonly number[];
 }>;

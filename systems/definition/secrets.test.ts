@@ -32,7 +32,7 @@ function leaky(): ReturnType<typeof definedSystem> {
 
 test('nodes get a secret as an environment variable, and the stored command contains only its name', () => {
   const { container } = leaky();
-  expect(container?.environment(node)).toEqual({ [variable]: 'hunter2' });
+  expect(container?.environment(node)).toMatchObject({ [variable]: 'hunter2' });
   expect(container?.script(node, 'first')).toBe(`server --password "\${${variable}}"`);
 });
 

@@ -1,5 +1,8 @@
-import { type Secrets, UsageError } from '#foundation';
+import { hiddenSecrets, type Secrets, secretPartLength, UsageError } from '#foundation';
 import type { Settings, SystemDefinition } from './definition.ts';
+import { replacedInShell } from './shell-words.ts';
+
+const excerptLengthMax = 200;
 
 /** The values of a definition's secrets, from the environment of this program. @throws UsageError for one that is not set */
 export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinition, 'secrets'>): Secrets {
@@ -14,10 +17,84 @@ export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinitio
   );
 }
 
+/** Returns a function that picks the secrets `names` from the settings of a run. The same settings give the same object. */
+export function secretsAmong(names: readonly string[]): (settings: Settings) => Secrets {
+  const known = new WeakMap<Settings, Secrets>();
+  return (settings) => {
+    const secrets = known.get(settings) ?? Object.fromEntries(names.map((name) => [name, settings[name] ?? '']));
+    known.set(settings, secrets);
+    return secrets;
+  };
+}
+
+/** The beginning of a text from a node or a client, on one line. Secrets are hidden before it is cut. */
+export function excerpt(text: string, secrets: Secrets): string {
+  return hiddenSecrets(text, secrets).replaceAll(/\s+/g, ' ').trim().slice(0, excerptLengthMax);
+}
+
+/** A client's answer without secrets. Short secrets stay, because a correct value may contain them by chance. */
+export function hiddenInValue(value: unknown, secrets: Secrets): unknown {
+  const long = Object.entries(secrets).filter(([, secret]) => secret.length >= secretPartLength);
+  if (long.length === 0 || value === undefined || typeof value === 'number') return value;
+  const among = long.length === Object.keys(secrets).length ? secrets : Object.fromEntries(long);
+  return JSON.parse(JSON.stringify(value), (_key, part: unknown) =>
+    typeof part === 'string' ? hiddenSecrets(part, among) : part,
+  );
+}
+
 /**
- * Shell variable references that replace secrets in a command. The container's shell expands them, because commands are
- * kept with the run.
+ * Stand-ins for the secrets in a command, also under `NAME|base64`. Commands are stored with the run and appear in process lists, so the
+ * shell gets the values from `secretVariables`.
  */
-export function shellReferences(secrets: Secrets): Settings {
-  return Object.fromEntries(Object.keys(secrets).map((variable) => [variable, `\${${variable}}`]));
+export function secretMarks(secrets: Secrets): Settings {
+  return Object.fromEntries(
+    Object.keys(secrets).flatMap((name) => [
+      [name, markOf(name)],
+      [`${name}|base64`, markOf(base64Variable(name))],
+    ]),
+  );
+}
+
+/** The environment variables that the marks refer to. */
+export function secretVariables(secrets: Secrets): Settings {
+  return Object.fromEntries(
+    Object.entries(secrets).flatMap(([name, secret]) => [
+      [name, secret],
+      [base64Variable(name), Buffer.from(secret).toString('base64')],
+    ]),
+  );
+}
+
+/** A shell command in which each mark expands to its secret as one word, inside and outside of quotes. @throws UsageError */
+export function withSecretVariables(script: string, secrets: Secrets): string {
+  return Object.keys(secretVariables(secrets)).reduce(
+    (text, variable) =>
+      replacedInShell(text, markOf(variable), (quoting) => {
+        const reference = `\${${variable}}`;
+        if (quoting === 'none') return `"${reference}"`;
+        if (quoting === 'single') return `'"${reference}"'`;
+        if (quoting !== 'quoted document') return reference;
+        throw new UsageError(
+          `the secret ${variable} is in a here-document with a quoted delimiter, where the shell cannot insert it; remove these quotes.`,
+        );
+      }),
+    script,
+  );
+}
+
+/** An argument for a program that runs without a shell, with the secrets themselves. */
+export function withSecretValues(word: string, secrets: Secrets): string {
+  return Object.entries(secretVariables(secrets)).reduce(
+    (text, [variable, value]) => text.replaceAll(markOf(variable), () => value),
+    word,
+  );
+}
+
+/** Valid in a shell, but unlike the `${NAME}` that the author of a command may have written. */
+function markOf(variable: string): string {
+  return `\${${variable}-}`;
+}
+
+function base64Variable(name: string): string {
+  return `BALLOTPROOF_BASE64_${name}`;
 }

@@ -10,7 +10,7 @@ function attempt(f: string, value: unknown = null): Attempt {
   return { client: 'c1', sequence: 1, acknowledged: 0, f, key: 'r0', value };
 }
 
-function endpointWith(perform: Session['perform']): SessionEndpoint {
+function endpointWith(perform: Session['perform']): SessionEndpoint<Session> {
   return new SessionEndpoint('n1', () => ({ perform }));
 }
 

@@ -1,46 +1,69 @@
-import type { Attempt, Completion, Endpoint } from '#ports';
+import { hiddenSecrets, type Secrets } from '#foundation';
+import type { Attempt, Completion, Endpoint, Receipt } from '#ports';
 import type { Session } from './definition.ts';
+import { hiddenInValue } from './secrets.ts';
 
 /** Opens the session of a client at its node. */
-export type OpenSession = () => Promise<Session> | Session;
+export type OpenSession<Opened extends Session> = () => Promise<Opened> | Opened;
+
+export type EndpointOptions<Opened extends Session> = Readonly<{
+  /** They are hidden in every answer and error (default: none). */
+  secrets?: Secrets;
+  /** The receipt for the latest operation of a session (default: there are none). */
+  receiptOf?: (session: Opened) => Receipt;
+}>;
+
+/** The receipt of an attempt that reached no node. */
+const unsent: Receipt = { node: null, isPassedOn: false, answers: [] };
 
 /** Connects the harness with the sessions of a definition. A session that failed or did not answer is replaced. */
-export class SessionEndpoint implements Endpoint {
+export class SessionEndpoint<Opened extends Session> implements Endpoint {
   readonly node: string;
-  readonly #open: OpenSession;
-  readonly #explain: (error: unknown) => string;
-  #session: Session | null = null;
+  readonly #open: OpenSession<Opened>;
+  readonly #secrets: Secrets;
+  readonly #receiptOf: EndpointOptions<Opened>['receiptOf'];
+  #session: Opened | null = null;
 
-  /** `explain` formats errors. */
-  constructor(node: string, open: OpenSession, explain: (error: unknown) => string = textOf) {
+  constructor(node: string, open: OpenSession<Opened>, { secrets = {}, receiptOf }: EndpointOptions<Opened> = {}) {
     this.node = node;
     this.#open = open;
-    this.#explain = explain;
+    this.#secrets = secrets;
+    this.#receiptOf = receiptOf;
   }
 
-  async attempt({ f, key, value }: Attempt, timeoutMs: number): Promise<Completion> {
+  async attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
     const untilMs = performance.now() + timeoutMs;
-    let session: Session;
+    let session: Opened;
     try {
       session = this.#session ?? (await within(Promise.resolve().then(this.#open), timeoutMs, closeSession));
       this.#session = session;
     } catch (error) {
-      return { kind: 'indefinite', error: `not connected: ${this.#explain(error)}`, sent: false };
+      const failed = { kind: 'indefinite', error: `not connected: ${this.#explain(error)}`, sent: false } as const;
+      return this.#receiptOf === undefined ? failed : { ...failed, receipt: unsent };
     }
+    const completion = await this.#perform(session, attempt, untilMs);
+    return this.#receiptOf === undefined ? completion : { ...completion, receipt: this.#receiptOf(session) };
+  }
+
+  async #perform(session: Session, { f, key, value, isCustom }: Attempt, untilMs: number): Promise<Completion> {
     try {
       // Definitions in JavaScript may return a value instead of a promise.
       const result = Promise.resolve(session.perform(f, value, key));
       const returned = await within(result, Math.max(1, untilMs - performance.now()));
       if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
-      return { kind: 'ok', value: returned };
+      return { kind: 'ok', value: hiddenInValue(returned, this.#secrets) };
     } catch (error) {
       if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };
       if (isDefinite(error)) return { kind: 'rejected', error: this.#explain(error) };
       await this[Symbol.asyncDispose]();
-      return isRead(f, value)
+      return isCustom !== true && isRead(f, value)
         ? { kind: 'rejected', error: this.#explain(error) }
         : { kind: 'indefinite', error: this.#explain(error), sent: true };
     }
+  }
+
+  #explain(error: unknown): string {
+    return hiddenSecrets(textOf(error), this.#secrets);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -32,6 +32,13 @@ export function valueIn(answer: HttpAnswer, part: AnswerPart): unknown {
       : found;
 }
 
+/** The fields of a JSON object in the body that have content; none for any other body. */
+export function filledFields({ body }: HttpAnswer): readonly string[] {
+  const found = fromText(body);
+  if (!isObject(found) || Array.isArray(found)) return [];
+  return Object.keys(found).filter((name) => !['null', '""', '[]', '{}'].includes(JSON.stringify(found[name])));
+}
+
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }

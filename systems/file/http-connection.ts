@@ -14,6 +14,13 @@ export type HttpRequest = Readonly<{
   body: string | null;
 }>;
 
+/** What the socket of a request saw. `from`: the address that answered; null: there was no answer. */
+export type Delivery = {
+  isSent: boolean;
+  from: Readonly<{ host: string; port: number }> | null;
+  status: number | null;
+};
+
 const connectTimeoutMs = 2_000;
 const answerBytesMax = 10_000_000;
 
@@ -31,8 +38,8 @@ export class HttpConnection {
     this.#protocol = tls === null ? 'http:' : 'https:';
   }
 
-  /** @throws NotConnected when no connection was made, so that nothing was sent */
-  async send({ host, port, method, target, headers, body }: HttpRequest): Promise<HttpAnswer> {
+  /** Fills in `delivery` as the request proceeds. @throws NotConnected when no connection was made, so that nothing was sent */
+  async send({ host, port, method, target, headers, body }: HttpRequest, delivery: Delivery): Promise<HttpAnswer> {
     const { promise, resolve, reject } = Promise.withResolvers<HttpAnswer>();
     const length = body === null ? {} : { 'Content-Length': String(Buffer.byteLength(body)) };
     const sent = request({
@@ -45,21 +52,25 @@ export class HttpConnection {
       headers: { ...headers, ...length },
     });
     this.#open.add(sent);
-    let isConnected = false;
     const failed = (error: Error): void =>
-      reject(isConnected ? error : new NotConnected(`no connection to ${host}:${port}: ${error.message}`));
+      reject(delivery.isSent ? error : new NotConnected(`no connection to ${host}:${port}: ${error.message}`));
     const timer = setTimeout(() => {
-      if (!isConnected) sent.destroy(new Error(`timeout after ${connectTimeoutMs} ms`));
+      if (!delivery.isSent) sent.destroy(new Error(`timeout after ${connectTimeoutMs} ms`));
     }, connectTimeoutMs);
     sent.on('socket', (socket) => {
-      isConnected = !socket.connecting;
-      if (isConnected) return;
+      delivery.isSent = !socket.connecting;
+      if (delivery.isSent) return;
       socket.once(this.#protocol === 'http:' ? 'connect' : 'secureConnect', () => {
-        isConnected = true;
+        delivery.isSent = true;
       });
     });
     sent.on('error', failed);
-    sent.on('response', (answer) => void bodyOf(answer).then((text) => resolve(answerFrom(answer, text)), reject));
+    sent.on('response', (answer) => {
+      const { remoteAddress = host, remotePort = port } = answer.socket;
+      delivery.from = { host: remoteAddress, port: remotePort };
+      delivery.status = answer.statusCode ?? null;
+      void bodyOf(answer).then((text) => resolve(answerFrom(answer, text)), reject);
+    });
     sent.end(body ?? undefined);
     try {
       return await promise;

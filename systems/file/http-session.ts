@@ -1,66 +1,82 @@
+import type { Secrets } from '#foundation';
 import type { ClusterNode } from '#ports';
-import { DefiniteFailure, type Session, type Settings } from '../definition/definition.ts';
-import { type AnswerPart, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
-import { clientPort } from './client-port.ts';
-import { HttpConnection } from './http-connection.ts';
+import { DefiniteFailure, type Settings } from '../definition/definition.ts';
+import { excerpt } from '../definition/secrets.ts';
+import type { Exchange, WitnessedSession } from '../definition/witnessed-session.ts';
+import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
+import type { HttpRoutes } from './http-routes.ts';
+import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled } from './template.ts';
-import type { ClientTls } from './tls-fields.ts';
 
 /** The requests of a register, and how their answers are read. */
-export type HttpRegister = Readonly<{
-  /** Null: the first port that the container of a node publishes. */
-  port: number | null;
-  /** Null: plain HTTP. */
-  tls: ClientTls | null;
-  /** A request that succeeds when a node serves clients; null: a read is used. */
-  ready: RequestLine | null;
-  read: RequestLine;
-  write: RequestLine;
-  /** Null: the system has none. */
-  cas: RequestLine | null;
-  /** The location of the version in a read response, if `cas` names the version instead of the old value. */
-  version: AnswerPart | null;
-  /** Statuses which mean that a request had no effect, in addition to `refusals`. */
-  fail: readonly number[];
-  /** Statuses with which a node refuses a request because it is not the leader. */
-  notLeader: readonly number[];
-  /** The request that checks whether a node leads; null if the system does not report it. */
-  leader: RequestLine | null;
+export type HttpRegister = HttpRules &
+  Readonly<{
+    /** A request that succeeds when a node serves clients; null: a read is used. */
+    ready: RequestLine | null;
+    read: RequestLine;
+    write: RequestLine;
+    /** Null: the system has none. */
+    cas: RequestLine | null;
+    /** The location of the version in a read response, if `cas` names the version instead of the old value. */
+    version: AnswerPart | null;
+    /** The request that checks whether a node leads; null if the system does not report it. */
+    leader: RequestLine | null;
+  }>;
+
+/** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
+export type HttpCluster = { readonly routes: HttpRoutes; usualTraits: ReadonlySet<string> | null };
+
+export type HttpSessionParts = Readonly<{
+  register: HttpRegister;
+  at: ClusterNode;
+  settings: Settings;
+  secrets: Secrets;
+  cluster: HttpCluster;
 }>;
-
-/** The address of each node, by its name. */
-export type Addresses = ReadonlyMap<string, string>;
-
-type Place = Readonly<{ host: string; port: number; target: string }>;
 
 /** These statuses mean that the value did not match: not found, conflict, precondition failed. */
 const refusals: readonly number[] = [404, 409, 412];
-const redirects: readonly number[] = [301, 302, 307, 308];
-const redirectsMax = 5;
+/** The server has taken the request, and may or may not perform it. */
+const acceptedOnly = 202;
 
 /** A client of a register behind HTTP. */
-export class HttpSession implements Session {
-  /** The body of the last answer, for error messages. */
+export class HttpSession implements WitnessedSession {
+  readonly isWitnessed = true;
+  /** The beginning of the last answer, for error messages. */
   lastAnswer = '';
-  readonly #register: HttpRegister;
-  readonly #at: ClusterNode;
-  readonly #settings: Settings;
-  readonly #addresses: Addresses;
-  readonly #connection: HttpConnection;
+  /** The fields in the answers to its reads, and their values in the part that confirms a write. */
+  readonly readTraits: Set<string> = new Set();
+  readonly #parts: HttpSessionParts;
+  readonly #sender: HttpSender;
+  #saidFalse = false;
 
-  constructor(register: HttpRegister, at: ClusterNode, settings: Settings, addresses: Addresses) {
-    this.#register = register;
-    this.#connection = new HttpConnection(register.tls);
-    this.#at = at;
-    this.#settings = settings;
-    this.#addresses = addresses;
+  constructor(parts: HttpSessionParts) {
+    this.#parts = parts;
+    this.#sender = new HttpSender(parts.register, parts.at, parts.cluster.routes);
+  }
+
+  get exchange(): Exchange {
+    const { sent } = this.#sender;
+    const first = sent.find(({ delivery }) => delivery.from !== null);
+    const writes = sent.filter(({ kind, delivery }) => kind === 'write' && delivery.isSent);
+    const answers = writes.map(({ delivery }) => String(delivery.status ?? 'none'));
+    return {
+      reached: first?.delivery.from ?? null,
+      isPassedOn: first?.isPassedOn ?? false,
+      answers: this.#saidFalse ? answers.with(-1, `${answers.at(-1)} false`) : answers,
+    };
   }
 
   async perform(f: string, value: unknown, key = ''): Promise<unknown> {
-    const { read, write, cas } = this.#register;
-    if (f === 'read') return valueOf(await this.#read(key), read);
-    if (f === 'write') return this.#ask(write, { key, value: JSON.stringify(value) });
+    const { read, write, cas } = this.#parts.register;
+    this.#sender.sent = [];
+    this.#saidFalse = false;
+    if (f === 'read') return valueOf(await this.#read(key, 'read'), read);
+    if (f === 'write') {
+      this.#confirm(await this.#send(write, { key, value: JSON.stringify(value) }, 'write'), write);
+      return value;
+    }
     if (f !== 'cas' || cas === null || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
     const [from, to] = value as readonly unknown[];
     return this.#compareAndSet(cas, { key, from, to });
@@ -68,120 +84,124 @@ export class HttpSession implements Session {
 
   /** Rejects unless the node serves clients. */
   async ready(): Promise<void> {
-    const { ready } = this.#register;
-    await (ready === null ? this.#read('ready') : this.#ask(ready, {}));
+    const { ready } = this.#parts.register;
+    if (ready === null) await this.#read('ready', 'ready');
+    else this.#confirm(await this.#send(ready, {}, 'ready'), ready);
   }
 
-  /** Whether the node answers `true` or its own name. */
+  /** Whether the node itself answers `true`, its own name or the expected text. */
   async leads(): Promise<boolean> {
-    const { leader } = this.#register;
+    const { register, at } = this.#parts;
+    const { leader, notLeader } = register;
     if (leader === null) return false;
-    const said = valueOf(await this.#ask(leader, {}), leader);
-    return said === true || said === this.#at.name;
+    const answer = await this.#send(leader, {}, 'own');
+    if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
+    const said = valueOf(this.#accepted(answer, leader), leader);
+    return this.#isYes(said, leader) || (leader.expected === null && said === at.name);
   }
 
   close(): void {
-    this.#connection.close();
+    this.#sender.close();
   }
 
   /** Returns an answer without a value if the key does not exist. */
-  async #read(key: string): Promise<HttpAnswer> {
-    const { read } = this.#register;
-    const answer = await this.#send(read, { key });
-    if (answer.status === 404) return { ...answer, body: '' };
-    return accepted(answer, read);
+  async #read(key: string, kind: RequestKind): Promise<HttpAnswer> {
+    const { register, cluster } = this.#parts;
+    const { read, fail, notLeader } = register;
+    const answer = await this.#send(read, { key }, kind);
+    if (answer.status === 404 && ![...fail, ...notLeader].includes(404)) return { ...answer, body: '' };
+    const success = this.#successIn(this.#accepted(answer, read));
+    const traits = [...filledFields(answer), `-> ${JSON.stringify(success)}`];
+    for (const trait of traits) this.readTraits.add(trait);
+    // An error in a body has no value either, so it must not be taken for a key that does not exist.
+    const isOdd = traits.some((trait) => cluster.usualTraits?.has(trait) === false) && answer.body.trim() !== '';
+    if (success !== false && !(isOdd && valueOf(answer, read) === null)) return answer;
+    throw new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`);
   }
 
   async #compareAndSet(
     cas: RequestLine,
     { key, from, to }: Readonly<{ key: string; from: unknown; to: unknown }>,
   ): Promise<unknown> {
-    const version = this.#register.version === null ? '' : await this.#versionOf(key, from);
+    const { version: versionPart, notLeader, write } = this.#parts.register;
+    const version = versionPart === null ? '' : await this.#versionOf(key, from);
     const values = { key, from: JSON.stringify(from), to: JSON.stringify(to), version };
-    const answer = await this.#send(cas, values);
-    if (refusals.includes(answer.status)) throw new DefiniteFailure(`another value (${answer.status})`);
-    const said = valueIn(accepted(answer, cas), cas.part ?? wholeBody);
-    if (said === false) throw new DefiniteFailure('another value');
-    if (cas.part !== null && said !== true) {
-      throw new Error(`the answer to cas has ${JSON.stringify(said)} instead of true or false`);
+    const answer = await this.#send(cas, values, 'write');
+    if (refusals.includes(answer.status) && !notLeader.includes(answer.status)) {
+      throw new DefiniteFailure(`another value (${answer.status})`);
     }
+    // If the part that confirms a write is false, the cause may be another value, but also an error after the write.
+    const success = this.#successIn(this.#accepted(answer, cas));
+    const mayBeError = success !== null && !this.#isYes(success, write);
+    this.#saidFalse = cas.expected === null && valueOf(answer, cas) === false && !mayBeError;
+    if (this.#saidFalse) throw new DefiniteFailure('another value');
+    this.#confirm(answer, cas.part === null ? { ...cas, part: write.part, expected: write.expected } : cas);
     return to;
   }
 
   /** The version of `expected`. A failure is definite, because nothing was changed yet. */
   async #versionOf(key: string, expected: unknown): Promise<string> {
-    const answer = await this.#read(key).catch((error: unknown) => {
+    const answer = await this.#read(key, 'read').catch((error: unknown) => {
       throw new DefiniteFailure(`not read: ${error instanceof Error ? error.message : String(error)}`);
     });
-    const { read, version } = this.#register;
+    const { read, version } = this.#parts.register;
     const found = version === null ? null : valueIn(answer, version);
     if (found === null || valueOf(answer, read) !== expected) throw new DefiniteFailure('another value');
     return typeof found === 'string' ? found : JSON.stringify(found);
   }
 
-  async #ask(line: RequestLine, values: Readonly<Record<string, string>>): Promise<HttpAnswer> {
-    return accepted(await this.#send(line, values), line);
-  }
-
-  /** Sends a request. It is sent to another node of the cluster only after a node has reported that it did not perform it. */
-  async #send(line: RequestLine, given: Readonly<Record<string, string>>): Promise<HttpAnswer> {
-    const { fail, notLeader } = this.#register;
-    const port = clientPort(this.#register.port, this.#at);
-    const values = { ...this.#settings, node: this.#at.name, ...given };
+  async #send(line: RequestLine, given: Settings, kind: RequestKind): Promise<HttpAnswer> {
+    const values = { ...this.#values, ...given };
     const isForm = line.body !== null && contentType(line.body).endsWith('urlencoded');
-    const body = line.body === null ? null : filled(line.body, values, isForm ? encodeURIComponent : undefined);
     const request = {
       method: line.method,
+      target: filled(line.target, values, encodeURIComponent),
       headers: {
         ...(line.body !== null && { 'Content-Type': contentType(line.body) }),
         ...Object.fromEntries(Object.entries(line.headers).map(([name, text]) => [name, filled(text, values)])),
       },
-      body,
+      body: line.body === null ? null : filled(line.body, values, isForm ? encodeURIComponent : undefined),
     };
-    const target = filled(line.target, values, encodeURIComponent);
-    const others = [...this.#addresses.values()].filter((host) => host !== this.#at.address);
-    let place: Place = { host: this.#at.address, port, target };
-    for (let redirect = 0; ; redirect += 1) {
-      const answer = await this.#connection.send({ ...request, ...place });
-      this.lastAnswer = answer.body;
-      if (fail.includes(answer.status)) throw new DefiniteFailure(refusalText(answer, line));
-      if (notLeader.includes(answer.status)) {
-        const host = others.shift();
-        if (host === undefined) throw new DefiniteFailure(refusalText(answer, line));
-        place = { host, port, target };
-        continue;
-      }
-      if (!redirects.includes(answer.status) || redirect === redirectsMax) return answer;
-      place = this.#placeOf(String(answer.headers['location'] ?? ''), place);
-    }
+    const answer = await this.#sender.send(request, kind);
+    this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
+    return answer;
   }
 
-  /** The target of a redirect. Requests never go outside the cluster. @throws DefiniteFailure */
-  #placeOf(location: string, from: Place): Place {
-    const [protocol, usualPort] = this.#register.tls === null ? ['http:', 80] : ['https:', 443];
-    const base = `${protocol}//${from.host}:${from.port}${from.target}`;
-    const url = URL.canParse(location, base) ? new URL(location, base) : null;
-    const named = url?.hostname ?? '';
-    const isKnown = named === from.host || [...this.#addresses.values()].includes(named);
-    const host = this.#addresses.get(named) ?? (isKnown ? named : undefined);
-    if (url === null || host === undefined || url.protocol !== protocol) {
-      throw new DefiniteFailure(`redirected to "${location}", which is not a node of the cluster`);
-    }
-    return { host, port: Number(url.port || usualPort), target: `${url.pathname}${url.search}` };
+  get #values(): Settings {
+    const { settings, at } = this.#parts;
+    return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name };
+  }
+
+  /** @throws DefiniteFailure for a status of `fail`; Error for any other that does not mean success, whose outcome is unknown */
+  #accepted(answer: HttpAnswer, { method, target }: RequestLine): HttpAnswer {
+    const { status } = answer;
+    if (status >= 200 && status < 300 && status !== acceptedOnly) return answer;
+    const text = `${method} ${target} was answered with ${status}${this.lastAnswer === '' ? '' : `: ${this.lastAnswer}`}`;
+    throw this.#parts.register.fail.includes(status) ? new DefiniteFailure(text) : new Error(text);
+  }
+
+  /** @throws Error unless the status means success, and so does the part that `line` names. Without a part, the body must not be `false`. */
+  #confirm(answer: HttpAnswer, line: RequestLine): void {
+    const said = valueOf(this.#accepted(answer, line), line);
+    if (line.part === null ? said !== false : this.#isYes(said, line)) return;
+    const found = excerpt(JSON.stringify(said), this.#parts.secrets);
+    throw new Error(
+      `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`,
+    );
+  }
+
+  /** The field or header that confirms a write, in any answer; null: there is none. */
+  #successIn(answer: HttpAnswer): unknown {
+    const { part } = this.#parts.register.write;
+    return part === null || ('path' in part && part.path.length === 0) ? null : valueIn(answer, part);
+  }
+
+  #isYes(said: unknown, { expected }: RequestLine): boolean {
+    if (expected === null) return said === true;
+    return (typeof said === 'string' ? said : JSON.stringify(said)) === filled(expected, this.#values);
   }
 }
 
 function valueOf(answer: HttpAnswer, { part }: RequestLine): unknown {
   return valueIn(answer, part ?? wholeBody);
-}
-
-/** @throws Error for a status that does not mean success; the outcome is then unknown */
-function accepted(answer: HttpAnswer, line: RequestLine): HttpAnswer {
-  if (answer.status >= 200 && answer.status < 300) return answer;
-  throw new Error(refusalText(answer, line));
-}
-
-function refusalText({ status, body }: HttpAnswer, { method, target }: RequestLine): string {
-  const text = body.replaceAll(/\s+/g, ' ').trim().slice(0, 200);
-  return `${method} ${target} was answered with ${status}${text === '' ? '' : `: ${text}`}`;
 }

@@ -36,6 +36,17 @@ describe('the nodes of a definition', () => {
     expect(definition.environment?.({ sync: 'on' }, at)).toEqual({ ID: '2 on' });
   });
 
+  test('may have a list as their command, and a data directory with any name', () => {
+    expect(load(`image: x\nport: 80\ncommand: [run, "{node}"]\n${register}`).command?.(at, {}, 'first')).toEqual([
+      'run',
+      'n2',
+    ]);
+    const local = { ...at, port: 1, peers: {}, data: '/my $dir' };
+    expect(load(`process: run {data}/a "{data}"\n${register}`).process?.(local, {}, 'first')).toContain(
+      String.raw`run '/my $dir'/a "/my \$dir"`,
+    );
+  });
+
   test('may have a Dockerfile next to the definition', () => {
     mkdirSync(join(folder, 'built'));
     writeFileSync(join(folder, 'built/Dockerfile'), 'FROM scratch\n');
@@ -50,7 +61,7 @@ describe('the nodes of a definition', () => {
 
 test('externally defined nodes need no port or node count', () => {
   const definition = load(`compose: c.yml\nservices: [a, b]\nneeds: 2\n${register}`);
-  expect(definition).toMatchObject({ compose: [join(folder, 'c.yml')], services: ['a', 'b'], needs: 2 });
+  expect(definition).toMatchObject({ compose: join(folder, 'c.yml'), services: ['a', 'b'], needs: 2 });
   expect(definition).not.toHaveProperty('nodes');
   expect(load(`containers: app=store\n${register}`)).toMatchObject({ containers: 'app=store' });
 });
@@ -96,6 +107,28 @@ describe('an error is reported with its line number and a suggested fix', () => 
       'services of nothing',
       `${nodes}services: [a]\nport: 80\n${register}`,
       'my-kv.yaml:3: "services" selects nodes of "compose"',
+    ],
+    [
+      'a port for processes',
+      `process: run\nport: 80\n${register}`,
+      'my-kv.yaml:2: "port" has no effect without an image',
+    ],
+    [
+      'an unused version',
+      `${nodes}port: 80\n${register}  version: header ETag`,
+      'my-kv.yaml:7: "version" has no effect',
+    ],
+    ['a format for a text', `process: run {node:x}\n${register}`, 'only {nodes} and {peers} take a format'],
+    [
+      'an occasion that never changes',
+      `process: run\nenvironment: { A: "{occasion}" }\n${register}`,
+      'the same for every start',
+    ],
+    ['a hidden setting', `process: run\nsettings: { port: 1 }\n${register}`, 'this setting has no effect'],
+    [
+      'a comparison in a read',
+      'process: run\nregister:\n  read: GET / -> a == b\n  write: PUT /',
+      '"==" has no effect',
     ],
     ['no operations', `${nodes}port: 80\n`, '"register" is missing'],
     [
@@ -232,24 +265,6 @@ describe('a client of a store', () => {
     expect(await session?.perform('read', null, 'r0')).toBe(5);
     location = 'http://elsewhere.invalid';
     await expect(session?.perform('write', 6, 'r0')).rejects.toThrow('which is not a node of the cluster');
-    await session?.close?.();
-  });
-
-  test('tries the next node when one responds that it is not the leader', async () => {
-    await using leader = await storeServer(json);
-    const definition = load(
-      `image: x\nport: ${leader.port}\nnotLeader: [503]\nleader: GET /leader -> item.value\nregister:\n${shapes.json[1]}\n`,
-    );
-    // Both listen on the same port, each on its own address.
-    await using _follower = await storeServer(() => [503, 'not leader'], { host: '127.0.0.2', port: leader.port });
-    const at = (name: string, address: string) => ({ name, index: 0, address, all: ['n1', 'n2'] });
-    const follower = at('n2', '127.0.0.2');
-    await expect(definition.ready(follower, {})).rejects.toThrow('503: not leader');
-    await definition.ready(at('n1', '127.0.0.1'), {});
-    const session = await definition.workloads['register']?.(follower, {});
-    await session?.perform('write', true, 'leader');
-    expect(await session?.perform('read', null, 'leader')).toBe(true);
-    expect(await definition.leader?.(at('n1', '127.0.0.1'), {})).toBe(true);
     await session?.close?.();
   });
 

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { SystemDefinition } from '../definition/definition.ts';
 import { nodeFields, nodeKeys } from './node-fields.ts';
@@ -12,7 +11,7 @@ import { YamlValue } from './yaml-value.ts';
  * @throws UsageError with the file, the line and the expected value
  */
 export function loadYamlDefinition(path: string): SystemDefinition {
-  const file = YamlValue.parse(path, readFileSync(path, 'utf8'));
+  const file = YamlValue.read(path);
   const client = file.entries().get('client');
   const fields = file.fields([...nodeKeys, ...(client === undefined ? [...registerKeys, 'client'] : programKeys)]);
   const folder = resolve(dirname(path));

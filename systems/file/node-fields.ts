@@ -4,6 +4,7 @@ import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
+import { literalText, replacedInShell } from '../definition/shell-words.ts';
 import { fileText } from './file-text.ts';
 import { eachName, filled, type PlaceholderValue, placeholderObjection } from './template.ts';
 import type { Fields, YamlValue } from './yaml-value.ts';
@@ -46,16 +47,19 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const secrets = secretsIn(fields);
   const port = portIn(file, fields);
   const known = [...nodePlaceholders, ...Object.keys(settings), ...secrets];
+  refuseForProcesses(fields);
   const command = fields.get('command');
   const template = command === undefined ? null : commandIn(command, known);
   const process = fields.get('process');
-  const processTemplate = process === undefined ? null : templateIn(process, [...known, 'data']);
+  const processTemplate = process === undefined ? null : templateIn(process, [...known, 'occasion', 'data']);
   const environment = templatesIn(fields.get('environment'), known);
   const files = [...(fields.get('files')?.entries() ?? [])].map(
     ([path, value]) => [path, contentIn(value, known, folder)] as const,
   );
   const needs = fields.get('needs');
-  const startSeconds = fields.get('startSeconds')?.wholeNumber(1, startSecondsMax);
+  const startMs = fields
+    .get('startSeconds')
+    ?.durationMs({ bare: 'seconds', minMs: 1000, maxMs: 1000 * startSecondsMax });
   const zones = fields.get('zones')?.text();
   const isForeign = refuseForForeign(fields);
   const nodes = fields.get('nodes')?.wholeNumber(1, nodesMax) ?? (isForeign ? nodesMax : nodesDefault);
@@ -77,10 +81,16 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
       command: (at, s, occasion) => template(valuesOf(at, port, s, occasion)),
     }),
     ...(processTemplate !== null && {
-      process: (at, s, occasion) => inFolder(folder, filled(processTemplate, valuesOf(at, port, s, occasion))),
+      process: (at, s, occasion) => {
+        const script = filled(processTemplate, valuesOf(at, port, s, occasion));
+        return inFolder(
+          folder,
+          replacedInShell(script, dataMark, (quoting) => literalText(at.data, quoting)),
+        );
+      },
     }),
     start: fields.get('start')?.oneOf(['together', 'first-alone']) ?? 'together',
-    ...(startSeconds !== undefined && { startSeconds }),
+    ...(startMs !== undefined && { startSeconds: startMs / 1000 }),
     ...(needs !== undefined && { needs: needs.text() === 'majority' ? 'majority' : needs.wholeNumber(1, nodes) }),
     data: fields.get('data')?.texts() ?? [],
     alarms: fields.get('alarms')?.texts() ?? [],
@@ -92,14 +102,11 @@ type Placeholders = Readonly<Record<string, PlaceholderValue>>;
 /** A shell command, or a list: a program with its arguments. */
 function commandIn(value: YamlValue, known: readonly string[]): (values: Placeholders) => string | readonly string[] {
   if (!isList(value)) {
-    const template = templateIn(value, known);
+    const template = templateIn(value, [...known, 'occasion']);
     return (values) => filled(template, values);
   }
   const words = value.items().map((word) => templateIn(word, known));
   if (words.length === 0) throw value.error('"command" is empty; name a program, or remove it.');
-  if (words.some((word) => word.includes('{occasion}'))) {
-    throw value.error('a list is the same for every start, so it cannot contain {occasion}; write one string.');
-  }
   return (values) => words.map((word) => filled(word, values));
 }
 
@@ -152,10 +159,12 @@ export function secretsIn(fields: Fields): readonly string[] {
 
 /** The settings and their defaults. */
 function settingsIn(fields: Fields): Settings {
-  const given = fields.get('settings');
-  return given === undefined
-    ? {}
-    : Object.fromEntries([...given.entries()].map(([name, value]) => [name, value.text()]));
+  return Object.fromEntries(
+    [...(fields.get('settings')?.entries() ?? [])].map(([name, value]) => {
+      if (!nodePlaceholders.includes(name)) return [name, value.text()];
+      throw value.error(`the placeholder {${name}} has a fixed meaning, so this setting has no effect; rename it.`);
+    }),
+  );
 }
 
 /** The port of the clients; null: the first that the container of a foreign node publishes. @throws UsageError without one */
@@ -169,6 +178,9 @@ export function portIn(file: YamlValue, fields: Fields): number | null {
 /** The text of `value`. @throws UsageError for a placeholder that is not known */
 export function templateIn(value: YamlValue, known: readonly string[]): string {
   const template = value.text();
+  if (!known.includes('occasion') && template.includes('{occasion}')) {
+    throw value.error('this text is the same for every start; use {occasion} in the shell command of the node.');
+  }
   const objection = placeholderObjection(template, known);
   if (objection !== null) throw value.error(objection);
   return template;
@@ -180,7 +192,7 @@ export function templatesIn(value: YamlValue | undefined, known: readonly string
   return Object.fromEntries([...value.entries()].map(([name, text]) => [name, templateIn(text, known)]));
 }
 
-const nodePlaceholders = ['node', 'index', 'number', 'address', 'port', 'nodes', 'peers', 'occasion'];
+const nodePlaceholders = ['node', 'index', 'number', 'address', 'port', 'nodes', 'peers'];
 
 function valuesOf(
   at: ClusterNode | LocalNode,
@@ -204,15 +216,18 @@ function valuesOf(
   };
 }
 
+/** Stands for the data directory until the quotes around it are known: its path may contain any character. */
+const dataMark = '\0data';
+
 /** The placeholders that differ for a local process: `@` is the address of a node, with its port. */
-function placesOf({ name, port, peers, data, all }: LocalNode): Placeholders {
+function placesOf({ name, port, peers, all }: LocalNode): Placeholders {
   const own = `127.0.0.1:${port}`;
   const list = (names: readonly string[]) => (form: string | null) =>
     eachName(
       names.map((other) => (other === name ? own : (peers[other] ?? ''))),
       form ?? '@',
     );
-  return { port: String(port), nodes: list(all), peers: list(all.filter((other) => other !== name)), data };
+  return { port: String(port), nodes: list(all), peers: list(all.filter((other) => other !== name)), data: dataMark };
 }
 
 /** These keys control how a node starts, so they do not apply to external nodes. */
@@ -224,6 +239,16 @@ function isAboutForeignNodes(fields: Fields): boolean {
 
 function runsAsProcessOnly(fields: Fields): boolean {
   return fields.has('process') && !origins.some((key) => fields.has(key));
+}
+
+/** @throws UsageError for keys that have an effect only on containers, in a definition that has none */
+function refuseForProcesses(fields: Fields): void {
+  const instead = { port: 'a node has to listen on {port}', data: 'a node keeps its data in {data}' };
+  for (const key of runsAsProcessOnly(fields) ? (['port', 'data', 'command', 'processes', 'files'] as const) : []) {
+    const hint = key === 'port' || key === 'data' ? `: ${instead[key]}` : '';
+    const error = fields.get(key)?.error(`"${key}" has no effect without an image${hint}. Remove it, or add an image.`);
+    if (error !== undefined) throw error;
+  }
 }
 
 /** Whether the nodes are defined elsewhere. @throws UsageError for keys that have no effect on them, or only on them */
@@ -267,7 +292,7 @@ function originIn(
   if (origin === 'dockerfile') return { dockerfile: folderOf(value, folder) };
   const selected = { ...(services !== undefined && { services }) };
   if (origin !== 'compose') return { [origin]: value.text(), ...selected };
-  const compose = value.texts().map((path) => resolve(folder, path));
+  const compose = isList(value) ? value.texts().map((path) => resolve(folder, path)) : resolve(folder, value.text());
   if (compose.length === 0) throw value.error('"compose" is empty; name a Compose file.');
   const profiles = fields.get('profiles')?.texts();
   return { compose, ...(profiles !== undefined && { profiles }), ...selected };

@@ -1,6 +1,7 @@
 import { connect } from 'node:net';
 import type { ClusterNode } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
+import { secretMarks, secretsAmong, withSecretVariables } from '../definition/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { clientPort } from './client-port.ts';
 import { namesIn, portIn, secretsIn, templateIn } from './node-fields.ts';
@@ -27,12 +28,12 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
   }
   const names = fields.get('workloads')?.textsAmong(workloadNames) ?? ['register'];
   const without = fields.get('without')?.textsAmong(['cas']) ?? [];
-  // The shell expands secrets, so that they do not appear in process lists.
-  const references = Object.fromEntries(secretsIn(fields).map((secret) => [secret, `\${${secret}}`]));
+  const secretsOf = secretsAmong(secretsIn(fields));
   const open = (at: ClusterNode, s: Settings): ProgramSession => {
     const place = { node: at.name, address: at.address, port: String(clientPort(port, at)) };
-    const values = { ...s, ...references, ...place };
-    return new ProgramSession({ command: filled(template, values), folder });
+    const secrets = secretsOf(s);
+    const command = withSecretVariables(filled(template, { ...s, ...secretMarks(secrets), ...place }), secrets);
+    return new ProgramSession({ command, folder, secrets });
   };
   let hasWorked = false;
   return {

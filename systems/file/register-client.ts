@@ -1,9 +1,11 @@
 import type { ClusterNode } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
+import { secretsAmong } from '../definition/secrets.ts';
 import { parseAnswerPart } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
-import { type HttpRegister, HttpSession } from './http-session.ts';
-import { namesIn, portIn, templateIn, templatesIn } from './node-fields.ts';
+import { HttpRoutes } from './http-routes.ts';
+import { type HttpCluster, type HttpRegister, HttpSession } from './http-session.ts';
+import { namesIn, portIn, secretsIn, templateIn, templatesIn } from './node-fields.ts';
 import { parseRequestLine, type RequestLine } from './request-line.ts';
 import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
@@ -12,7 +14,7 @@ import type { Fields, YamlValue } from './yaml-value.ts';
 /** The keys of a definition file that describe the clients. */
 export const registerKeys = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader', 'register'] as const;
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'without' | 'workloads'>;
+type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'failStatuses' | 'without' | 'workloads'>;
 
 /** Parses the fields of a definition file that describe an HTTP register client. @throws UsageError */
 export function registerClient(file: YamlValue, fields: Fields, folder: string): ClientPart {
@@ -22,32 +24,41 @@ export function registerClient(file: YamlValue, fields: Fields, folder: string):
   }
   const tls = fields.get('tls');
   const register = { ...readRegister(file, fields, given), tls: tls === undefined ? null : tlsFields(tls, folder) };
-  const addresses = new Map<string, string>();
-  const open = (at: ClusterNode, s: Settings): HttpSession => new HttpSession(register, at, s, addresses);
+  const cluster: HttpCluster = { routes: new HttpRoutes(), usualTraits: null };
+  const secretsOf = secretsAmong(secretsIn(fields));
+  const open = (at: ClusterNode, settings: Settings): HttpSession =>
+    new HttpSession({ register, at, settings, secrets: secretsOf(settings), cluster });
   return {
     ready: async (at, s) => {
-      addresses.set(at.name, at.address);
+      cluster.routes.nodes.add(at);
       await answersInTime(open(at, s), (session) => session.ready());
       return true;
     },
     ...(register.leader !== null && { leader: (at, s) => answersInTime(open(at, s), (session) => session.leads()) }),
     prepare: async (at, s) => {
-      let lastSession: HttpSession | null = null;
-      const openNext = (): HttpSession => (lastSession = open(at, s));
+      const sessions: HttpSession[] = [];
+      const openNext = (): HttpSession => {
+        const session = open(at, s);
+        sessions.push(session);
+        return session;
+      };
+      cluster.usualTraits = null;
       const failed = await tryRegister({ open: openNext, hasCas: register.cas !== null });
+      const last = sessions.at(-1);
+      cluster.usualTraits = last?.readTraits ?? null;
       if (failed === null) return;
-      const last = ((lastSession as HttpSession | null)?.lastAnswer ?? '').replaceAll(/\s+/g, ' ').slice(0, 200);
       throw (given.entries().get(failed.f) ?? given).error(
-        `${failed.what}. The last answer was "${last}". Correct the request, or name the part of the answer with "->".`,
+        `${failed.what}. The last answer was "${last?.lastAnswer}". Correct the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".`,
       );
     },
+    failStatuses: register.fail,
     ...(register.cas === null && { without: ['cas'] }),
     workloads: { register: open },
   };
 }
 
 function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<HttpRegister, 'tls'> {
-  const settings = namesIn(fields);
+  const common = ['node', 'index', 'number', ...namesIn(fields)];
   const operations = given.fields(['read', 'write', 'cas', 'version']);
   const version = operations.get('version');
   const part = version === undefined ? null : parseAnswerPart(version.text());
@@ -56,9 +67,9 @@ function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<H
       '"version" has to name a part of the answer to a read, such as "0.ModifyIndex" or "header ETag".',
     );
   }
-  const headers = templatesIn(fields.get('headers'), ['node', ...settings]);
+  const headers = templatesIn(fields.get('headers'), common);
   const request = (value: YamlValue | undefined, known: readonly string[]): RequestLine | null =>
-    value === undefined ? null : requestIn(value, ['node', ...known, ...settings], headers);
+    value === undefined ? null : requestIn(value, [...known, ...common], headers);
   const read = request(operations.get('read'), ['key']);
   const write = request(operations.get('write'), ['key', 'value']);
   if (read === null || write === null) {
@@ -66,12 +77,19 @@ function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<H
       '"register" needs "read" and "write", such as "read: GET /kv/{key}" and "write: PUT /kv/{key} {value}".',
     );
   }
+  if (read.expected !== null) {
+    throw (operations.get('read') ?? given).error('a read returns its part, so "==" has no effect here; remove it.');
+  }
+  const cas = request(operations.get('cas'), ['key', 'from', 'to', ...(part === null ? [] : ['version'])]);
+  if (version !== undefined && !JSON.stringify(cas).includes('{version')) {
+    throw version.error('"version" has no effect unless "cas" contains {version}; use it there, or remove it.');
+  }
   return {
     port: portIn(file, fields),
     ready: request(fields.get('ready'), []),
     read,
     write,
-    cas: request(operations.get('cas'), ['key', 'from', 'to', ...(part === null ? [] : ['version'])]),
+    cas,
     version: part,
     fail: fields.get('fail')?.wholeNumbers(300, 599) ?? [],
     notLeader: fields.get('notLeader')?.wholeNumbers(300, 599) ?? [],

@@ -7,16 +7,19 @@ export type RequestLine = Readonly<{
   body: string | null;
   /** Null: nothing after `->`. */
   part: AnswerPart | null;
+  /** The text after `==`, which the part has to equal; null: there is none. */
+  expected: string | null;
   headers: Readonly<Record<string, string>>;
 }>;
 
-/** Reads a line of the form `METHOD PATH [BODY] [-> PART]`. Returns an error message if it is invalid. */
+/** Reads a line of the form `METHOD PATH [BODY] [-> PART [== TEXT]]`. Returns an error message if it is invalid. */
 export function parseRequestLine(line: string, headers: RequestLine['headers'] = {}): RequestLine | string {
-  const [, before = '', after] = /^(.*?)(?:\s+->\s*([^"]*))?$/s.exec(line) ?? [];
+  const [, before = '', after, , expected = null] =
+    /^(.*?)(?:\s+->\s*([^"]*?)(?:\s*==\s*("?)([^"]+)\3)?)?$/s.exec(line) ?? [];
   const [, method, target = '', body = ''] =
     /^(GET|HEAD|PUT|POST|PATCH|DELETE)\s+(\/\S*)(?:\s+(.+))?$/s.exec(before) ?? [];
   if (method === undefined) return `"${line}" has to begin with a method and a path, such as "GET /kv/{key}".`;
-  const request = { method, target, body: body === '' ? null : body, headers };
+  const request = { method, target, body: body === '' ? null : body, expected, headers };
   if (after === undefined) return { ...request, part: null };
   const part = parseAnswerPart(after.trim());
   if (part !== null) return { ...request, part };

@@ -6,7 +6,10 @@ export type PlaceholderValue = string | ((form: string | null) => string);
 /** `{name}`, `{name:form}` and `{name|base64}`. `${name}` belongs to the shell, and JSON has quotes after its braces. */
 const placeholder = /(?<!\$)\{(?<name>\w+)(?::(?<form>[^{}|]*))?(?<base64>\|base64)?\}/g;
 
-/** Replaces the placeholders in `template`. `encode` escapes a value for its context, for example a URL. */
+/**
+ * Replaces the placeholders in `template`. `encode` escapes a value for its context, for example a URL. A value under `name|base64` is
+ * used instead of encoding the one under `name`.
+ */
 export function filled(
   template: string,
   values: Readonly<Record<string, PlaceholderValue>>,
@@ -14,6 +17,8 @@ export function filled(
 ): string {
   return template.replaceAll(placeholder, (text, ...rest: readonly unknown[]) => {
     const { name = '', form, base64 } = rest.at(-1) as Readonly<Record<string, string | undefined>>;
+    const encoded = values[`${name}|base64`];
+    if (base64 !== undefined && typeof encoded === 'string') return encode(encoded);
     const value = Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) return text;
     const plain = typeof value === 'string' ? value : value(form ?? null);
@@ -26,6 +31,10 @@ export function placeholderObjection(template: string, known: readonly string[])
   for (const { groups } of template.matchAll(placeholder)) {
     const name = groups?.['name'] ?? '';
     if (!known.includes(name)) return `unknown placeholder {${name}}; ${suggestion(name, known)}`;
+    const form = groups?.['form'];
+    if (form !== undefined && name !== 'nodes' && name !== 'peers') {
+      return `only {nodes} and {peers} take a format; remove ":${form}" from {${name}:${form}}.`;
+    }
   }
   return null;
 }

@@ -1,11 +1,12 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
-import type { Cluster, Environment, Generator } from '#ports';
+import type { Cluster, Environment, Generator, Recorder } from '#ports';
 import { stagger, until } from '#workloads';
 import { judgeHistory } from '../../judge/judge-history.ts';
 import { Clients } from '../../run/clients.ts';
 import { interpret } from '../../run/interpret.ts';
-import { tryClients } from '../../run/try-clients.ts';
+import { together } from '../../run/together.ts';
+import { WarmUp } from '../../run/warm-up.ts';
 import type { RunWorkload } from '../../run/workloads.ts';
 import type { PlannedTest } from '../carry-out.ts';
 import { type CheckFinding, cutFinding, operationFindings } from './check-findings.ts';
@@ -33,17 +34,30 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   const { plan, system } = test;
   await using cluster = await environment.start(system, { runId, directory, seed: plan.seed }, signal);
   tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
-  await tryClients({ plan, workload, cluster }, signal);
   const ops: Op[] = [];
-  const perform = performer(check, cluster, ops, signal);
+  const warmUp = new WarmUp({ ...plan, concurrency: plan.nodes.length }, workload);
+  const perform = performer(check, cluster, (op) => {
+    const stamped = { ...op, index: ops.length, timeNs: cluster.clock.nowNs() };
+    ops.push(stamped);
+    warmUp.take(stamped);
+    return stamped;
+  });
+  let isWarm = false;
   // Each operation has two entries.
-  await perform(workload.ops(plan), () => (ops.length < 2 * opsWanted ? workloadMs.max : workloadMs.min));
+  const timeLimitMs = (): number => (isWarm && ops.length >= 2 * opsWanted ? workloadMs.min : workloadMs.max);
+  await together(signal, [
+    (either) => perform(workload.ops(plan), timeLimitMs, either),
+    async (either) => {
+      await warmUp.wait(cluster, either);
+      isWarm = true;
+    },
+  ]);
   operationFindings(ops).forEach(tell);
 
   if (!(await killEach(check, cluster, signal))) return;
   const countBefore = ops.length;
   const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
-  await perform(workload.finalReads(keys, plan.nodes), () => readsMs);
+  await perform(workload.finalReads(keys, plan.nodes), () => readsMs, signal);
   const reads = ops.slice(countBefore);
   const silent = plan.nodes.filter((node) => {
     const ofNode = reads.filter((op) => op.node === node);
@@ -54,10 +68,9 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
     const text = `reads: none succeeded through ${silent.join(', ')} within ${readsMs / 1000} s after the kills. The last error was: ${error}`;
     tell({ kind: 'problem', text });
   }
-  const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal });
+  const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal, explain: true });
   if (verdict.kind === 'invalid') {
-    const text =
-      'answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers.';
+    const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
     tell({ kind: 'problem', text });
   } else {
     tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
@@ -95,25 +108,21 @@ async function killEach(
   return true;
 }
 
-/** Performs operations for a limited time, and adds them to `ops`. */
-function performer({ test: { plan } }: SystemCheck, cluster: Cluster, ops: Op[], signal: AbortSignal) {
+/** Performs operations for a limited time, and records them. */
+function performer({ test: { plan } }: SystemCheck, cluster: Cluster, record: Recorder['record']) {
   const { clock } = cluster;
   let processes: readonly number[] = plan.nodes.map((_, index) => index);
-  return async (generator: Generator, timeLimitMs: () => number): Promise<void> => {
-    const rng = seededRng(plan.seed).fork(`check ${ops.length}`);
+  let round = 0;
+  return async (generator: Generator, timeLimitMs: () => number, signal: AbortSignal): Promise<void> => {
+    round += 1;
+    const rng = seededRng(plan.seed).fork(`check ${round}`);
     const { opTimeoutMs } = plan;
     const startNs = clock.nowNs();
-    await using clients = new Clients({ runId: `check-${ops.length}`, cluster, rng, resendFraction: 0, opTimeoutMs });
+    await using clients = new Clients({ runId: `check-${round}`, cluster, rng, resendFraction: 0, opTimeoutMs });
     processes = await interpret({
       generator: until(() => startNs + timeLimitMs() * 1e6, stagger(ratePerSecond, generator)),
       clients,
-      recorder: {
-        record: (op) => {
-          const stamped = { ...op, index: ops.length, timeNs: clock.nowNs() };
-          ops.push(stamped);
-          return stamped;
-        },
-      },
+      recorder: { record },
       clock,
       rng,
       processes,

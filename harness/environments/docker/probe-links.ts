@@ -6,7 +6,7 @@ import type { LinkObservation } from '../links/cuttable-links.ts';
 import type { DialOutcome } from './holder/protocol.ts';
 import type { LinkFilter } from './link-filter.ts';
 import { nodePorts } from './node-ports.ts';
-import type { LinkCounters } from './rule-set.ts';
+import { type LinkCounters, probePort } from './rule-set.ts';
 
 const quietMs = 250;
 const decisionTimeoutMs = 2_000;
@@ -42,7 +42,10 @@ function observation(
 }
 
 /** The counters of each link, in order; undefined if the receiver has no rule for the link. */
-async function countersOf(links: readonly Link[], filter: LinkFilter): Promise<readonly (LinkCounters | undefined)[]> {
+export async function countersOf(
+  links: readonly Link[],
+  filter: LinkFilter,
+): Promise<readonly (LinkCounters | undefined)[]> {
   const receivers = [...new Set(links.map(({ to }) => to))];
   const counters = new Map(
     await Promise.all(receivers.map(async (node) => [node, await filter.holderOf(node).counters()] as const)),
@@ -52,8 +55,11 @@ async function countersOf(links: readonly Link[], filter: LinkFilter): Promise<r
 
 async function dialLink({ from, to }: Link, filter: LinkFilter): Promise<DialOutcome> {
   const receiver = filter.holderOf(to);
-  if (from !== clientsSender) return filter.holderOf(from).dial(receiver.address, nodePorts.peer, quietMs);
-  await knock(receiver.clientAddress);
+  const { hasKnownPorts } = filter;
+  if (from !== clientsSender) {
+    return filter.holderOf(from).dial(receiver.address, hasKnownPorts ? nodePorts.peer : probePort, quietMs);
+  }
+  await knock({ ...receiver.clientAddress, ...(!hasKnownPorts && { port: probePort }) });
   return 'silent'; // the engine accepts connections on published ports, so only the counters prove something
 }
 

@@ -42,6 +42,7 @@ test('with unknown ports, a link covers all traffic from its sender, and every n
   const rules = ruleSet({ peers, cutSenders: ['n3'], ports: null });
   expect(rules.split('\n').slice(4, -2)).toEqual([
     '-A INPUT -s 198.18.0.11 -m comment --comment passed:n2 -j ACCEPT',
+    '-A INPUT -s 198.18.0.12 -p tcp --dport 9 -m comment --comment probes:n3 -j DROP',
     '-A INPUT -s 198.18.0.12 -m comment --comment dropped:n3 -j DROP',
     '-A INPUT -s 198.18.0.12 -m comment --comment passed:n3 -j ACCEPT',
     '-A INPUT ! -i lo -m comment --comment passed:clients -j ACCEPT',

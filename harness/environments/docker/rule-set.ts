@@ -12,8 +12,11 @@ export type RuleSetRequest = Readonly<{
   tunnelPort?: number | null;
 }>;
 
-/** The numbers of received and dropped packets from one sender. */
-export type LinkCounters = Readonly<{ passed: number; dropped: number }>;
+/** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that went to `probePort`. */
+export type LinkCounters = Readonly<{ passed: number; dropped: number; probes?: number }>;
+
+/** Probes dial this port of nodes whose own ports are not known. It is the port of the discard service, which no server uses. */
+export const probePort = 9;
 
 /**
  * All rules of a node's packet filter, for `iptables-restore`. Each link to the node has a rule that counts passing packets. A cut
@@ -37,7 +40,12 @@ function rulesByAddress(peers: RuleSetRequest['peers'], cutSenders: readonly str
     { sender: clientsSender, from: '! -i lo' },
   ];
   return links.flatMap(({ sender, from }) => [
-    ...(cutSenders.includes(sender) ? [`-A INPUT ${from} -m comment --comment dropped:${sender} -j DROP`] : []),
+    ...(cutSenders.includes(sender)
+      ? [
+          `-A INPUT ${from} -p tcp --dport ${probePort} -m comment --comment probes:${sender} -j DROP`,
+          `-A INPUT ${from} -m comment --comment dropped:${sender} -j DROP`,
+        ]
+      : []),
     `-A INPUT ${from} -m comment --comment passed:${sender} -j ACCEPT`,
   ]);
 }
@@ -62,12 +70,14 @@ function rulesByPort(
 
 /** The counters of each sender in the output of `iptables-save --counters`, without senders that have no rules. */
 export function linkCounters(saved: string): ReadonlyMap<string, LinkCounters> {
-  const counters = new Map<string, { passed: number; dropped: number }>();
-  const pattern = /^\[(?<packets>\d+):\d+\] -A INPUT .*--comment "?(?<what>passed|dropped):(?<sender>[^"\s]+)"?/gm;
+  const counters = new Map<string, { passed: number; dropped: number; probes?: number }>();
+  const pattern =
+    /^\[(?<packets>\d+):\d+\] -A INPUT .*--comment "?(?<what>passed|dropped|probes):(?<sender>[^"\s]+)"?/gm;
   for (const { groups } of saved.matchAll(pattern)) {
     const { packets, what, sender = '' } = groups ?? {};
     const link = counters.get(sender) ?? { passed: 0, dropped: 0 };
     link[what === 'passed' ? 'passed' : 'dropped'] += Number(packets);
+    if (what === 'probes') link.probes = (link.probes ?? 0) + Number(packets);
     counters.set(sender, link);
   }
   return counters;

@@ -19,6 +19,8 @@ export interface FaultyNode {
   signal(name: NodeJS.Signals): void | Promise<void>;
   /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
   kill(): Promise<void>;
+  /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */
+  openPorts?(): Promise<readonly number[]>;
   /** Null or absent: the node uses the disk of the machine. */
   readonly disk?: OwnDisk | null;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */

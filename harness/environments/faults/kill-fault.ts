@@ -4,8 +4,8 @@ import type { FaultyNode, NodeLife } from './faulty-node.ts';
 import { combineObservations, type NodeObservation } from './node-fault.ts';
 
 /**
- * Sends SIGKILL to each node. The proof is that its process has ended and no other one replaces it. Healing starts the node again
- * with its data. A node that had ended before the fault is not started, so that its own failure stays visible.
+ * Sends SIGKILL to each node. The proof is that its process has ended, its ports are closed and no other one replaces it. Healing
+ * starts the node again with its data. A node that had ended before the fault is not started, so that its own failure stays visible.
  */
 export class KillFault implements ActiveFault {
   readonly fault: Fault;
@@ -43,6 +43,11 @@ export class KillFault implements ActiveFault {
       return { inForce: false, healed: true, evidence: `${node.node} was already down before the kill` };
     }
     const life = await node.life();
+    const open = life === null ? ((await node.openPorts?.()) ?? []) : [];
+    if (open.length > 0) {
+      const evidence = `${node.node}, ${killed.process}, is gone, but a server still listens on port ${open.join(', ')}`;
+      return { inForce: false, healed: false, evidence };
+    }
     if (life === null) return { inForce: true, healed: false, evidence: `${node.node}, ${killed.process}, is gone` };
     if (life.key === killed.key) {
       return { inForce: false, healed: false, evidence: `${node.node} is still running as ${killed.process}` };

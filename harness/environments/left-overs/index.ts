@@ -8,6 +8,7 @@ export {
   isProcessIdentity,
   type ProcessIdentity,
   readProcessStat,
+  readProcFile,
 } from './process-identity.ts';
 export {
   type LeftOver,

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 export type ProcessIdentity = Readonly<{ pid: number; startTicks: number; bootId: string; pidNamespace: string }>;
 
 /** The fields of /proc/PID/stat that are used here. `state`: one letter, such as R, S, T (stopped) or Z (zombie). */
-export type ProcessStat = Readonly<{ state: string; startTicks: number; parentPid?: number }>;
+export type ProcessStat = Readonly<{ state: string; startTicks: number; parentPid?: number; session?: number }>;
 
 /** Whether this machine has a /proc, which identifies processes. */
 export function hasProc(): boolean {
@@ -75,7 +75,12 @@ export function readProcessStat(pid: number): ProcessStat | null {
   if (text === null) return null;
   // The second field is the program's name in parentheses; the name may contain spaces and parentheses.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-  return { state: fields[0] ?? '', startTicks: Number(fields[19]), parentPid: Number(fields[1]) };
+  return {
+    state: fields[0] ?? '',
+    startTicks: Number(fields[19]),
+    parentPid: Number(fields[1]),
+    session: Number(fields[3]),
+  };
 }
 
 /** The text of a file in /proc; null when the process has ended or belongs to another user. */

@@ -39,6 +39,9 @@ export class LinkProxy implements AsyncDisposable {
   #admitted = 0;
   #refused = 0;
   #passedBytes = 0;
+  /** The latest cut: the connections that it froze, and the refusals that are not its own or were of probes. */
+  #frozen: readonly ProxiedConnection[] = [];
+  #otherRefusals = 0;
 
   private constructor(
     link: Link,
@@ -72,6 +75,16 @@ export class LinkProxy implements AsyncDisposable {
     return { admitted: this.#admitted, refused: this.#refused, passedBytes: this.#passedBytes };
   }
 
+  /** The number of connections that the latest cut has refused or kept from sending, without those of probes. */
+  get stopped(): number {
+    return Math.max(0, this.#refused - this.#otherRefusals) + this.#frozen.filter(({ holdsData }) => holdsData).length;
+  }
+
+  /** Notes that the next connection is a probe. */
+  expectProbe(): void {
+    this.#otherRefusals += 1;
+  }
+
   /** False while the sender of a steered link has no connection yet, so that its messages are lost before they are held. */
   get isReady(): boolean {
     return this.#steered === null || this.#steered.isLive || this.#isCut;
@@ -84,6 +97,10 @@ export class LinkProxy implements AsyncDisposable {
 
   /** Stops reading the existing connections, which stay open and silent, and refuses new ones. */
   cut(): void {
+    if (!this.#isCut) {
+      this.#frozen = [...this.#connections];
+      this.#otherRefusals = this.#refused;
+    }
     this.#isCut = true;
     this.#steered?.cut();
     for (const connection of this.#connections) connection.freeze();

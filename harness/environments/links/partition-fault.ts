@@ -2,11 +2,12 @@ import { grudgeLinks, type Link } from '#nemesis';
 import type { ActiveFault, Fault, ProbeResult } from '#ports';
 import type { CuttableLinks, LinkObservation } from './cuttable-links.ts';
 
-/** Cuts the links of a grudge. The proof is that each link was used and let nothing pass. */
+/** Cuts the links of a grudge. The proof is that each link was used and let nothing pass, and that the nodes tried to use one. */
 export class PartitionFault implements ActiveFault {
   readonly fault: Extract<Fault, { kind: 'partition' }>;
   readonly #cut: readonly Link[];
   readonly #links: CuttableLinks;
+  #hasStoppedTraffic = false;
 
   constructor(fault: Extract<Fault, { kind: 'partition' }>, links: CuttableLinks) {
     this.fault = fault;
@@ -22,14 +23,22 @@ export class PartitionFault implements ActiveFault {
     const states = await this.#links.observe(this.#cut);
     const inState = (state: LinkObservation): readonly string[] =>
       this.#cut.filter((_, index) => states[index] === state).map(({ from, to }) => `${from}→${to}`);
+    const isCut = states.length > 0 && states.every((state) => state === 'cut');
+    const traffic = isCut && this.#links.traffic !== undefined ? await this.#links.traffic(this.#cut) : null;
+    this.#hasStoppedTraffic ||= (traffic?.stopped ?? 0) > 0;
+    const isIdle = traffic !== null && !this.#hasStoppedTraffic;
+    const bypassed = (traffic?.bypassed ?? []).map(({ from, to }) => `${from}→${to}`);
     return {
-      effective: states.length > 0 && states.every((state) => state === 'cut'),
+      effective: isCut && bypassed.length === 0,
+      ...(isIdle && { isIdle }),
       healed: states.every((state) => state === 'passes'),
       // stored runs are replayed byte for byte, so these words must not change
       evidence: [
         `${inState('cut').length} of ${states.length} links let nothing pass`,
         ...listing('pass', inState('passes')),
         ...listing('undecided', inState('undecided')),
+        ...listing('but nodes are connected at other addresses than those in {peers}', bypassed),
+        ...(isIdle ? ['no traffic of the nodes was stopped'] : []),
       ].join('; '),
     };
   }

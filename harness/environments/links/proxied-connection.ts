@@ -28,6 +28,7 @@ export class ProxiedConnection implements SteeredConnection {
   readonly #parts: ProxiedConnectionParts;
   #isDialing = true;
   #isFrozen = false;
+  #hasLostData = false;
 
   constructor(parts: ProxiedConnectionParts) {
     this.#parts = parts;
@@ -55,6 +56,11 @@ export class ProxiedConnection implements SteeredConnection {
     return !this.#isFrozen && sockets.every(({ destroyed, readableEnded }) => !destroyed && !readableEnded);
   }
 
+  /** Whether a side has sent something that the frozen connection holds back. */
+  get holdsData(): boolean {
+    return this.#isFrozen && (this.#hasLostData || this.#source.readableLength + this.#target.readableLength > 0);
+  }
+
   handOn(bytes: Buffer): void {
     if (!this.#isFrozen) this.#write(bytes, this.#target);
   }
@@ -75,6 +81,7 @@ export class ProxiedConnection implements SteeredConnection {
     this.#source.pause();
     this.#target.pause();
     const isWaiting = !this.#line.isEmpty || this.#source.writableLength > 0 || this.#target.writableLength > 0;
+    this.#hasLostData ||= this.#isDialing || isWaiting;
     if (this.#isDialing || isWaiting) this.reset();
   }
 

@@ -1,19 +1,21 @@
+import { randomUUID } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { hiddenSecrets, OperatingError, waitUntil } from '#foundation';
+import { OperatingError, waitUntil } from '#foundation';
 import type { NodeAddress, System } from '#ports';
 import type { AdminPorts } from '../admin-ports.ts';
 import { type AskedEnd, isAskedEnd } from '../asked-end.ts';
 import { type ClockInterposition, NodeClocks, removeFaketimeMemory } from '../clock/index.ts';
 import { OwnDisk } from '../disk/index.ts';
 import type { FaultyNode, NodeLife } from '../faults/faulty-node.ts';
-import { hideSecretsInLog } from '../hide-secrets-in-log.ts';
 import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
 import type { ProxyNetwork } from '../links/proxy-network.ts';
 import { logTail } from '../log-file.ts';
 import { NodeFiles } from '../node-files.ts';
-import { type KnownPorts, launchOf } from './launch.ts';
-import { type SpawnedNode, spawnNode } from './spawn-node.ts';
+import { DataWitness } from './data-witness.ts';
+import { isPortOpen, type KnownPorts, launchOf } from './launch.ts';
+import { nodePids, nodeVariable } from './node-pids.ts';
+import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
 export type NodeProcessParts = Readonly<{
   node: string;
@@ -30,6 +32,8 @@ export type NodeProcessParts = Readonly<{
   adminPorts?: AdminPorts;
   /** Called when the node exits unexpectedly. */
   onUnexpectedExit(end: Readonly<{ node: string; status: string; logTail: string }>): void;
+  /** Called when a kill or a restart did not happen as planned. */
+  onMishap?(sentence: string): void;
 }>;
 
 /** One start of a node: its process, with its identity, and its ports once they are known. */
@@ -40,6 +44,8 @@ type Incarnation = {
   ports: KnownPorts | null;
   askedEnd: AskedEnd;
   status: string | null;
+  /** Whether its port was still open after a kill. */
+  hasSurvivor: boolean;
 };
 
 const endTimeoutMs = 2_000;
@@ -52,6 +58,8 @@ export class NodeProcess implements FaultyNode {
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
   readonly #parts: NodeProcessParts;
+  readonly #mark = randomUUID();
+  readonly #dataWitness: DataWitness;
   #current: Incarnation | null = null;
   /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #spawning: Promise<unknown> = Promise.resolve();
@@ -63,6 +71,7 @@ export class NodeProcess implements FaultyNode {
     this.#parts = parts;
     this.node = parts.node;
     this.files = new NodeFiles(join(parts.runDirectory, 'nodes', parts.node));
+    this.#dataWitness = new DataWitness(this.files.directory);
     this.clocks = new NodeClocks({ ...parts, directory: this.files.directory });
   }
 
@@ -76,6 +85,16 @@ export class NodeProcess implements FaultyNode {
 
   async pid(): Promise<number | null> {
     return this.isRunning ? (this.identity?.pid ?? null) : null;
+  }
+
+  /** All its processes, also those that have left the session of its command. */
+  pids(): readonly number[] {
+    return nodePids({ session: this.isRunning ? (this.identity?.pid ?? null) : null, mark: this.#mark });
+  }
+
+  async openPorts(): Promise<readonly number[]> {
+    const { ports, hasSurvivor = false } = this.#current ?? {};
+    return ports !== undefined && ports !== null && (hasSurvivor || this.isRunning) ? [ports.clientPort] : [];
   }
 
   expectEnd(isExpected: boolean): void {
@@ -94,12 +113,12 @@ export class NodeProcess implements FaultyNode {
 
   get address(): NodeAddress {
     const { network, system } = this.#parts;
-    return {
-      node: this.node,
-      client: network.clientAddress(this.node),
-      adminPort: this.adminPort,
-      ...(system.process !== undefined && { hasGivenPort: true }),
-    };
+    const address = { node: this.node, client: network.clientAddress(this.node), adminPort: this.adminPort };
+    if (system.process === undefined) return address;
+    // Its peers may send a client to any of these ports.
+    const known = [...network.portsTo(this.node), this.#current?.ports?.clientPort ?? address.client.port];
+    const published = Object.fromEntries(known.map((port) => [port, address.client.port]));
+    return { ...address, hasGivenPort: true, published };
   }
 
   /** Whether the latest process is alive, running or stopped. */
@@ -144,13 +163,18 @@ export class NodeProcess implements FaultyNode {
     const isReady = await waitUntil(async () => hasEnded() || (await this.isHealthy()), { timeoutMs, signal });
     if (isReady && !hasEnded()) return;
     const what = this.exitStatus ?? `was not ready within ${timeoutMs} ms`;
-    const { process } = this.#parts.system;
-    if (process === undefined) {
+    const { system } = this.#parts;
+    if (system.process === undefined) {
       throw new OperatingError('NODE_NOT_READY', `${this.node} ${what}. Read ${this.files.log}.`);
     }
-    const tail = hiddenSecrets(await logTail(this.files.log, logTailLinesMax).catch(() => ''), process.secrets);
+    const refusal = hasEnded() ? null : (system.refusal?.(this.node) ?? null);
+    if (hasEnded()) await this.#current?.spawned.logged;
+    const tail = await logTail(this.files.log, logTailLinesMax).catch(() => '');
     const end = tail === '' ? 'It wrote no log.' : `The end of its log: ${tail.replaceAll('\n', ' | ')}`;
-    throw new OperatingError('NODE_NOT_READY', `${this.node} ${what}. ${end}`);
+    throw new OperatingError(
+      'NODE_NOT_READY',
+      `${this.node} ${what}${refusal === null ? '' : ` (${refusal})`}. ${end}`,
+    );
   }
 
   isHealthy(): Promise<boolean> {
@@ -165,9 +189,16 @@ export class NodeProcess implements FaultyNode {
   /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
   async kill(): Promise<void> {
     await this.#spawned();
+    const [current, [port]] = [this.#current, await this.openPorts()];
     this.#askForEnd('kill');
     this.signal('SIGKILL');
     await this.#waitForEnd(endTimeoutMs);
+    if (current === null || port === undefined || this.#isClosed) return;
+    current.hasSurvivor = !(await waitUntil(async () => !(await isPortOpen(port)), { timeoutMs: endTimeoutMs }));
+    if (!current.hasSurvivor) return;
+    this.#parts.onMishap?.(
+      `${this.node} was killed, but its port stayed open. Its command must run the server in the foreground, and in the same process group`,
+    );
   }
 
   /** Sends SIGTERM, and SIGKILL if the node has not ended after `timeoutMs`. */
@@ -176,20 +207,15 @@ export class NodeProcess implements FaultyNode {
     this.#askForEnd('stop');
     this.signal('SIGCONT');
     this.signal('SIGTERM');
-    if (await this.#waitForEnd(timeoutMs)) return;
-    this.signal('SIGKILL');
-    await this.#waitForEnd(endTimeoutMs);
-  }
-
-  /** Replaces secrets in the log of a stopped node. */
-  async hideSecrets(): Promise<void> {
-    await hideSecretsInLog(this.files.log, this.#parts.system.process?.secrets ?? {});
+    if (!(await this.#waitForEnd(timeoutMs))) this.signal('SIGKILL');
+    if (await this.#waitForEnd(endTimeoutMs)) await this.#current?.spawned.logged;
   }
 
   /** Kills the node and prevents further starts. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.kill();
+    for (const pid of this.#parts.system.process === undefined ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
   }
 
   /** Sends SIGKILL without waiting, because the controller is exiting. */
@@ -219,24 +245,30 @@ export class NodeProcess implements FaultyNode {
     const { node, system, network, owned } = this.#parts;
     if (this.#parts.hasOwnDisk === true) this.#disk ??= await OwnDisk.create(this.files.data);
     await mkdir(this.files.data, { recursive: true });
-    const { file, args, env, ports } = await launchOf(system, {
+    const launch = await launchOf(system, {
       node,
       dataDirectory: this.files.data,
       traceFile: this.files.trace,
       peers: network.peersOf(node),
       isFirst: this.#current === null,
     });
+    // The built-in node counts its starts in its journal, and the judge reads that.
+    if (system.process !== undefined && !this.#dataWitness.isSame(launch)) {
+      this.#parts.onMishap?.(`${node} was restarted with another data directory than the one it had before`);
+    }
+    const { file, args, env, ports } = launch;
     const spawned = await spawnNode({
       node,
       file,
       args,
-      env: { ...env, ...owned.environment, ...this.clocks.variables },
+      env: { ...env, ...owned.environment, ...this.clocks.variables, [nodeVariable]: this.#mark },
+      secrets: system.process?.secrets ?? {},
       logPath: this.files.log,
       isGroup: system.process !== undefined,
     });
     this.clocks.processBegan(0);
     const identity = owned.add(node, spawned.pid);
-    const current: Incarnation = { spawned, identity, ports, askedEnd: 'none', status: null };
+    const current: Incarnation = { spawned, identity, ports, askedEnd: 'none', status: null, hasSurvivor: false };
     this.#current = current;
     void spawned.ended.then((status) => this.#onEnd(current, status));
     return current;
@@ -245,8 +277,11 @@ export class NodeProcess implements FaultyNode {
   async #onEnd(current: Incarnation, status: string): Promise<void> {
     current.status = status;
     if (current === this.#current) this.#parts.network.disconnect(this.node);
+    if (current === this.#current && this.#disk === null) this.#dataWitness.nodeEnded();
     removeFaketimeMemory(current.spawned.pid);
-    if (this.#mayEnd || isAskedEnd(current.askedEnd, status)) return;
+    const choosesStatus = this.#parts.system.process !== undefined;
+    if (this.#mayEnd || isAskedEnd(current.askedEnd, status, { choosesStatus })) return;
+    await current.spawned.logged;
     const tail = await logTail(this.files.log, logTailLinesMax).catch(() => '');
     this.#parts.onUnexpectedExit({ node: this.node, status, logTail: tail });
   }

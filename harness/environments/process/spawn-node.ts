@@ -1,7 +1,10 @@
 import { spawn } from 'node:child_process';
-import { OperatingError, waitUntil } from '#foundation';
+import { closeSync, openSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { OperatingError, type Secrets, waitUntil } from '#foundation';
 import type { ListeningLine } from '#ports';
-import { logSizeBytes, openLog, readLogFrom } from '../log-file.ts';
+import { logSizeBytes, readLogFrom } from '../log-file.ts';
+import { secretFilter } from './secret-filter.ts';
 
 export type SpawnRequest = Readonly<{
   node: string;
@@ -10,6 +13,8 @@ export type SpawnRequest = Readonly<{
   env: Readonly<Record<string, string>>;
   /** The file to which stdout and stderr are appended. */
   logPath: string;
+  /** They never reach the log (default: none). */
+  secrets?: Secrets;
   /** Whether signals also reach the processes that it starts, such as a shell's children (default: false). */
   isGroup?: boolean;
 }>;
@@ -21,13 +26,18 @@ export type SpawnedNode = Readonly<{
   signal(name: NodeJS.Signals): void;
   /** Resolves at the end, for example with `exited with status 1` or `was ended by SIGKILL`. Never rejects. */
   ended: Promise<string>;
+  /** Resolves after `ended`, when its output is in the log. */
+  logged: Promise<void>;
   /** Waits for the line with the node's ports. @throws OperatingError NODE_NOT_READY */
   listening(timeoutMs: number, signal: AbortSignal): Promise<ListeningLine>;
 }>;
 
+/** How long the rest of its output may take after a node has ended. A child of the node may keep the pipe open. */
+const drainMs = 500;
+
 /**
- * Starts a node. It writes its log directly to the file, so that it neither waits for a busy controller nor dies with one. It has
- * its own session, so that Ctrl-C in the terminal reaches only the controller.
+ * Starts a node. Without secrets it writes its log directly to the file, so that it neither waits for a busy controller nor dies with one.
+ * It has its own session, so that Ctrl-C in the terminal reaches only the controller.
  * @throws OperatingError NODE_NOT_STARTED
  */
 export async function spawnNode({
@@ -36,10 +46,13 @@ export async function spawnNode({
   args,
   env,
   logPath,
+  secrets = {},
   isGroup = false,
 }: SpawnRequest): Promise<SpawnedNode> {
-  const log = await openLog(logPath);
+  closeSync(openSync(logPath, 'a'));
   const logStartBytes = await logSizeBytes(logPath);
+  const filter = Object.keys(secrets).length === 0 ? null : secretFilter(logPath, secrets);
+  const log = filter?.descriptor ?? openSync(logPath, 'a');
   const child = spawn(file, args, { env: { ...process.env, ...env }, stdio: ['ignore', log, log], detached: true });
   let failure: Error | null = null;
   let end: string | null = null;
@@ -53,7 +66,7 @@ export async function spawnNode({
       resolve(end);
     });
   });
-  log.destroy(); // the child has its own descriptor
+  closeSync(log); // the child has its own descriptor
   const { pid } = child;
   if (pid === undefined) {
     await ended;
@@ -75,14 +88,17 @@ export async function spawnNode({
     throw new OperatingError('NODE_NOT_READY', `${node} ${what}. Read ${logPath}.`);
   }
 
-  const signal = (name: NodeJS.Signals): void => void (isGroup ? signalGroup(pid, name) : child.kill(name));
-  return { pid, signal, ended, listening };
+  const signal = (name: NodeJS.Signals): void => void (isGroup ? signalProcess(-pid, name) : child.kill(name));
+  const logged = ended.then(() =>
+    filter === null ? undefined : Promise.race([filter.drained, delay(drainMs, undefined, { ref: false })]),
+  );
+  return { pid, signal, ended, logged, listening };
 }
 
-/** A process group keeps its id as long as one of its processes is alive. */
-function signalGroup(pid: number, name: NodeJS.Signals): void {
+/** Does nothing if the process has ended. A negative pid names a group, which keeps its id as long as one of its processes is alive. */
+export function signalProcess(pid: number, name: NodeJS.Signals): void {
   try {
-    process.kill(-pid, name);
+    process.kill(pid, name);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH')) throw error;
   }

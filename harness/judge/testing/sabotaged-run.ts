@@ -85,7 +85,8 @@ export async function judgeForged(files: RunFiles, forgery: Forgery): Promise<Ju
   }
 }
 
-function sabotaged(environment: Environment, sabotage: Sabotage): Environment {
+/** `environment` with the broken parts. */
+export function sabotaged(environment: Environment, sabotage: Sabotage): Environment {
   return {
     name: environment.name,
     capabilities: () => environment.capabilities(),
@@ -125,6 +126,7 @@ function sabotagedCluster(
     },
     ready: (timeoutMs, signal) => cluster.ready(timeoutMs, signal),
     unexpectedExits: () => cluster.unexpectedExits(),
+    mishaps: () => cluster.mishaps?.() ?? [],
     collect: (signal) => cluster.collect(signal),
     [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
   };

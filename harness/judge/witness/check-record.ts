@@ -5,6 +5,7 @@ import { checkFailures } from './check-failures.ts';
 import { checkFinalReads } from './check-final-reads.ts';
 import { checkHomes } from './check-homes.ts';
 import { checkProcesses } from './check-processes.ts';
+import { checkReceipts } from './check-receipts.ts';
 import { checkSchedule } from './check-schedule.ts';
 import { checkTimeouts } from './check-timeouts.ts';
 import { areUnique, checkValues } from './check-values.ts';
@@ -21,13 +22,16 @@ export type HarnessFiles = Readonly<{
  * Describes contradictions between the plan, the history and the observations. Works with any system, and shares no code
  * with the runner. A contradiction is a harness error, so the run proves nothing about the system.
  */
-export function checkRecord({ plan, ops, observations }: HarnessFiles): readonly string[] {
+export function checkRecord({ plan: given, ops, observations }: HarnessFiles): readonly string[] {
+  // A custom workload may have the name of a bundled one, whose rules do not apply to it.
+  const plan = given.system?.hasOwnWorkload === true ? { ...given, workload: 'custom' } : given;
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = 'messages' in plan && plan.messages !== null;
   const isWhole = observations?.isInterrupted === false;
   return [
     ...(isPlayed ? [] : checkProcesses(ops, plan)),
     ...(isPlayed ? [] : checkHomes(ops, plan)),
+    ...checkReceipts(observations?.receipts ?? [], plan),
     ...(isPlayed ? [] : checkTimeouts(ops, plan)),
     ...(isPlayed ? [] : checkValues(ops, plan)),
     ...(areUnique(plan) ? checkFailures(ops, plan.system?.name ?? null) : []),

@@ -1,0 +1,29 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { logTail } from './log-file.ts';
+
+const goStack =
+  'goroutine 7 [running]:\nmain.(*Log).Append(0xc000010000, {0x1, 0x2})\n\t/src/log.go:42 +0x1d\ncreated by main.main in goroutine 1\n\t/src/main.go:9 +0x2\n\n';
+
+test.each([
+  [
+    'Go',
+    `serving\npanic: index out of range\n[signal SIGSEGV: code=0x1]\n\n${goStack.repeat(500)}exit status 2\n`,
+    'panic: index out of range',
+  ],
+  [
+    'Java',
+    'Exception in thread "main" java.io.IOException: torn\n\tat a.B.c(B.java:1)\n\tat a.B.main(B.java:2)\n',
+    'Exception in thread "main" java.io.IOException: torn',
+  ],
+  ['Node', 'Error: torn\n    at read (file:///a.mjs:1:1) {\n  code: 5\n}\n\nNode.js v24.0.0\n', 'Error: torn'],
+  ['Python', 'Traceback (most recent call last):\n  File "a.py", line 1\n    read()\nKeyError: 5\n', 'KeyError: 5'],
+  ['a plain log', 'one\nclose(3)\n', 'close(3)'],
+])('the tail of a log ends with the error: %s', async (_runtime, log, expected) => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'node.log'), log);
+  expect(await logTail(join(folder, 'node.log'), 1)).toBe(expected);
+});

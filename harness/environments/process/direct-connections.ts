@@ -1,0 +1,40 @@
+import { readdirSync, readlinkSync } from 'node:fs';
+import type { Link } from '#nemesis';
+import { readProcFile } from '../left-overs/index.ts';
+
+/** A TCP connection in /proc/net/tcp that is established: its local and remote address, and the inode of its socket. */
+const established = /^\s*\d+: \w*(\w{8}:\w{4}) \w*(\w{8}:\w{4}) 01 (?:\S+\s+){5}(\d+)/gm;
+
+/** The pairs of nodes, in both directions, whose processes have a TCP connection with each other. No proxy can cut it. */
+export function directConnections(pidsByNode: ReadonlyMap<string, readonly number[]>): readonly Link[] {
+  const owners = new Map(
+    [...pidsByNode].flatMap(([node, pids]) => pids.flatMap(socketsOf).map((inode) => [inode, node] as const)),
+  );
+  const tables = ['tcp', 'tcp6'].map((name) => readProcFile(`/proc/net/${name}`) ?? '').join('\n');
+  const ends = new Map(
+    Array.from(tables.matchAll(established), ([, local, remote, inode = '']) => [
+      `${local} ${remote}`,
+      owners.get(inode),
+    ]),
+  );
+  return [...ends].flatMap(([addresses, from]) => {
+    const to = ends.get(addresses.split(' ').toReversed().join(' '));
+    return from === undefined || to === undefined || from === to ? [] : [{ from, to }];
+  });
+}
+
+/** The inodes of the sockets of a process; none if it has ended. */
+function socketsOf(pid: number): readonly string[] {
+  const folder = `/proc/${pid}/fd`;
+  return orElse([], () => readdirSync(folder)).flatMap(
+    (name) => /^socket:\[(\d+)\]$/.exec(orElse('', () => readlinkSync(`${folder}/${name}`)))?.[1] ?? [],
+  );
+}
+
+function orElse<T>(missing: T, read: () => T): T {
+  try {
+    return read();
+  } catch {
+    return missing;
+  }
+}

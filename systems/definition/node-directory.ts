@@ -1,0 +1,42 @@
+import type { ClusterNode } from '#ports';
+
+const thisMachine = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|host\.docker\.internal)$/;
+
+/** The latest known addresses of the nodes of a cluster. */
+export class NodeDirectory {
+  /** The latest entry comes last: a container may get the address that another one had. */
+  readonly #nodes = new Map<string, ClusterNode>();
+
+  add(node: ClusterNode): void {
+    this.#nodes.delete(node.name);
+    this.#nodes.set(node.name, node);
+  }
+
+  named(name: string): ClusterNode | null {
+    return this.#nodes.get(name) ?? null;
+  }
+
+  /** The node that a client reaches at this address. Processes share their host, and differ in their ports. */
+  at(host: string, port: number | null): ClusterNode | null {
+    const onHost = [...this.#nodes.values()].filter(({ address }) => address === host);
+    return onHost.findLast((node) => node.port === undefined || node.port === port) ?? null;
+  }
+
+  /** The node that its peers know by this host and port, with the port at which a client reaches it; null: none, or several. */
+  find(host: string, port: number): Readonly<{ node: ClusterNode; port: number }> | null {
+    const nodes = [...this.#nodes.values()];
+    const wanted = host.toLowerCase().replace(/\.$/, '');
+    const isCalled = (name: string): boolean => name.toLowerCase() === wanted;
+    const candidates = [
+      nodes.filter(({ name }) => isCalled(name)),
+      nodes.filter(({ address }) => isCalled(address)).slice(-1),
+      nodes.filter(({ aliases = [] }) => aliases.some(isCalled)),
+    ].map((found) => found.filter((node) => node.port === undefined));
+    const [node] = candidates.find((found) => found.length === 1) ?? [];
+    const published = nodes.find((other) => other.port === port || other.published?.[port] !== undefined);
+    if (published !== undefined && (thisMachine.test(wanted) || (node === undefined && isCalled(published.name)))) {
+      return { node: published, port: published.published?.[port] ?? port };
+    }
+    return node === undefined ? null : { node, port };
+  }
+}

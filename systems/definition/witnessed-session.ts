@@ -1,0 +1,38 @@
+import type { Session } from './definition.ts';
+
+/** A `Receipt` before its address is matched with a node. `port`: null if the client chooses it. */
+export type Exchange = Readonly<{
+  reached: Readonly<{ host: string; port: number | null }> | null;
+  isPassedOn: boolean;
+  answers: readonly string[];
+}>;
+
+/** A session that notes what happened to its latest operation. */
+export interface WitnessedSession extends Session {
+  readonly isWitnessed: true;
+  readonly exchange: Exchange;
+}
+
+/** `session`, which was opened with the address `given`. Of a client that takes no notes, only that and its own report are known. */
+export function witnessed(session: Session, given: NonNullable<Exchange['reached']>): WitnessedSession {
+  if ('isWitnessed' in session) return session as WitnessedSession;
+  let answer = 'none';
+  return {
+    isWitnessed: true,
+    get exchange() {
+      return { reached: given, isPassedOn: false, answers: [answer] };
+    },
+    perform: async (f, value, key) => {
+      answer = 'none';
+      try {
+        const result = await session.perform(f, value, key);
+        answer = 'ok';
+        return result;
+      } catch (error) {
+        if (error instanceof Error && error.name === 'DefiniteFailure') answer = 'fail';
+        throw error;
+      }
+    },
+    close: () => session.close?.(),
+  };
+}
