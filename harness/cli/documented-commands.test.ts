@@ -45,9 +45,12 @@ const plans: Readonly<Record<string, (args: readonly string[], options: never) =
   'quorum measure': ([file], options: MeasureOptions) => askedSystem(askedFile(file, options), options),
 };
 
-/** User definitions are taken from `examples/systems`. The module on the page describes the same system as `my-kv.yaml`. */
+/**
+ * User definitions are taken from `examples/systems`. `my-kv.yaml` stands in for the module on the page, and for definitions whose plan
+ * needs Docker. documented-definitions.long.test.ts runs the real ones.
+ */
 function exampleOf(system: string): string {
-  const file = system.replace(/^\.\/my-system\.mts$/, './my-kv.yaml');
+  const file = system.replace(/^\.\/my-(?:system\.mts|kv-compose\.yaml|kv-running\.yaml)$/, './my-kv.yaml');
   return file.startsWith('./') ? join(root, 'examples/systems', file) : system;
 }
 

@@ -22,12 +22,6 @@ function run(system: string): ReturnType<typeof callBallotproof> {
   return callBallotproof('run', 'register', '--system', system, ...faults, ...place, '--json');
 }
 
-test.skipIf(isDockerAbsent)('a system defined in YAML is tested like any other', async () => {
-  const { status, stdout, stderr } = await run(join(examples, 'my-kv.yaml'));
-  const { verdict, findings } = JSON.parse(stdout || '{}') as Readonly<{ verdict?: string; findings?: unknown }>;
-  expect([status, verdict], `${JSON.stringify(findings)} ${stderr}`).toEqual([0, 'valid']);
-});
-
 test.skipIf(isDockerAbsent)('a command that exits immediately is reported with its redacted log', async () => {
   const text = readFileSync(join(examples, 'my-kv.yaml'), 'utf8')
     .replace('./my-kv', join(examples, 'my-kv'))
