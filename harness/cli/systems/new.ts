@@ -7,7 +7,7 @@ const example = 'my-kv';
 
 /** Writes the definition of a small key-value store, and the store itself, into `folder`. Replaces no file. @throws UsageError */
 export function newSystem(given: string, folder: string): number {
-  const name = given.replace(/\.ya?ml$/, '');
+  const name = given.replace(/\.ya?ml$/i, '');
   if (!/^[a-z\d][\w-]*$/i.test(name)) {
     throw new UsageError(`"${given}" is not a valid system name; use letters, digits and "-", such as "my-kv".`);
   }
