@@ -7,27 +7,32 @@ export const processEndAlarm = 'ballotproof: a process ended by itself';
 const signalTimeoutMs = 5000;
 const everyMs = 100;
 
-/** Shell lines that start a named process in the background. It gets a process group, so that signals also reach its children. */
+/**
+ * Shell lines that start a named process in the background. It gets a process group, so that signals also reach its children. Its launcher
+ * also starts it again after a kill, so that it keeps the node's output, wherever that goes.
+ */
 export function launchScript(name: string, command: string): string {
-  const { launcher, pid, killed } = filesOf(name);
+  const { launcher, pid, killed, down } = filesOf(name);
   const watched = [
+    'while :; do',
     `setsid sh -c ${scriptQuoted(`echo $$ >${pid}\n${command}`)}`,
-    `status=$?; rm ${killed} 2>/dev/null || echo "${processEndAlarm}: ${name}, with status $status"`,
-    `rm -f ${pid}`,
+    `status=$?; rm -f ${pid}`,
+    `rm ${killed} 2>/dev/null || { echo "${processEndAlarm}: ${name}, with status $status"; exit; }`,
+    `while [ -e ${down} ]; do sleep 0.1 2>/dev/null || sleep 1; done`,
+    'done',
   ].join('\n');
-  return `rm -f ${pid} ${killed}; printf '%s\\n' ${scriptQuoted(watched)} >${launcher}; sh ${launcher} &\n`;
+  return `rm -f ${pid} ${killed} ${down}; printf '%s\\n' ${scriptQuoted(watched)} >${launcher}; sh ${launcher} &\n`;
 }
 
 /** The faults `kill@NAME` and `pause@NAME` for each named process. */
 export function processFaults(names: readonly string[]): Readonly<Record<string, OwnFault>> {
   return Object.fromEntries(
     names.flatMap((name) => {
-      const { launcher, pid, killed } = filesOf(name);
+      const { pid, killed, down } = filesOf(name);
       const send = (signal: string): string => `kill -${signal} -$(cat ${pid})`;
-      // The environment mounts the node's log at this path in the container.
-      const relaunch = `[ -e ${pid} ] || setsid -f sh ${launcher} >>/node/node.log 2>&1`;
+      const kill = `touch ${killed} ${down}; ${send('KILL')}`;
       return [
-        [`kill@${name}`, processFault(name, 'gone', { inject: `touch ${killed}; ${send('KILL')}`, heal: relaunch })],
+        [`kill@${name}`, processFault(name, 'gone', { inject: kill, heal: `rm -f ${down}` })],
         [`pause@${name}`, processFault(name, 'stopped', { inject: send('STOP'), heal: send('CONT') })],
       ];
     }),
@@ -67,8 +72,8 @@ async function stateOf(name: string, node: ClusterNode, { run }: NodeControl): P
   return letter === 'Z' ? 'gone' : 'running';
 }
 
-/** Paths in the container. `killed` exists from a kill until the launcher has seen the exit. */
-function filesOf(name: string): Readonly<Record<'launcher' | 'pid' | 'killed', string>> {
+/** Paths in the container. `killed` exists from a kill until the launcher has seen the exit, `down` until the fault is healed. */
+function filesOf(name: string): Readonly<Record<'launcher' | 'pid' | 'killed' | 'down', string>> {
   const stem = `/tmp/ballotproof-${name}`;
-  return { launcher: `${stem}.sh`, pid: `${stem}.pid`, killed: `${stem}.killed` };
+  return { launcher: `${stem}.sh`, pid: `${stem}.pid`, killed: `${stem}.killed`, down: `${stem}.down` };
 }
