@@ -106,7 +106,10 @@ function holderOptions(parts: HolderParts): Docker.ContainerCreateOptions {
     ExposedPorts: Object.fromEntries(published.map((port) => [port, {}])),
     HostConfig: {
       NetworkMode: network,
-      ExtraHosts: Object.entries(hosts).map(([host, at]) => `${host}:${at}`),
+      // The engine adds the container's own name. With a second entry, `hostname -i` would print the address twice.
+      ExtraHosts: Object.entries(hosts)
+        .filter(([host]) => host !== node)
+        .map(([host, at]) => `${host}:${at}`),
       PortBindings: Object.fromEntries(published.map((port) => [port, [{ HostIp: '127.0.0.1', HostPort: '' }]])),
       ...filterRights,
     },
