@@ -41,6 +41,7 @@ async function setUp(): Promise<boolean> {
   if (hindrance === null) {
     await install(toolPackages);
     await installCompose();
+    await installBuildx();
     await makeBase();
   } else {
     say('The node image will be built on debian:bookworm-slim, which Docker pulls when it is first needed.');
@@ -62,6 +63,13 @@ async function installCompose(): Promise<void> {
   for (const name of composePackages) {
     if ((await quietly`apt-cache show ${name}`).ok) return install([name], ['--no-install-recommends']);
   }
+}
+
+/** For Dockerfiles with BuildKit syntax. Debian 12 does not offer it. */
+async function installBuildx(): Promise<void> {
+  const quietly = $({ nothrow: true, quiet: true });
+  if ((await quietly`docker buildx version`).ok || !(await quietly`apt-cache show docker-buildx`).ok) return;
+  await install(['docker-buildx'], ['--no-install-recommends']);
 }
 
 /** The reason why this script cannot install Docker on this machine. null: it can. */
