@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { StandInEngine } from '../environments/docker/testing/stand-in-engine.ts';
 import { doctorCommand } from './doctor.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -36,4 +37,13 @@ test('prints the packet filter that works in containers, and finds etcd on archi
     .map((line) => line.trim().replaceAll(/ {2,}/g, ' '));
   expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
+});
+
+test('does not call Docker ok if Node does not start in the image', async () => {
+  await using _engine = await StandInEngine.start({
+    'POST /build': () => ({ lines: [{ stream: 'libatomic.so.1: not found' }, { error: 'a non-zero code: 86' }] }),
+  });
+  const { stdout } = await callBallotproof('doctor');
+  expect(stdout).toMatch(/node image +absent +Node .* does not start .*libatomic/);
+  expect(stdout).toMatch(/environment docker +absent +see "node image"/);
 });

@@ -1,10 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { buildImage } from '../environments/docker/build-image.ts';
 import { engineOrThrow } from '../environments/docker/engine.ts';
-import { ensureSystemImage } from '../environments/docker/system-image.ts';
+import { systemImage } from '../environments/docker/system-image.ts';
 import { isDockerAbsent } from '../environments/docker/testing/is-docker-absent.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
@@ -41,6 +41,16 @@ describe.skipIf(isDockerAbsent)('a named process', () => {
     expect(kept('images.json')).toContain('"n3": "sha256:');
   });
 
+  test('that is restarted still reaches the log, with its alarm and without secrets', async () => {
+    vi.stubEnv('AGENT_KEY', 'k7-Qw9zLm2Xv4Rt8');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const agent = 'echo agent has $AGENT_KEY; mkdir /began || { sleep 2; exit 4; }; exec sleep 1000';
+    const system = storeWithAgent(`${agent}\nsecrets: [AGENT_KEY]`);
+    const { stdout, stderr } = await run(system, '--nemesis kill@agent:n1 --time-limit 12');
+    expect(stdout, stderr).toContain('ended by itself: agent, with status 4');
+    expect(kept('nodes/n1/node.log').match(/agent has \[AGENT_KEY\]/g)).toHaveLength(2);
+  });
+
   test('that exits unexpectedly makes the run invalid', async () => {
     const { status, stdout } = await run(storeWithAgent('exit 3'), '--nemesis none --time-limit 2');
     expect([status, stdout]).toEqual([1, expect.stringContaining('ended by itself: agent, with status 3')]);
@@ -50,13 +60,12 @@ describe.skipIf(isDockerAbsent)('a named process', () => {
 describe.skipIf(isDockerAbsent)('an upgrade of etcd', () => {
   const upgrade = (image: string): ReturnType<typeof run> =>
     run('etcd', `--set upgrade=${image} --nemesis upgrade@n2 --time-limit 12`);
-  const firstImage = async (): Promise<string> =>
-    ensureSystemImage(await engineOrThrow(), {
-      system: 'etcd',
-      source: { packages: ['etcd-server'] },
-      store,
-      announce: () => {},
-    });
+  const firstImage = async (): Promise<string> => {
+    const request = { system: 'etcd', source: { packages: ['etcd-server'] }, store, announce: () => {} };
+    const image = await systemImage(await engineOrThrow(), request, new AbortController().signal);
+    onTestFinished(() => image[Symbol.asyncDispose]());
+    return image.id;
+  };
 
   test('restarts a member with its data, and so does the rollback', async () => {
     const { docker } = await engineOrThrow();

@@ -9,6 +9,7 @@ import { diskBinds, fillFromImage } from './image-disk.ts';
 import { installedInImage } from './node-image.ts';
 import { nodePorts } from './node-ports.ts';
 import { copyFiles, directoryInside, ownImageOptions } from './own-image.ts';
+import { refusedStart } from './refused-start.ts';
 import { removeContainer } from './remove-cluster.ts';
 
 export type ContainerParts = Readonly<{
@@ -31,9 +32,25 @@ const filesInside = new NodeFiles(directoryInside);
 
 /** Creates the container of a node, with the files of its definition, and does not start it. */
 export async function createContainer(parts: ContainerParts, resources: NodeResources): Promise<Docker.Container> {
-  const container = await parts.docker.createContainer(containerOptions(parts, resources));
+  const container = await parts.docker.createContainer(containerOptions(parts, resources)).catch((error: unknown) => {
+    throw explainedRefusal(error, parts);
+  });
   await copyFiles(container, parts.system.container?.files(parts.place) ?? {});
   return container;
+}
+
+/** The engine's refusal to create or start a container, in the words of the definition if there is one. */
+export function explainedRefusal(error: unknown, { system, place }: ContainerParts): unknown {
+  if (system.container === undefined) return error;
+  const script = system.container.script(place, 'first');
+  const written = typeof script === 'string' ? 'string' : 'list';
+  const { secrets = {} } = system.container;
+  return refusedStart(error, {
+    system: system.name,
+    node: place.name,
+    command: script === null ? 'none' : written,
+    secrets,
+  });
 }
 
 /** Replaces a stopped container by a new one that has its name and its data. */

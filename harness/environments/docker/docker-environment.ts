@@ -2,18 +2,29 @@ import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '#foundation';
-import type { Capabilities, Cluster, ContainerSetup, Environment, ForeignNodes, RunPlace, System } from '#ports';
+import type {
+  Capabilities,
+  Cluster,
+  ContainerSetup,
+  Environment,
+  ForeignNodes,
+  ImageSource,
+  RunPlace,
+  System,
+} from '#ports';
 import { ForeignCluster } from '../compose/foreign-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { startedOrDisposed } from '../started-or-disposed.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
-import { type Engine, engineOrThrow, findEngine, isEngine } from './engine.ts';
+import { engineOrThrow, findEngine, isEngine } from './engine.ts';
+import type { HeldImage } from './held-image.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { workingPacketFilter } from './packet-filter.ts';
+import { reachContainers, reachLabelled } from './reach-containers.ts';
 import { missingTunnels, needsRelay, tunnelPackages } from './relay/relayed-links.ts';
 import { addressPoolError } from './run-network.ts';
-import { ensureSystemImage } from './system-image.ts';
+import { systemImage } from './system-image.ts';
 
 export type DockerEnvironmentOptions = Readonly<{
   /** Time limit for a node to answer `/health` after a start (default 20 000). */
@@ -63,16 +74,18 @@ export class DockerEnvironment implements Environment {
   }
 
   /** Builds the image of the nodes if necessary, and checks that containers can filter packets. @throws OperatingError */
-  async prepare(): Promise<Pick<DockerClusterParts, 'engine' | 'holderImage' | 'packetFilter'>> {
+  async prepare(signal?: AbortSignal): Promise<Pick<DockerClusterParts, 'engine' | 'holderImage' | 'packetFilter'>> {
     const engine = await engineOrThrow();
-    const holderImage = await ensureNodeImage(engine, () =>
-      this.#announce('building the node image (needed once for these sources) ...'),
+    const holderImage = await ensureNodeImage(
+      engine,
+      () => this.#announce('building the node image (needed once for these sources) ...'),
+      signal,
     );
     return { engine, holderImage, packetFilter: await workingPacketFilter(engine.docker, holderImage) };
   }
 
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
-    const prepared = await this.prepare();
+    const prepared = await this.prepare(signal);
     const directory = resolve(place.directory);
     await mkdir(directory, { recursive: true });
     const parts = {
@@ -81,32 +94,41 @@ export class DockerEnvironment implements Environment {
       system,
       place: { ...place, directory },
     };
+    const { engine, holderImage } = prepared;
     const { container: setup } = system;
     const source = setup?.image;
+    if (source !== undefined) {
+      await ('containers' in source
+        ? reachLabelled(engine.docker, { image: holderImage, label: source.containers }, signal)
+        : reachContainers(engine.docker, { image: holderImage }, signal));
+    }
     if (setup !== undefined && source !== undefined && isForeign(source)) {
       return startedOrDisposed(new ForeignCluster({ ...parts, setup, source, announce: this.#announce }), signal);
     }
-    const store = dirname(dirname(directory)); // a run is stored in STORE/SCENARIO/RUN
-    const tunnelImage = needsRelay(system, place) ? await this.#tunnelImage(prepared.engine, store) : null;
-    const image =
-      source === undefined || isForeign(source)
-        ? prepared.holderImage
-        : await ensureSystemImage(prepared.engine, {
-            system: system.name,
-            source,
-            store,
-            announce: this.#announce,
-          });
-    signal.throwIfAborted();
-    const readyTimeoutMs = setup?.readyTimeoutMs ?? this.#readyTimeoutMs;
-    return startedOrDisposed(new DockerCluster({ ...parts, image, tunnelImage, readyTimeoutMs }), signal);
-  }
-
-  #tunnelImage(engine: Engine, store: string): Promise<string> {
-    const missing = missingTunnels();
-    if (missing !== null) throw new UsageError(`${missing}.`);
-    const source = { packages: tunnelPackages };
-    return ensureSystemImage(engine, { system: 'the tunnels between nodes', source, store, announce: this.#announce });
+    const noTunnels = needsRelay(system, place) ? missingTunnels() : null;
+    if (noTunnels !== null) throw new UsageError(`${noTunnels}.`);
+    const held: HeldImage[] = [];
+    const hold = async (name: string, from: ImageSource): Promise<string> => {
+      const store = dirname(dirname(directory)); // a run is stored in STORE/SCENARIO/RUN
+      const image = await systemImage(engine, { system: name, source: from, store, announce: this.#announce }, signal);
+      held.push(image);
+      return image.id;
+    };
+    const releaseImages = async (): Promise<void> => {
+      for (const image of held.splice(0)) await image[Symbol.asyncDispose]();
+    };
+    try {
+      const tunnels = needsRelay(system, place) ? { packages: tunnelPackages } : null;
+      const tunnelImage = tunnels === null ? null : await hold('the tunnels between nodes', tunnels);
+      const image = source === undefined || isForeign(source) ? holderImage : await hold(system.name, source);
+      signal.throwIfAborted();
+      const readyTimeoutMs = setup?.readyTimeoutMs ?? this.#readyTimeoutMs;
+      const cluster = new DockerCluster({ ...parts, image, tunnelImage, releaseImages, readyTimeoutMs });
+      return await startedOrDisposed(cluster, signal);
+    } catch (error) {
+      await releaseImages();
+      throw error;
+    }
   }
 }
 

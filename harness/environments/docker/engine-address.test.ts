@@ -21,6 +21,7 @@ test('the current Docker context resolves to the Docker Desktop socket', () => {
   expect(engineAddress({ env: {}, home })).toEqual({
     name: `${desktop} (Docker context "desktop-linux")`,
     options: { socketPath: '/home/me/.docker/desktop/docker.sock' },
+    variables: { DOCKER_CONTEXT: 'desktop-linux' },
   });
 });
 
@@ -31,7 +32,11 @@ test('DOCKER_CONTEXT overrides the current context, and DOCKER_HOST overrides bo
   const env = { DOCKER_CONTEXT: 'rootless' };
   expect(engineAddress({ env, home })).toMatchObject({ options: { socketPath: '/run/user/1000/docker.sock' } });
   const DOCKER_HOST = 'unix:///tmp/other.sock';
-  expect(engineAddress({ env: { ...env, DOCKER_HOST }, home })).toEqual({ name: DOCKER_HOST, options: {} });
+  expect(engineAddress({ env: { ...env, DOCKER_HOST }, home })).toEqual({
+    name: DOCKER_HOST,
+    options: {},
+    variables: { DOCKER_HOST, DOCKER_CONTEXT: '' },
+  });
 });
 
 test('DOCKER_CONFIG sets the folder that holds the contexts', () => {

@@ -5,8 +5,12 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { isCheckout } from '#foundation';
 
-/** Where a container engine listens. `name` is for messages; `options` are for the client. */
-export type EngineAddress = Readonly<{ name: string; options: Docker.DockerOptions }>;
+/** Where a container engine listens. `name` is for messages; `options` are for the client; `variables` direct the `docker` command to it. */
+export type EngineAddress = Readonly<{
+  name: string;
+  options: Docker.DockerOptions;
+  variables: Readonly<Record<string, string>>;
+}>;
 
 /** Why no engine can be used, and what to do. */
 export type NoEngine = Readonly<{ reason: string; remedy: string }>;
@@ -27,7 +31,7 @@ export function engineAddress(
   { env, home }: EngineSurroundings = { env: process.env, home: homedir() },
 ): EngineAddress | NoEngine {
   const host = env['DOCKER_HOST'];
-  if (isSet(host)) return { name: host, options: {} }; // the client reads this variable and those for TLS
+  if (isSet(host)) return { name: host, options: {}, variables: hostVariables(host) }; // the client reads DOCKER_HOST and the variables for TLS
   const directory = isSet(env['DOCKER_CONFIG']) ? env['DOCKER_CONFIG'] : join(home, '.docker');
   const context = isSet(env['DOCKER_CONTEXT']) ? env['DOCKER_CONTEXT'] : currentContext(directory);
   if (isSet(context) && context !== 'default') return addressOfContext(directory, context);
@@ -40,7 +44,11 @@ export function engineAddress(
   const socketPath = sockets.find((path) => existsSync(path));
   return socketPath === undefined
     ? { reason: 'no container engine is running here', remedy: setupRemedy }
-    : { name: socketPath, options: { socketPath } };
+    : { name: socketPath, options: { socketPath }, variables: hostVariables(`unix://${socketPath}`) };
+}
+
+function hostVariables(host: string): EngineAddress['variables'] {
+  return { DOCKER_HOST: host, DOCKER_CONTEXT: '' };
 }
 
 /** The files of a context are in folders named after the SHA-256 of its name. */
@@ -52,7 +60,8 @@ function addressOfContext(directory: string, context: string): EngineAddress | N
     return { reason: `the Docker context "${context}" does not exist or names no host`, remedy: contextRemedy };
   }
   const name = `${host} (Docker context "${context}")`;
-  if (host.startsWith('unix://')) return { name, options: { socketPath: host.slice('unix://'.length) } };
+  const variables = { DOCKER_CONTEXT: context };
+  if (host.startsWith('unix://')) return { name, variables, options: { socketPath: host.slice('unix://'.length) } };
   const url = URL.canParse(host) ? new URL(host) : null;
   if (url?.protocol !== 'tcp:')
     return { reason: `${name} is neither a socket nor a TCP address`, remedy: contextRemedy };
@@ -64,7 +73,11 @@ function addressOfContext(directory: string, context: string): EngineAddress | N
     }),
   );
   const protocol = Object.keys(keys).length > 0 ? 'https' : 'http';
-  return { name, options: { host: url.hostname, port: url.port === '' ? 2375 : url.port, protocol, ...keys } };
+  return {
+    name,
+    variables,
+    options: { host: url.hostname, port: url.port === '' ? 2375 : url.port, protocol, ...keys },
+  };
 }
 
 /** The context that `docker context use` has selected; null without one. */

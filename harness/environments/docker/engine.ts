@@ -9,6 +9,8 @@ export type Engine = Readonly<{
   docker: Docker;
   /** A client whose requests time out if the engine does not respond. */
   withTimeout(timeoutMs: number): Docker;
+  /** Environment variables that direct the `docker` command to this engine. */
+  variables: Readonly<Record<string, string>>;
   version: string;
   /** The API version that requests name. */
   apiVersion: string;
@@ -38,6 +40,7 @@ export async function findEngine(): Promise<Engine | NoEngine> {
     return {
       docker: new Client(options),
       withTimeout: (timeoutMs) => new Client({ ...options, timeout: timeoutMs }),
+      variables: address.variables,
       version: offered.Version,
       apiVersion,
       kernel: offered.KernelVersion ?? 'unknown',

@@ -4,6 +4,7 @@ export { type Engine, findEngine, isEngine } from './engine.ts';
 export type { NoEngine } from './engine-address.ts';
 export { baseImages, ensureNodeImage } from './node-image.ts';
 export { workingPacketFilter } from './packet-filter.ts';
+export { reachContainers } from './reach-containers.ts';
 export { missingTunnels } from './relay/relayed-links.ts';
 export {
   type ClusterInEngine,

@@ -1,35 +1,36 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { hiddenSecrets, OperatingError, type Secrets, type UsageError, waitUntil } from '#foundation';
+import { OperatingError, type Secrets, type UsageError, waitUntil } from '#foundation';
 import type { ClockMode, ClusterNode, NodeAddress, StartOccasion } from '#ports';
 import { type AskedEnd, isAskedEnd } from '../asked-end.ts';
 import { faketimeInImage, NodeClocks, type StatedNode } from '../clock/index.ts';
 import type { OwnDisk } from '../disk/index.ts';
 import type { FaultyNode, NodeLife } from '../faults/faulty-node.ts';
-import { hideSecretsInLog } from '../hide-secrets-in-log.ts';
 import { logTail } from '../log-file.ts';
 import { NodeFiles } from '../node-files.ts';
 import { imageId } from './build-image.ts';
 import { containerLife, containerState, exitStatusText } from './container-life.ts';
-import { containerOutput } from './container-output.ts';
 import {
   type ContainerParts,
   createContainer,
   diskFor,
+  explainedRefusal,
   type NodeResources,
   replaceContainer,
 } from './create-container.ts';
-import { unlessRefused } from './engine.ts';
+import { type Engine, unlessRefused } from './engine.ts';
 import { failedStart } from './failed-start.ts';
 import type { Holder } from './holder.ts';
-import { directoryInside, writeScript } from './own-image.ts';
+import { directoryInside, engineKeepsOutput, writeScript } from './own-image.ts';
 import { runInContainer } from './run-in-container.ts';
+import { SavedOutput } from './saved-output.ts';
 import { pulledImage } from './system-image.ts';
 
 export type NodeContainerParts = ContainerParts &
   Readonly<{
+    engine: Engine;
     /** The run's directory. The node can access only `nodes/<node>/` below it. */
     runDirectory: string;
     /** How the node's clocks can be changed; null: they cannot. */
@@ -47,6 +48,9 @@ type Incarnation = { askedEnd: AskedEnd; status: string | null };
 
 const stopTimeoutMs = 10_000;
 const answerName = 'answer.txt';
+/** Shell lines that pass on only the last line, and only if it is a number: other output may contain secrets. */
+const lastNumber =
+  'last=; while read -r line || [ -n "$line" ]; do [ -z "$line" ] || last=$line; done; case $last in *[!0-9-]*) ;; *) echo "$last" ;; esac';
 const endTimeoutMs = 2_000;
 const statusTimeoutMs = 1_000;
 const logTailLinesMax = 5;
@@ -63,12 +67,16 @@ export class NodeContainer implements FaultyNode, StatedNode {
   readonly #parts: NodeContainerParts;
   #container: Docker.Container;
   readonly disk: OwnDisk | null;
+  /** Null: the node writes its log itself. */
+  readonly #output: SavedOutput | null;
   #current: Incarnation | null = null;
   /** The current or last start. Starts of a node run sequentially, and stopping waits for them. */
   #starting: Promise<unknown> = Promise.resolve();
   #startsPending = 0;
   #isClosed = false;
   #mayEnd = false;
+  /** Whether the log is complete, because the container has not run since it was stopped. */
+  #isSaved = false;
 
   private constructor(parts: NodeContainerParts, { files, clocks, disk }: NodeResources, container: Docker.Container) {
     this.#parts = parts;
@@ -78,6 +86,9 @@ export class NodeContainer implements FaultyNode, StatedNode {
     this.holder = parts.holder;
     this.files = files;
     this.#container = container;
+    const { container: setup } = parts.system;
+    const isKept = setup !== undefined && engineKeepsOutput(setup, parts.place);
+    this.#output = isKept ? new SavedOutput(files.log, this.#secrets) : null;
   }
 
   /** Creates the container without starting it. */
@@ -110,7 +121,7 @@ export class NodeContainer implements FaultyNode, StatedNode {
   }
 
   async replaceImage(name: string | null): Promise<void> {
-    const image = name === null ? this.#parts.image : await pulledImage(this.#parts.docker, name);
+    const image = name === null ? this.#parts.image : await pulledImage(this.#parts.engine, name);
     await this.stop(stopTimeoutMs);
     if (this.#isClosed) return;
     const replaced = replaceContainer(this.#container, { ...this.#parts, image }, this);
@@ -140,12 +151,12 @@ export class NodeContainer implements FaultyNode, StatedNode {
     const isReady = await waitUntil(async () => hasEnded() || (await this.isHealthy()), { timeoutMs, signal });
     if (isReady && !hasEnded()) return;
     const reason = this.#current?.status ?? `was not ready within ${timeoutMs} ms`;
+    await this.#saveOutput();
     throw new OperatingError('NODE_NOT_READY', `${this.node} ${reason}. ${this.#advice()}`);
   }
 
   /** Why the first start failed, as an error of the system's definition. */
   async failedStart(readyTimeoutMs: number): Promise<UsageError> {
-    await this.#saveOutput();
     const { system } = this.#parts;
     const { log: path } = this.files;
     return failedStart({
@@ -169,18 +180,20 @@ export class NodeContainer implements FaultyNode, StatedNode {
     return this.#startsPending > 0;
   }
 
-  /** Runs a script in the container while the node is down, and returns its output. Its errors go to the node's log. */
-  async run(script: string, timeoutMs: number): Promise<string> {
+  /** Runs a script in the container while the node is down, and returns its last line if that is a number. Its errors go to the node's log. */
+  async progress(script: string, timeoutMs: number): Promise<string> {
     const answer = join(this.files.directory, answerName);
-    await writeScript(this.files, `{ ${script}\n} >${directoryInside}/${answerName}`);
-    await this.#container.start();
+    await writeFile(answer, '');
+    await chmod(answer, 0o666); // for any user of the container
+    await this.#writeScript(`{ ${script}\n} | { ${lastNumber}; } >${directoryInside}/${answerName}`);
+    await this.#startInEngine();
     const timer = setTimeout(() => void this.signal('SIGKILL'), timeoutMs);
     try {
       await this.#container.wait();
     } finally {
       clearTimeout(timer);
     }
-    return existsSync(answer) ? readFile(answer, 'utf8') : '';
+    return readFile(answer, 'utf8');
   }
 
   /** Null before the first start. */
@@ -200,8 +213,8 @@ export class NodeContainer implements FaultyNode, StatedNode {
   }
 
   get address(): NodeAddress {
-    const { clientAddress: client, adminPort } = this.holder;
-    return { node: this.node, client, adminPort };
+    const { clientAddress: client, adminPort, address } = this.holder;
+    return { node: this.node, client, adminPort, ...(address !== client.host && { aliases: [address] }) };
   }
 
   isHealthy(): Promise<boolean> {
@@ -243,13 +256,15 @@ export class NodeContainer implements FaultyNode, StatedNode {
       await this.#waitForEnd(endTimeoutMs);
     }
     await this.#saveOutput();
+    this.#isSaved = true;
   }
 
-  /** Prevents further starts, and marks the node's exit as expected. */
+  /** Prevents further starts, marks the node's exit as expected, and saves the output of a node that was not stopped. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#started();
     this.#askForEnd('kill');
+    if (!this.#isSaved) await this.#saveOutput().catch(() => undefined); // the container has to be removed in any case
   }
 
   /** A server with a custom image may have several processes. All of them are frozen, not only the first. */
@@ -278,33 +293,34 @@ export class NodeContainer implements FaultyNode, StatedNode {
     const { system, place, occasion } = this.#parts;
     if (system.container !== undefined) {
       const script = system.container.script(place, as === 'replacement' ? as : await occasion());
-      if (typeof script === 'string') await writeScript(this.files, script);
+      if (typeof script === 'string') await this.#writeScript(script);
     }
-    await this.#container.start();
+    await this.#startInEngine();
   }
 
-  /** Empty without a log. */
-  async #logTail(): Promise<string> {
-    const tail = await logTail(this.files.log, logTailLinesMax).catch(() => '');
-    return hiddenSecrets(tail, this.#secrets);
+  async #writeScript(script: string): Promise<void> {
+    const { container: setup } = this.#parts.system;
+    if (setup !== undefined) await writeScript(this.#container, { setup, files: this.files, script });
+  }
+
+  async #startInEngine(): Promise<void> {
+    this.#isSaved = false;
+    await this.#container.start().catch((error: unknown) => {
+      throw explainedRefusal(error, this.#parts);
+    });
+  }
+
+  /** Empty without a log. A log never contains secrets. */
+  #logTail(): Promise<string> {
+    return logTail(this.files.log, logTailLinesMax).catch(() => '');
   }
 
   get #secrets(): Secrets {
     return this.#parts.system.container?.secrets ?? {};
   }
 
-  /** Removes the secrets of the system from the log of a node that has ended. */
-  hideSecrets(): Promise<void> {
-    return hideSecretsInLog(this.files.log, this.#secrets);
-  }
-
-  /** Saves the output of a node that its image started directly. The engine stores that output. */
   async #saveOutput(): Promise<void> {
-    const { system, place } = this.#parts;
-    if (system.container === undefined || system.container.script(place, 'first') !== null) return;
-    await unlessRefused([404, 409], async () => {
-      await writeFile(this.files.log, await containerOutput(this.#container, {}));
-    });
+    await this.#output?.save(this.#container);
   }
 
   /** Waits for the node to exit, and reports an unexpected exit. */

@@ -1,7 +1,7 @@
 import { addAbortSignal } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
-import { hiddenSecrets, OperatingError, type Secrets } from '#foundation';
+import { hiddenSecrets, OperatingError, type Secrets, UsageError } from '#foundation';
 import { withoutHeaders } from './container-output.ts';
 
 const timeoutMs = 30_000;
@@ -14,5 +14,10 @@ export async function runInContainer(container: Docker.Container, script: string
   const printed = hiddenSecrets(withoutHeaders(await buffer(stream)).toString(), secrets);
   const { ExitCode: status } = await execution.inspect();
   if (status === 0) return printed;
+  if (/exec failed.*"\/bin\/sh".*no such file/s.test(printed)) {
+    throw new UsageError(
+      'a fault runs a script in the container of a node, but its image has no /bin/sh. Use an image with a shell.',
+    );
+  }
   throw new OperatingError('SCRIPT_FAILED', `a fault script exited with status ${status}: ${printed.trim()}`);
 }

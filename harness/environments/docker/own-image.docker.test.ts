@@ -1,0 +1,114 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { UsageError, waitUntil } from '#foundation';
+import type { Cluster, ContainerSetup } from '#ports';
+import { standInSystem } from '../testing/stand-in-system.ts';
+import { buildImage } from './build-image.ts';
+import { DockerEnvironment } from './docker-environment.ts';
+import { engineOrThrow } from './engine.ts';
+import { ensureNodeImage } from './node-image.ts';
+import { objectsOf } from './testing/engine-objects.ts';
+import { isDockerAbsent } from './testing/is-docker-absent.ts';
+import { removeBuilds } from './testing/remove-builds.ts';
+
+const never = new AbortController().signal;
+const runId = `own-image-${process.pid}`;
+const label = `ballotproof.test=${runId}`;
+const noShell = `ballotproof-test-no-shell:${process.pid}`;
+const secrets = { TOKEN: 'k7-Qw9zLm2Xv4Rt8' };
+const serve = `require('http').createServer((_, response) => response.end()).listen(8080); process.on('SIGTERM', () => process.exit())`;
+let withShell = '';
+let directory = '';
+
+function start(image: string, setup: Partial<ContainerSetup>): Promise<Cluster> {
+  const container: ContainerSetup = {
+    image: { name: image },
+    startsFirstAlone: false,
+    readyTimeoutMs: 60_000,
+    environment: () => setup.secrets ?? {},
+    data: [],
+    files: () => ({ '/serve.cjs': serve, '/plain.txt': '' }),
+    script: () => null,
+    progressScript: () => null,
+    prepare: async () => {},
+    ...setup,
+  };
+  const system = {
+    ...standInSystem(['n1']),
+    name: 'kv',
+    container,
+    isReady: ({ client }: Readonly<{ client: Readonly<{ host: string }> }>) =>
+      fetch(`http://${client.host}:8080`, { signal: AbortSignal.timeout(2_000) }).then(
+        ({ ok }) => ok,
+        () => false,
+      ),
+  };
+  return new DockerEnvironment().start(system, { runId, directory, seed: 1 }, never);
+}
+
+const log = (): string => readFileSync(join(directory, 'nodes/n1/node.log'), 'utf8');
+
+function stored(): string {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  return files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join('\n');
+}
+
+describe.skipIf(isDockerAbsent)('a node with an image of its own', () => {
+  beforeAll(async () => {
+    const engine = await engineOrThrow();
+    withShell = await ensureNodeImage(engine);
+    const content = Buffer.from(`FROM ${withShell}\nLABEL ${label}\nUSER 0\nRUN rm /bin/sh\n`);
+    const failure = await buildImage(engine.docker, [{ name: 'Dockerfile', content }], { t: noShell });
+    if (failure !== null) throw new Error(failure.error);
+  });
+  afterAll(async () => removeBuilds((await engineOrThrow()).docker, label));
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'own-image-'));
+  });
+  afterEach(() => rmSync(directory, { recursive: true, force: true }));
+
+  test('has one address under its own name', async () => {
+    await using cluster = await start(withShell, { script: () => 'hostname -i; exec node /serve.cjs' });
+    expect(log()).toBe(`${(await cluster.listening?.('n1'))?.host}\n`);
+  });
+
+  test('runs a list without a shell, and keeps the output of every start', async () => {
+    const program = `console.log('began with', process.argv[1]); ${serve}`;
+    await using cluster = await start(noShell, { secrets, script: () => ['node', '-e', program, secrets.TOKEN] });
+    await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never)).heal(never);
+    await cluster[Symbol.asyncDispose]();
+    expect(log()).toBe('began with [TOKEN]\n'.repeat(2));
+    expect(stored()).not.toContain(secrets.TOKEN);
+  });
+
+  test('stores no secret while it runs or after it has crashed', async () => {
+    // The engine splits a line after 16 KiB, here in the middle of the secret.
+    const script = `printf '%16380s%s\\n' '' $TOKEN; echo last ${secrets.TOKEN} >&2
+      node /serve.cjs & until [ -e /node/crash ]; do sleep 0.1; done; exit 3`;
+    await using cluster = await start(withShell, {
+      secrets,
+      script: () => script,
+      progressScript: () => 'echo $TOKEN',
+    });
+    await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never)).heal(never);
+    expect(stored()).not.toContain(secrets.TOKEN.slice(4));
+    writeFileSync(join(directory, 'nodes/n1/crash'), '');
+    await waitUntil(() => cluster.unexpectedExits().length > 0, { timeoutMs: 30_000 });
+    expect(cluster.unexpectedExits()[0]?.logTail).toContain('last [TOKEN]');
+    expect(log().replaceAll(/ {2,}/g, '')).toBe('[TOKEN]\nlast [TOKEN]\n'.repeat(2));
+    expect(stored()).not.toContain(secrets.TOKEN.slice(4));
+  });
+
+  test.each([
+    { script: 'node /serve.cjs', said: /no \/bin\/sh.*command: \[/ },
+    { script: ['node /serve.cjs'], said: /no program "node \/serve.cjs".*separate items/ },
+    { script: ['/plain.txt'], said: /\/plain.txt in its image is not executable/ },
+  ])('that cannot start $script is an error of the definition', async ({ script, said }) => {
+    const starting = start(noShell, { script: () => script });
+    await expect(starting).rejects.toThrow(UsageError);
+    await expect(starting).rejects.toThrow(said);
+    expect(await objectsOf(runId)).toEqual([]);
+  });
+});

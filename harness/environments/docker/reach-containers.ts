@@ -1,0 +1,114 @@
+import { randomBytes } from 'node:crypto';
+import { connect } from 'node:net';
+import type Docker from 'dockerode';
+import { OperatingError, waitUntil } from '#foundation';
+import { containerOutput } from './container-output.ts';
+import { refusalStatus } from './engine.ts';
+import { clusterLabel, labelsOf } from './labels.ts';
+import { installedInImage } from './node-image.ts';
+import { removeLabelled } from './remove-cluster.ts';
+import { createRunNetwork } from './run-network.ts';
+
+export type ReachRequest = Readonly<{
+  /** The node image. */
+  image: string;
+  /** The name or id of the network to try (default: a new network like that of a run). */
+  network?: string;
+}>;
+
+const port = 7400;
+const startTimeoutMs = 30_000;
+const reachTimeoutMs = 6_000;
+const dialTimeoutMs = 2_000;
+
+/** Tells every caller its argument, so that a proxy or another host with the same address cannot pass for the container. */
+const server = `require('net')
+  .createServer((socket) => socket.on('error', () => {}).end(process.argv[1]))
+  .listen(${port}, '0.0.0.0', () => console.log('listening'))`;
+
+/**
+ * Checks that this machine reaches a container at the container's own address, as the clients of a defined system have to.
+ * @throws OperatingError CONTAINERS_NOT_REACHABLE
+ */
+export async function reachContainers(
+  docker: Docker,
+  { image, network }: ReachRequest,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<void> {
+  const name = `ballotproof-reach-${randomBytes(6).toString('hex')}`;
+  const labels = labelsOf({ runId: 'reach', runDirectory: process.cwd(), cluster: name });
+  try {
+    if (network === undefined) await createRunNetwork(docker, { name, labels });
+    const container = await docker.createContainer({
+      name,
+      Image: image,
+      Labels: { ...labels },
+      Entrypoint: [installedInImage.node, '-e', server, name],
+      HostConfig: { NetworkMode: network ?? name, CapDrop: ['ALL'], LogConfig: { Type: 'json-file', Config: {} } },
+    });
+    await container.start();
+    const listens = async (): Promise<boolean> => (await containerOutput(container, {})).includes('listening');
+    if (!(await waitUntil(listens, { timeoutMs: startTimeoutMs, everyMs: 50, signal }))) {
+      throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
+    }
+    const host = Object.values((await container.inspect()).NetworkSettings.Networks)[0]?.IPAddress ?? '';
+    let problem: string | null = 'it has no address';
+    const answers = async (): Promise<boolean> => {
+      problem = await dialProblem(host, name);
+      return problem === null;
+    };
+    if (host !== '' && (await waitUntil(answers, { timeoutMs: reachTimeoutMs, everyMs: 200, signal }))) return;
+    const range =
+      network === undefined ? ', or choose another range, for example BALLOTPROOF_SUBNETS=10.42.0.0/16' : '';
+    throw new OperatingError(
+      'CONTAINERS_NOT_REACHABLE',
+      `this machine cannot reach a container at its address ${host} (${problem}), which the clients of --system need. ` +
+        'Docker Desktop, rootless engines and remote engines do not route such addresses: use a Docker Engine that runs as root on this ' +
+        `machine, or --environment process. If a firewall or a VPN blocks the address, let it pass${range}.`,
+    );
+  } finally {
+    await removeLabelled(docker, `${clusterLabel}=${name}`);
+  }
+}
+
+/**
+ * The same check in the networks of the running containers with `label`. One network that is reached is enough. Networks that no other
+ * container may join prove nothing.
+ * @throws OperatingError CONTAINERS_NOT_REACHABLE
+ */
+export async function reachLabelled(
+  docker: Docker,
+  { image, label }: Readonly<{ image: string; label: string }>,
+  signal: AbortSignal,
+): Promise<void> {
+  const listed = await docker.listContainers({ filters: { label: [label] } });
+  const endpoints = listed.flatMap(({ NetworkSettings }) => Object.values(NetworkSettings.Networks));
+  const networks = new Set(endpoints.filter(({ IPAddress }) => IPAddress !== '').map(({ NetworkID }) => NetworkID));
+  let failure: OperatingError | null = null;
+  for (const network of networks) {
+    try {
+      return await reachContainers(docker, { image, network }, signal);
+    } catch (error) {
+      if (refusalStatus(error) !== null) return;
+      if (!(error instanceof OperatingError)) throw error;
+      failure = error;
+    }
+  }
+  if (failure !== null) throw failure;
+}
+
+/** Null if the server at `host` sends `expected`. */
+async function dialProblem(host: string, expected: string): Promise<string | null> {
+  const signal = AbortSignal.timeout(dialTimeoutMs);
+  try {
+    let received = '';
+    for await (const chunk of connect({ host, port, signal })) {
+      received += String(chunk);
+      if (received.length >= expected.length) break;
+    }
+    return received === expected ? null : 'another program answered';
+  } catch (error) {
+    if (signal.aborted) return 'no answer';
+    return error instanceof Error && 'code' in error ? String(error.code) : String(error);
+  }
+}

@@ -1,0 +1,21 @@
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { wholeLines } from './saved-output.ts';
+
+function part(source: number, content: Buffer | string): Buffer {
+  const header = Buffer.from([source, 0, 0, 0, 0, 0, 0, 0]);
+  header.writeUInt32BE(Buffer.byteLength(content), 4);
+  return Buffer.concat([header, Buffer.from(content)]);
+}
+
+test.each([1, 5, 1000])('lines are joined again from parts that arrive in chunks of %i bytes', async (size) => {
+  const line = Buffer.from('pässword\nlast');
+  const all = Buffer.concat([part(1, line.subarray(0, 2)), part(2, 'between\n'), part(1, line.subarray(2))]);
+  const chunks = Array.from({ length: Math.ceil(all.length / size) }, (_, at) =>
+    all.subarray(at * size, (at + 1) * size),
+  );
+  const pieces: string[] = [];
+  for await (const piece of wholeLines(Readable.from(chunks))) pieces.push(piece);
+  expect(pieces.join('')).toBe('between\npässword\nlast\n');
+  expect(pieces.filter((piece) => !piece.endsWith('\n'))).toEqual([]);
+});
