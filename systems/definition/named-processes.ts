@@ -1,8 +1,8 @@
 import { scriptQuoted, waitUntil } from '#foundation';
 import type { ClusterNode, NodeControl, OwnFault } from '#ports';
 
-/** The line in a node's log when a named process has ended without a fault. */
-export const processEndAlarm = 'ballotproof: a process ended by itself';
+/** In a node's log when a named process has ended without a fault. It omits the word before it, which may be hidden as part of a secret. */
+export const processEndAlarm = 'a process ended by itself';
 
 const signalTimeoutMs = 5000;
 const everyMs = 100;
@@ -17,7 +17,7 @@ export function launchScript(name: string, command: string): string {
     'while :; do',
     `setsid sh -c ${scriptQuoted(`echo $$ >${pid}\n${command}`)}`,
     `status=$?; rm -f ${pid}`,
-    `rm ${killed} 2>/dev/null || { echo "${processEndAlarm}: ${name}, with status $status"; exit; }`,
+    `rm ${killed} 2>/dev/null || { echo "ballotproof: ${processEndAlarm}: ${name}, with status $status"; exit; }`,
     `while [ -e ${down} ]; do sleep 0.1 2>/dev/null || sleep 1; done`,
     'done',
   ].join('\n');
