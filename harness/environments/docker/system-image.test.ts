@@ -43,6 +43,8 @@ test.each(['--all-tags', 'my app', ''])('"%s" is refused as the name of an image
 test('a failed build of BuildKit is one line with the step, its output and the command that repeats it', async () => {
   standInDocker(`cat >&2 <<'END'
 #5 [2/2] RUN make
+#4 0.1 another step
+#5 0.1 making
 #5 0.2 cc: not found
 #5 ERROR: exit code: 2
 ------
@@ -63,7 +65,7 @@ exit 1`);
   await using _engine = await StandInEngine.start();
   await expect(image(folder)).rejects.toEqual(
     new UsageError(
-      'the image of kv could not be built: > [2/2] RUN make: | 0.2 cc: not found | Dockerfile:2 | ERROR: failed to solve: exit code: 2. ' +
+      'the image of kv could not be built: > [2/2] RUN make: | 0.1 making | 0.2 cc: not found | Dockerfile:2 | ERROR: failed to solve: exit code: 2. ' +
         "For the whole output, run: docker build --build-arg BASE=debian:bookworm-slim '/my app'",
     ),
   );
