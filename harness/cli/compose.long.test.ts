@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { waitUntil } from '#foundation';
 import { engineOrThrow } from '../environments/docker/engine.ts';
 import { ensureNodeImage } from '../environments/docker/index.ts';
@@ -70,6 +70,7 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     store = mkdtempSync(join(tmpdir(), 'ballotproof-compose-'));
   });
   afterEach(() => {
+    vi.unstubAllEnvs();
     rmSync(store, { recursive: true, force: true });
   });
 
@@ -83,6 +84,35 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     expect(readFileSync(join(store, 'latest/nodes/node2/node.log'), 'utf8')).toContain('node2 listens on 8002');
     expect(await owned()).toEqual([]);
     expect(await stateOf(bystander)).toEqual(before);
+  });
+
+  test('may have a profile, an override file, a build, quoted values, two networks, a gateway and replicas beside them', async () => {
+    const faults = ['--nemesis', 'partition,kill', '--time-limit', '12', '--nemesis-interval', '3'];
+    const { status, stdout, stderr } = await startRun('--system', join(folder, 'shop.yaml'), ...faults).ended;
+    expect(status, stdout + stderr).toBe(0);
+    const images = JSON.parse(readFileSync(join(store, 'latest/images.json'), 'utf8')) as Record<string, string>;
+    expect(Object.keys(images)).toEqual(['one', 'three', 'two']);
+    expect(await owned()).toEqual([]);
+  });
+
+  test('that crash are reported with the line of the panic, and without secrets', async () => {
+    const secret = 'Zq7/kX9$w+Lm4=Tb8';
+    vi.stubEnv('SHOP_TOKEN', secret);
+    const script =
+      'const t = process.env.SHOP_TOKEN; console.log("panic:", t, encodeURIComponent(t), btoa(t), "\\n at frame".repeat(20)); process.exit(2)';
+    const crash = { image: '${NODE_IMAGE}', entrypoint: ['node', '-e', script], environment: { SHOP_TOKEN: '${SHOP_TOKEN}' } };
+    const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
+    const file = join(store, 'crash.yaml');
+    writeFileSync(file, JSON.stringify({ compose: 'c.yml', port: 80, secrets: ['SHOP_TOKEN'], register }));
+    writeFileSync(join(store, 'c.yml'), JSON.stringify({ services: { crash } }));
+    const { status, stdout, stderr } = await startRun('--system', file, '--nemesis', 'none').ended;
+    expect([status, stderr]).toEqual([254, expect.stringContaining('panic: [SHOP_TOKEN]')]);
+    const stored = readdirSync(store, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
+    for (const form of [secret, encodeURIComponent(secret), btoa(secret)]) {
+      expect([stdout, stderr, ...stored].join('\n')).not.toContain(form.slice(0, 8));
+    }
   });
 
   test('that never become ready are reported in one line, and leave nothing behind', async () => {

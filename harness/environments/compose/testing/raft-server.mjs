@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSyn
 import { createServer, request } from 'node:http';
 
 // A small key-value store on Raft: PUT, GET and compare-and-set go through the log, and followers pass them to the leader.
-const { NODE_ID: self = '', PEERS = '', PORT = '8000', DATA = '/data' } = process.env;
+const { NODE_ID: self = '', PEERS = '', HOST, PORT = '8000', DATA = '/data' } = process.env;
 const peers = PEERS.split(',').filter((peer) => peer !== '');
 const majority = Math.floor((peers.length + 1) / 2) + 1;
 
@@ -203,7 +203,7 @@ createServer((asked, answer) => {
   let text = '';
   asked.on('data', (chunk) => (text += chunk));
   asked.on('end', () => void respond(asked, answer, text));
-}).listen(Number(PORT), () => console.log(`${self} listens on ${PORT}`));
+}).listen(Number(PORT), HOST, () => console.log(`${self} listens on ${PORT}`));
 
 async function respond(asked, answer, text) {
   const { pathname, searchParams } = new URL(asked.url, 'http://x');

@@ -1,0 +1,3 @@
+ARG NODE_IMAGE
+FROM ${NODE_IMAGE}
+COPY raft-server.mjs /
