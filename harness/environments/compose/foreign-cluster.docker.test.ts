@@ -64,6 +64,7 @@ describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
         error: `${a} is not running`,
         sent: false,
       });
+      expect(await partition.probe(never)).toMatchObject({ effective: true });
       await kill.heal(never);
       expect(await partition.probe(never)).toMatchObject({ effective: true });
 

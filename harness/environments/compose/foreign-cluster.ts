@@ -18,7 +18,7 @@ import type {
 import type { Engine } from '../docker/engine.ts';
 import type { PacketFilter } from '../docker/holder/protocol.ts';
 import { clusterLabel, labelsOf } from '../docker/labels.ts';
-import { LinkFilter } from '../docker/link-filter.ts';
+import type { LinkFilter } from '../docker/link-filter.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { removeLabelled } from '../docker/remove-cluster.ts';
 import { visitedLabel } from '../docker/visited-containers.ts';
@@ -28,6 +28,7 @@ import { withNodeLog } from '../with-node-log.ts';
 import { startProject } from './compose-project.ts';
 import { FollowingEndpoint } from './following-endpoint.ts';
 import { containersLabelled, serviceLabel } from './foreign-containers.ts';
+import { ForeignLinks } from './foreign-links.ts';
 import { ForeignNode } from './foreign-node.ts';
 import { NodeNetwork } from './node-network.ts';
 
@@ -76,7 +77,7 @@ export class ForeignCluster implements Cluster {
     signal.throwIfAborted();
     const networks = this.nodes.map((node) => this.#network(node, containers));
     this.#networks = networks;
-    const links = new LinkFilter(networks, { hasKnownPorts: false });
+    const links = new ForeignLinks(networks, { hasKnownPorts: false });
     this.#members = networks.map((network) => this.#member(network, links));
     await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
     await this.#each((node) => node.begin());
