@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { waitUntil } from '#foundation';
-import { engineOrThrow } from '../environments/docker/engine.ts';
+import { engineOrThrow, unlessRefused } from '../environments/docker/engine.ts';
 import { ensureNodeImage } from '../environments/docker/index.ts';
 import { removeContainer } from '../environments/docker/remove-cluster.ts';
 import { objectsOfDirectory } from '../environments/docker/testing/engine-objects.ts';
@@ -89,8 +89,12 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
   test('may have a profile, an override file, a build, quoted values, two networks, a gateway and replicas beside them', async () => {
     const faults = ['--nemesis', 'partition,kill', '--time-limit', '12', '--nemesis-interval', '3'];
     const { status, stdout, stderr } = await startRun('--system', join(folder, 'shop.yaml'), ...faults).ended;
+    const recorded = join(store, 'latest/images.json');
+    expect(existsSync(recorded), stderr).toBe(true);
+    const images = JSON.parse(readFileSync(recorded, 'utf8')) as Record<string, string>;
+    const built = (await engineOrThrow()).docker.getImage(images['one'] ?? '');
+    await unlessRefused([404, 409], () => built.remove());
     expect(status, stdout + stderr).toBe(0);
-    const images = JSON.parse(readFileSync(join(store, 'latest/images.json'), 'utf8')) as Record<string, string>;
     expect(Object.keys(images)).toEqual(['one', 'three', 'two']);
     expect(await owned()).toEqual([]);
   });
@@ -100,7 +104,11 @@ describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
     vi.stubEnv('SHOP_TOKEN', secret);
     const script =
       'const t = process.env.SHOP_TOKEN; console.log("panic:", t, encodeURIComponent(t), btoa(t), "\\n at frame".repeat(20)); process.exit(2)';
-    const crash = { image: '${NODE_IMAGE}', entrypoint: ['node', '-e', script], environment: { SHOP_TOKEN: '${SHOP_TOKEN}' } };
+    const crash = {
+      image: '${NODE_IMAGE}',
+      entrypoint: ['node', '-e', script],
+      environment: { SHOP_TOKEN: '${SHOP_TOKEN}' },
+    };
     const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
     const file = join(store, 'crash.yaml');
     writeFileSync(file, JSON.stringify({ compose: 'c.yml', port: 80, secrets: ['SHOP_TOKEN'], register }));

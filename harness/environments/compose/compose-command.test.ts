@@ -3,7 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { waitUntil } from '#foundation';
-import { ComposeFailure, complaintIn, composeOrThrow, findCompose, runCompose } from './compose-command.ts';
+import {
+  ComposeFailure,
+  complainAbout,
+  complaintIn,
+  composeOrThrow,
+  findCompose,
+  runCompose,
+} from './compose-command.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -61,6 +68,14 @@ test('an aborted call terminates its process before it rejects', async () => {
   stop.abort(new Error('stop'));
   expect(await outcome).toEqual(new Error('stop'));
   expect(existsSync(ended)).toBe(true);
+});
+
+test('a build that needs BuildKit is reported with its cause and the remedy', () => {
+  const printed =
+    "Step 2/2 : COPY --chmod=755 a /\nthe --chmod option requires BuildKit.\nService 'a' failed to build\n";
+  expect(() => complainAbout('c.yml')(new ComposeFailure(complaintIn(printed)))).toThrow(
+    /^c\.yml: the --chmod option requires BuildKit\. Service 'a' failed .*"docker buildx"/,
+  );
 });
 
 test('error messages omit warnings, and fall back to the last lines of output', () => {

@@ -99,11 +99,21 @@ export class ComposeFailure extends Error {
   override readonly name = 'ComposeFailure';
 }
 
+/** For messages that do not name the outdated or missing tool. */
+const remedies = [
+  [
+    /services? 'include' must be|Invalid top-level property "include"|'include' does not match/,
+    '"include" needs Compose 2.20 or newer',
+  ],
+  [/requires BuildKit/, 'install a current version of the plugin "docker buildx"'],
+] as const;
+
 /** Turns a failure of Compose into a UsageError about `path`. */
 export function complainAbout(path: string): (error: unknown) => never {
   return (error) => {
-    if (error instanceof ComposeFailure) throw new UsageError(`${path}: ${error.message}`);
-    throw error;
+    if (!(error instanceof ComposeFailure)) throw error;
+    const remedy = remedies.find(([pattern]) => pattern.test(error.message))?.[1];
+    throw new UsageError(`${path}: ${error.message}${remedy === undefined ? '' : ` (${remedy})`}`);
   };
 }
 
@@ -119,7 +129,9 @@ export function complaintIn(printed: string): string {
     .map((line) => line.trim())
     .filter((line) => line !== '' && !/^(time=\S+ level=warning|WARNING:)/.test(line) && !advice.test(line));
   const errors = lines.filter(
-    (line, place) => /error|invalid|unsupported|failed|no such/i.test(line) || lines[place - 1]?.endsWith('because:'),
+    (line, place) =>
+      /error|invalid|unsupported|failed|no such|requires|not found|non-zero/i.test(line) ||
+      lines[place - 1]?.endsWith('because:'),
   );
   const step = lines.findLast((line) => /^(Pulling|Building) /.test(line));
   const told = errors.length === 0 ? lines : [...(step === undefined ? [] : [step]), ...errors.slice(1 - linesMax)];

@@ -18,6 +18,8 @@ const startTimeoutMs = 1_800_000;
 
 export type ProjectStart = Readonly<{
   docker: Docker;
+  /** They direct Compose to the engine of `docker`. */
+  variables: Readonly<Record<string, string>>;
   source: ProjectSource;
   secrets: Secrets;
   /** The project name. With a suffix, it also names the networks and volumes. */
@@ -51,7 +53,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
       input: composeText(project),
       folder,
       secrets,
-      environment: { ...owned?.environment, ...environment },
+      environment: { ...start.variables, ...owned?.environment, ...environment },
       onStart: (pid) => void owned?.add('compose', pid),
       timeoutMs: startTimeoutMs,
       signal,

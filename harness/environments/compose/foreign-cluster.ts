@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { invariant, OperatingError, SystemClock } from '#foundation';
+import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
 import type {
   Clock,
   Cluster,
@@ -19,6 +19,7 @@ import type { Engine } from '../docker/engine.ts';
 import type { PacketFilter } from '../docker/holder/protocol.ts';
 import { clusterLabel, labelsOf } from '../docker/labels.ts';
 import type { LinkFilter } from '../docker/link-filter.ts';
+import { reachLabelled } from '../docker/reach-containers.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { removeLabelled } from '../docker/remove-cluster.ts';
 import { visitedLabel } from '../docker/visited-containers.ts';
@@ -79,7 +80,7 @@ export class ForeignCluster implements Cluster {
     this.#networks = networks;
     const links = new ForeignLinks(networks, { hasKnownPorts: false });
     this.#members = networks.map((network) => this.#member(network, links));
-    await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
+    await this.#settle(signal);
     await this.#each((node) => node.begin());
     await recordImages(place.directory, this.#members);
     // A container may have another address after each start.
@@ -165,14 +166,37 @@ export class ForeignCluster implements Cluster {
     return 'containers' in this.#parts.source;
   }
 
+  async #settle(signal: AbortSignal): Promise<void> {
+    const { setup, engine, name, holderImage: image } = this.#parts;
+    try {
+      await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
+    } catch (error) {
+      // The route was tried with another subnet. A VPN or a firewall may block only that of the Compose file.
+      if (error instanceof UsageError)
+        await reachLabelled(engine.docker, { image, label: `${clusterLabel}=${name}` }, signal);
+      throw error;
+    }
+  }
+
   /** The id of each node's container. */
   async #containers(signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
     const { engine, source, name, holderImage: toolImage, place, announce } = this.#parts;
-    const { docker } = engine;
+    const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
     const { secrets = {} } = this.#parts.setup;
-    await startProject({ docker, source, secrets, name, labels: this.#labels, toolImage, run, announce, signal });
+    await startProject({
+      docker,
+      variables,
+      source,
+      secrets,
+      name,
+      labels: this.#labels,
+      toolImage,
+      run,
+      announce,
+      signal,
+    });
     const label = [`${clusterLabel}=${name}`, serviceLabel];
     const listed = await docker.listContainers({ all: true, filters: { label } });
     return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));
