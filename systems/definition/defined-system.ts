@@ -35,6 +35,7 @@ const startSecondsDefault = 60;
 export function definedSystem(parts: DefinedSystemParts): System {
   const { name, definition, nodes, workload } = parts;
   const secrets = readSecrets(name, definition);
+  refuseHiddenAlarms(parts, secrets);
   const settings = { ...parts.settings, ...secrets };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   const at = ({ node, client, ports, aliases, published, hasGivenPort }: NodeAddress): ClusterNode => {
@@ -93,6 +94,15 @@ export function definedSystem(parts: DefinedSystemParts): System {
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets) }),
     ...(definition.process !== undefined && { process: processSetup(parts, secrets) }),
   };
+}
+
+/** Alarms are searched in logs whose secrets are hidden. @throws UsageError for one that could not be found there */
+function refuseHiddenAlarms({ name, definition: { alarms = [] } }: DefinedSystemParts, secrets: Secrets): void {
+  const hidden = alarms.find((alarm) => hiddenSecrets(alarm, secrets) !== alarm);
+  if (hidden === undefined) return;
+  throw new UsageError(
+    `${name}: the alarm "${hiddenSecrets(hidden, secrets)}" contains a part of a secret, which is hidden in the logs; choose another secret.`,
+  );
 }
 
 async function openSession(

@@ -101,21 +101,13 @@ type Placeholders = Readonly<Record<string, PlaceholderValue>>;
 
 /** A shell command, or a list: a program with its arguments. */
 function commandIn(value: YamlValue, known: readonly string[]): (values: Placeholders) => string | readonly string[] {
-  if (!isList(value)) {
+  if (!value.isList) {
     const template = templateIn(value, [...known, 'occasion']);
     return (values) => filled(template, values);
   }
   const words = value.items().map((word) => templateIn(word, known));
   if (words.length === 0) throw value.error('"command" is empty; name a program, or remove it.');
   return (values) => words.map((word) => filled(word, values));
-}
-
-function isList(value: YamlValue): boolean {
-  try {
-    return Array.isArray(value.items());
-  } catch {
-    return false;
-  }
 }
 
 /** The content of a file for a node: a text, or `{ from: PATH }` for a file of this machine. */
@@ -292,7 +284,7 @@ function originIn(
   if (origin === 'dockerfile') return { dockerfile: folderOf(value, folder) };
   const selected = { ...(services !== undefined && { services }) };
   if (origin !== 'compose') return { [origin]: value.text(), ...selected };
-  const compose = isList(value) ? value.texts().map((path) => resolve(folder, path)) : resolve(folder, value.text());
+  const compose = value.isList ? value.texts().map((path) => resolve(folder, path)) : resolve(folder, value.text());
   if (compose.length === 0) throw value.error('"compose" is empty; name a Compose file.');
   const profiles = fields.get('profiles')?.texts();
   return { compose, ...(profiles !== undefined && { profiles }), ...selected };

@@ -50,6 +50,10 @@ export class YamlValue {
     return this.#file.error(this.#offset, message);
   }
 
+  get isList(): boolean {
+    return isSeq(this.#node);
+  }
+
   get isMap(): boolean {
     return isMap(this.#node);
   }

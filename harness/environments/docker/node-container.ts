@@ -241,6 +241,10 @@ export class NodeContainer implements FaultyNode, StatedNode {
     return state?.Running === true ? state.Pid : null;
   }
 
+  openPorts(): Promise<readonly number[]> {
+    return this.holder.listeningPorts();
+  }
+
   expectEnd(isExpected: boolean): void {
     this.#mayEnd = isExpected;
   }

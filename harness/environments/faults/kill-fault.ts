@@ -12,6 +12,7 @@ export class KillFault implements ActiveFault {
   readonly #nodes: readonly FaultyNode[];
   readonly #startTimeoutMs: number;
   readonly #killed = new Map<FaultyNode, NodeLife>();
+  readonly #portsBefore = new Map<FaultyNode, readonly number[]>();
 
   constructor(parts: Readonly<{ fault: Fault; nodes: readonly FaultyNode[]; startTimeoutMs: number }>) {
     this.fault = parts.fault;
@@ -24,6 +25,7 @@ export class KillFault implements ActiveFault {
       this.#nodes.map(async (node) => {
         const life = await node.life();
         if (life !== null) this.#killed.set(node, life);
+        this.#portsBefore.set(node, (await node.openPorts?.()) ?? []);
       }),
     );
     await Promise.all([...this.#killed.keys()].map((node) => node.kill()));
@@ -44,7 +46,8 @@ export class KillFault implements ActiveFault {
     }
     const life = await node.life();
     const open = life === null ? ((await node.openPorts?.()) ?? []) : [];
-    if (open.length > 0) {
+    // Another container may share the network of a node, and keep a port of its own.
+    if (open.length > 0 && this.#portsBefore.get(node)?.every((port) => open.includes(port)) === true) {
       const evidence = `${node.node}, ${killed.process}, is gone, but a server still listens on port ${open.join(', ')}`;
       return { inForce: false, healed: false, evidence };
     }
