@@ -18,7 +18,11 @@ test('a client follows its node to a new address, and sends nothing while the no
   const attempt = { client: 'c', sequence: 1, acknowledged: 0, f: 'read', key: 'k', value: null };
   await endpoint.attempt(attempt, 100);
   host = '';
-  expect(await endpoint.attempt(attempt, 100)).toEqual({ kind: 'indefinite', error: 'a is not running', sent: false });
+  expect(await endpoint.attempt(attempt, 100)).toMatchObject({
+    kind: 'indefinite',
+    error: 'a is not running',
+    sent: false,
+  });
   host = '10.0.0.3';
   await endpoint.attempt(attempt, 100);
   await endpoint.attempt(attempt, 100);

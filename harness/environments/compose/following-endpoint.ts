@@ -27,7 +27,10 @@ export class FollowingEndpoint implements Endpoint {
     const address = this.#parts.address();
     const { host } = address.client;
     if (this.#current?.host !== host) await this[Symbol.asyncDispose]();
-    if (host === '') return { kind: 'indefinite', error: `${this.node} is not running`, sent: false };
+    if (host === '') {
+      const receipt = { node: null, isPassedOn: false, answers: [] };
+      return { kind: 'indefinite', error: `${this.node} is not running`, sent: false, receipt };
+    }
     this.#current ??= { host, endpoint: this.#parts.connect(address) };
     const { key } = attempt;
     const own = key === undefined ? attempt : { ...attempt, key: `${this.#parts.keyPrefix}${key}` };

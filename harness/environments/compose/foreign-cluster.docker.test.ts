@@ -59,7 +59,7 @@ describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
 
       const kill = await cluster.faults.inject({ kind: 'kill', nodes: [a] }, never);
       expect(await kill.probe(never)).toMatchObject({ effective: true });
-      expect(await cluster.connect(a).attempt(read, 1_000)).toEqual({
+      expect(await cluster.connect(a).attempt(read, 1_000)).toMatchObject({
         kind: 'indefinite',
         error: `${a} is not running`,
         sent: false,

@@ -105,6 +105,10 @@ export class ForeignNode implements FaultyNode, StatedNode {
     return containerLife(this.network.container);
   }
 
+  openPorts(): Promise<readonly number[]> {
+    return this.network.listeningPorts();
+  }
+
   /** The digest of the image. */
   async image(): Promise<string> {
     return (await this.network.container.inspect()).Image;

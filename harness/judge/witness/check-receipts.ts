@@ -13,7 +13,6 @@ const success = /^(ok|2(?!02)\d\d)$/;
 export function checkReceipts(counts: readonly ReceiptCount[], plan: ReceiptPlan): readonly string[] {
   const allowed = ['fail', ...redirects, ...(plan.system?.failStatuses ?? []).map(String)];
   const found = counts.flatMap((row) => {
-    if (row.receipt === null && row.type === 'fail' && plan.system?.isForeign === true) return [];
     const objection = objectionToNode(row, plan) ?? objectionToOutcome(row, allowed);
     const more = row.count === 1 ? '' : ` (and ${row.count - 1} more)`;
     return objection === null ? [] : [`operation ${row.first}${more} ${objection}`];
