@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Cluster } from '#ports';
+import type { Cluster, ClusterNode } from '#ports';
 import { definedSystem, loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { type Engine, engineOrThrow } from '../docker/engine.ts';
@@ -39,6 +39,7 @@ describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
         Cmd: [],
         Env: [`NODE_ID=${name}`, `PEERS=${others.join(',')}`, `PORT=${ports[index]}`],
         ExposedPorts: { [`${ports[index]}/tcp`]: {} },
+        NetworkingConfig: { EndpointsConfig: { [runId]: { Links: name === c ? [`${a}:seed`] : [] } } },
         HostConfig: { NetworkMode: runId, Binds: [`${join(import.meta.dirname, 'testing')}:/app:ro`] },
       });
       await container.start();
@@ -52,7 +53,9 @@ describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
   test('are cut off again after a restart, and all run without faults at the end', async () => {
     const ids = await Promise.all(nodes.map(async (node) => (await engine.docker.getContainer(node).inspect()).Id));
     {
-      await using cluster = await start();
+      const asked: ClusterNode[] = [];
+      await using cluster = await start(asked);
+      expect(asked.find(({ name }) => name === a)?.aliases).toEqual(expect.arrayContaining([ids[0], 'seed']));
       const grudge = { [a]: [b, c], [b]: [a], [c]: [a] };
       const partition = await cluster.faults.inject({ kind: 'partition', variant: 'isolate', grudge }, never);
       expect(await partition.probe(never)).toMatchObject({ effective: true });
@@ -83,12 +86,20 @@ describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
 
 const read = { client: 'c', sequence: 1, acknowledged: 0, f: 'read', key: 'k', value: null };
 
-async function start(): Promise<Cluster> {
+/** `asked` receives the nodes whose readiness is checked. */
+async function start(asked: ClusterNode[] = []): Promise<Cluster> {
   const { name, definition } = await loadDefinition(join(import.meta.dirname, 'testing/three-nodes.yaml'));
   const { compose: _compose, services: _services, ...others } = definition;
   const system = definedSystem({
     name,
-    definition: { ...others, containers: label },
+    definition: {
+      ...others,
+      containers: label,
+      ready: (at, settings) => {
+        asked.push(at);
+        return definition.ready(at, settings);
+      },
+    },
     settings: {},
     nodes,
     workload: 'register',

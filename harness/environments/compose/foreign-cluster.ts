@@ -168,6 +168,8 @@ export class ForeignCluster implements Cluster {
 
   async #settle(signal: AbortSignal): Promise<void> {
     const { setup, engine, name, holderImage: image } = this.#parts;
+    // A node's names include those that its peers give it, so all containers are inspected before any is asked.
+    await Promise.all(this.#networks.map((network) => network.locate()));
     try {
       await this.#each((node) => node.settle(setup.readyTimeoutMs, signal));
     } catch (error) {

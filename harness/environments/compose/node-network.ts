@@ -39,7 +39,7 @@ export class NodeNetwork implements FilteredNetwork {
   #address = '';
   #sources: readonly string[] = [];
   #names: NodeNames = { ports: [], aliases: [], published: {} };
-  /** The container when it was last seen running. */
+  /** The container when it was last inspected. */
   #inspected: ContainerInspectInfo | null = null;
   /** The index in `sources` of the address that clients use. */
   #clientIndex = 0;
@@ -84,12 +84,12 @@ export class NodeNetwork implements FilteredNetwork {
    */
   async locate(): Promise<ContainerInspectInfo['State'] & Readonly<{ restartCount: number }>> {
     const inspected = await this.container.inspect();
+    this.#inspected = inspected;
     const { State } = inspected;
     const { addresses, objection } = addressesOf(Object.values(inspected.NetworkSettings.Networks));
     if (!State.Running || State.Restarting) this.left();
     else if (objection !== null) throw new UsageError(`${this.node} cannot be a node: ${objection}.`);
     else {
-      this.#inspected = inspected;
       const peers = this.#parts.all().flatMap((network) => network.#inspected ?? []);
       this.#names = {
         ports: containerPorts(inspected),
