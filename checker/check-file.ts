@@ -10,7 +10,8 @@ export type FileCheck = Readonly<{
   verdict: HistoryVerdict;
   /** Null: the check was stopped before the file was read. */
   file:
-    | (Pick<HistoryFile, 'format' | 'events' | 'tornTail' | 'hasRealTime' | 'notes'> & Readonly<{ operations: Counts }>)
+    | (Pick<HistoryFile, 'format' | 'events' | 'tornTail' | 'hasRealTime' | 'notes' | 'fields'> &
+        Readonly<{ operations: Counts }>)
     | null;
 }>;
 
@@ -25,12 +26,13 @@ export type FileCheck = Readonly<{
  * const { verdict } = await checkFile('history.edn', { byKey: 'auto', timeLimitMs: 10_000 });
  * console.log(verdict.kind, verdict.kind === 'unknown' ? verdict.reasons : verdict.evidence);
  * ```
- * @throws HistoryError when the file holds no history, ModelError when the model does not fit it
+ * @throws HistoryError when the file holds no history or leaves the verdict open, ModelError when the model does not fit it
  */
 export function checkFile(path: string, options: FileCheckOptions = {}): Promise<FileCheck> {
-  const { format = 'auto', byKey = false, timeLimitMs, memoryLimitBytes, signal, onProgress, ...question } = options;
+  const { format = 'auto', byKey = false, timeLimitMs, memoryLimitBytes, signal, onProgress, ...rest } = options;
+  const { fields, outcomes, ignoreFields, order, ...question } = rest;
   return checkInThread(
-    { history: { path, format, byKey }, question },
+    { history: { path, format, byKey, fields, outcomes, ignoreFields, order }, question },
     { timeLimitMs, memoryLimitBytes, signal, onProgress },
   );
 }

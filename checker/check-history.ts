@@ -10,9 +10,11 @@ import {
 } from './explain/explain-verdict.ts';
 import type { Explanation } from './explain/explanation.ts';
 import { transactionsHeadline } from './explain/transactions-headline.ts';
-import type { HistoryEvent } from './history/op.ts';
+import { failedWriteHint } from './failed-write-hint.ts';
+import type { Mapping } from './history/fields/mapping.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
-import { asTable, opsOfTable, tableOfOps } from './history/table-rows.ts';
+import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts';
+import { opsOfTable, tableOfOps } from './history/table-rows.ts';
 import { initialStateHint } from './initial-state-hint.ts';
 import { knownModel } from './known-models.ts';
 import { type CheckOptions, checkLinearizability } from './linearizability/check-linearizability.ts';
@@ -25,9 +27,11 @@ import { type NilReads, nilReadHint, withoutNilAnswers } from './nil-reads.ts';
 import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
 import { plainVerdict } from './plain/plain-verdict.ts';
+import { settleDoubts } from './settle-doubts.ts';
 import { assumptionNames, judgeTransactions, type KeyAssumptions } from './transactions/judge-transactions.ts';
 import type { UnwrittenReads } from './transactions/register-anomalies.ts';
 import type { TransactionWorkload } from './transactions/transaction-table.ts';
+import { withUsualFunctions } from './usual-functions.ts';
 import type { Verdict } from './verdict.ts';
 
 /** How to check a history. */
@@ -55,6 +59,7 @@ export type HistoryQuestion = Readonly<{
 /** `model` may also be a model made by `defineModel`. */
 export type HistoryCheckOptions = Omit<HistoryQuestion, 'model'> &
   Readonly<{ model?: AnyModel | string | undefined }> &
+  Mapping &
   CheckOptions;
 
 /** A verdict, and the model that the history was checked against. */
@@ -66,8 +71,8 @@ export type HistoryVerdict = Verdict &
   }>;
 
 /**
- * Checks a history against a model: an object such as a register, or transactions. The history is a list of events, or a
- * table from `readTable`. If no operation ended in `ok`, the verdict is `unknown`, because nothing was observed.
+ * Checks a history against a model: an object such as a register, or transactions. The history is a table from `readTable`,
+ * or a list of events or whole operations, read like those of a file. If no operation ended in `ok`, the verdict is `unknown`, because nothing was observed.
  *
  * ```ts
  * import { checkHistory } from 'ballotproof/checker';
@@ -84,13 +89,35 @@ export type HistoryVerdict = Verdict &
  * console.log(verdict.kind); // → invalid
  * ```
  * @throws ModelError if the model is unknown, or does not fit the history or the other options
- * @throws HistoryError if a process invokes an operation before its previous one has completed
+ * @throws HistoryError if a process invokes an operation before its previous one has completed, or if the verdict depends on
+ *   a field or a word whose meaning is not known
  */
 export function checkHistory(
-  history: OperationTable | readonly HistoryEvent[],
-  options: HistoryCheckOptions = {},
+  history: GivenHistory,
+  { fields, outcomes, ignoreFields, order, ...options }: HistoryCheckOptions = {},
 ): HistoryVerdict {
-  const table = asTable(history);
+  const { doubts = [], ...table } = tableOfRecords(history, { fields, outcomes, ignoreFields, order });
+  if (doubts.length === 0) return checkReading(table, options);
+  const { now = monotonicMs, timeLimitMs = 60_000, explain } = options;
+  const model = modelOf(table, options.model);
+  const deadlineMs = now() + timeLimitMs;
+  const needsValues = typeof model === 'string' && model !== 'mutex';
+  const verdict = settleDoubts(
+    table,
+    doubts.filter(({ about }) => needsValues || about !== 'values'),
+    (reading, isFinal) =>
+      checkReading(reading, {
+        ...options,
+        ...(!isFinal && { model }),
+        explain: isFinal && explain,
+        timeLimitMs: Math.max(1, Math.ceil(deadlineMs - now())),
+      }),
+    () => now() >= deadlineMs,
+  );
+  return { model: typeof model === 'string' ? model : model.name, ...verdict };
+}
+
+function checkReading(table: OperationTable, options: HistoryCheckOptions): HistoryVerdict {
   const verdict = checkTable(table, options);
   if (verdict.kind === 'invalid') {
     const hint = mixedTypeHint(table);
@@ -109,11 +136,12 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
   const { nilReads = 'value', linearizableKeys, sequentialKeys, writesFollowReads, ...asLimits } = rest;
   const limits = { memoryLimitBytes: defaultMemoryBytes(), ...asLimits };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
-  const table = nilReads === 'unknown' ? withoutNilAnswers(given) : given;
-  const isNilKnown = options.nilReads !== undefined;
-  const check: Check = { table, explain, limits, isNilKnown, startMs: (limits.now ?? monotonicMs)() };
   const model = modelOf(given, asked);
   const isNamed = typeof model === 'string';
+  const usual = isNamed ? withUsualFunctions(given, model) : given;
+  const table = nilReads === 'unknown' ? withoutNilAnswers(usual) : usual;
+  const isNilKnown = options.nilReads !== undefined;
+  const check: Check = { table, explain, limits, isNilKnown, startMs: (limits.now ?? monotonicMs)() };
   const name = isNamed ? model : model.name;
   if (initial !== undefined && model !== 'multi-register' && model !== 'bank')
     throw new ModelError(`initial values can be set for multi-register and bank only, and the model is ${name}`);
@@ -174,8 +202,11 @@ function checkPlainly(
   { table, explain, limits, startMs }: Check,
   { model, plainChecker, initial, isAsked }: PlainQuestion,
 ): HistoryVerdict {
-  const verdict = plainVerdict(table, plainChecker, initial);
-  if (!explain || verdict.kind !== 'invalid') return { ...verdict, model };
+  const plainly = plainVerdict(table, plainChecker, initial);
+  if (plainly.kind !== 'invalid') return { ...plainly, model };
+  const hint = hasElements(model) ? failedWriteHint(table, undefined) : null;
+  const verdict = hint === null ? plainly : { ...plainly, evidence: [...plainly.evidence, hint] };
+  if (!explain) return { ...verdict, model };
   // If the model was inferred, the sub-history must infer the same model. Rebuilding the table drops the functions that
   // the sub-history does not use.
   const isMeant = (part: OperationTable): boolean =>
@@ -194,12 +225,21 @@ function checkAsObject(
   const explanations = explain ? explainResult(table, model, verdict, explanationLimits(limits, startMs)) : [];
   const evidence = explainedEvidence(verdict, explanations);
   const culprit = culpritOf(explanations) ?? verdict.violations[0]?.operations[0];
-  const hints = [model === 'multi-register' ? initialStateHint(table) : null, isNilKnown ? null : nilReadHint(culprit)];
+  const hints = [
+    hasElements(model) ? failedWriteHint(table, culprit) : null,
+    model === 'multi-register' ? initialStateHint(table) : null,
+    isNilKnown ? null : nilReadHint(culprit),
+  ];
   return {
     ...verdict,
     evidence: [...evidence, ...hints.filter((hint) => hint !== null)],
     ...explained(explanations),
   };
+}
+
+/** Whether reads return the values that were written, and not sums of them. */
+function hasElements(model: AnyModel | string): boolean {
+  return typeof model === 'string' && !/counter|bank|monotonic|sessions/.test(model);
 }
 
 function explained(explanations: readonly Explanation[]): Pick<HistoryVerdict, 'explanations'> {

@@ -1,10 +1,9 @@
 import type { HistoryQuestion, HistoryVerdict } from './check-history.ts';
 import { checkInThread, type ThreadOptions } from './check-thread.ts';
-import type { HistoryEvent } from './history/op.ts';
-import type { OperationTable } from './history/operation-table.ts';
-import { asTable } from './history/table-rows.ts';
+import type { Mapping } from './history/fields/mapping.ts';
+import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts';
 
-export type WorkerCheckOptions = HistoryQuestion & ThreadOptions;
+export type WorkerCheckOptions = HistoryQuestion & Mapping & ThreadOptions;
 
 /**
  * Runs `checkHistory` in a worker thread with hard limits: if the time or the memory runs out, or `signal` aborts, the
@@ -21,9 +20,20 @@ export type WorkerCheckOptions = HistoryQuestion & ThreadOptions;
  * @throws HistoryError if a process invokes an operation before its previous one has completed
  */
 export async function checkInWorker(
-  history: OperationTable | readonly HistoryEvent[],
-  { timeLimitMs, memoryLimitBytes, signal, onProgress, ...question }: WorkerCheckOptions = {},
+  history: GivenHistory,
+  {
+    timeLimitMs,
+    memoryLimitBytes,
+    signal,
+    onProgress,
+    fields,
+    outcomes,
+    ignoreFields,
+    order,
+    ...question
+  }: WorkerCheckOptions = {},
 ): Promise<HistoryVerdict> {
   const limits = { timeLimitMs, memoryLimitBytes, signal, onProgress };
-  return (await checkInThread({ history: asTable(history), question }, limits)).verdict;
+  const table = tableOfRecords(history, { fields, outcomes, ignoreFields, order });
+  return (await checkInThread({ history: table, question }, limits)).verdict;
 }

@@ -4,6 +4,7 @@ export { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from './c
 export { checkInWorker, type WorkerCheckOptions } from './check-in-worker.ts';
 export * from './deprecated.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
+export type { Mapping } from './history/fields/mapping.ts';
 export type { Format } from './history/formats/detect-format.ts';
 export { HistoryError } from './history/history-error.ts';
 export type { HistoryEvent, Op } from './history/op.ts';

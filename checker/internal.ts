@@ -19,6 +19,7 @@ export { type ReadClaims, readClaims } from './claims/read-claims.ts';
 export { countTightEvents, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
+export { fieldMeanings, type Mapping } from './history/fields/mapping.ts';
 export { formats } from './history/formats/detect-format.ts';
 export { HistoryError } from './history/history-error.ts';
 export { historyInStore } from './history/jepsen-store.ts';

@@ -1,13 +1,15 @@
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { ModelError } from './models/model.ts';
+import { registerFunctions, storeFunctions, withUsualFunctions } from './usual-functions.ts';
 
 /** The functions of each model. The first model that has all functions of a history wins. */
 const vocabularies: readonly (readonly [model: string, functions: readonly string[]])[] = [
   ['register', ['read', 'write', 'cas']],
-  ['key-value', ['get', 'put', 'append']],
   ['mutex', ['acquire', 'release']],
   ['stack', ['push', 'pop']],
   ['fifo-queue', ['enqueue', 'dequeue']],
+  ['fifo-queue', ['enqueue', 'dequeue', 'offer', 'poll', 'put', 'take']],
+  ['fifo-queue', ['add', 'offer', 'poll']],
   ['total-queue', ['enqueue', 'dequeue', 'drain']],
   ['bank', ['transfer', 'read']],
   ['unique-ids', ['generate']],
@@ -30,14 +32,46 @@ const ok = endings.indexOf('ok');
  * and `pop` mean a stack, transactions that append mean list-append, and reads that return a map mean a bank.
  * @throws ModelError if no model fits, or several do: `add` and `read` fit both a set and a counter
  */
-export function modelFor(table: OperationTable): string {
+export function modelFor(given: OperationTable): string {
+  const table = withUsualFunctions(given);
   const { functions } = table;
   const words = [...functions, ...microFunctions(table)];
-  if (words.some((word) => kafkaFunctions.has(word)))
+  const isQueue = functions.some((word) => ['offer', 'enqueue', 'put', 'add'].includes(word));
+  if (words.some((word) => kafkaFunctions.has(word) && !(word === 'poll' && isQueue)))
     throw new ModelError('Kafka histories (send and poll) cannot be checked: there is no model for logs with offsets');
   const isTransactional = functions.length === 1 && functions[0] === 'txn';
   if (isTransactional) return spokenFor(microVocabularies, microFunctions(table));
-  return modelOfReads(table) ?? spokenFor(vocabularies, functions);
+  return modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);
+}
+
+/**
+ * `key-value` for a store of strings with `get` and `put`, `register` for other values and names; null if it is no store.
+ * @throws ModelError if it is unclear how a missing key is recorded
+ */
+function modelOfStore({ functions, size, f, input, output, values }: OperationTable): string | null {
+  const isAmong = (names: readonly string[]): boolean => functions.every((name) => names.includes(name));
+  if (isAmong(['read', 'write', 'cas']) || isAmong(['read', 'remove'])) return null;
+  const isText = values.every((value) => typeof value === 'string' || typeof value === 'boolean' || value === null);
+  const hasFlags = (): boolean =>
+    f.some((name, row) => functions[name] === 'put' && typeof values[input[row] ?? -1] !== 'string');
+  if (
+    functions.includes('append') ? isAmong(storeFunctions) : isAmong(['get', 'put', 'delete']) && isText && !hasFlags()
+  )
+    return 'key-value';
+  if (!isAmong(registerFunctions)) return null;
+  for (const zero of [0, -1]) {
+    const place = values.indexOf(zero);
+    const isWritten = (row: number): boolean =>
+      input[row] === place && !['get', 'read', 'delete'].includes(functions[f[row] ?? 0] ?? '');
+    const isRead =
+      place >= 0 && f.some((name, row) => output[row] === place && ['get', 'read'].includes(functions[name] ?? ''));
+    if (!isRead || Array.from({ length: size }, (_, row) => row).some(isWritten)) continue;
+    if (values.some((value) => Array.isArray(value) && value[1] === zero)) continue;
+    throw new ModelError(
+      `${zero} is read but never written, so it may stand for a missing key. Record null for that, or add --model register if ${zero} is a value.`,
+    );
+  }
+  return 'register';
 }
 
 /** The inferred model; null: none fits, or several do. */

@@ -1,6 +1,6 @@
-import { createReadStream } from 'node:fs';
-import { createInterface } from 'node:readline';
+import { statSync } from 'node:fs';
 import { JsonReader, parseJsonText } from '#foundation';
+import { readLines } from '../history/formats/read-lines.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { JournalClaim, JournalClaims, RoundKind, TraceClaim, TraceClaims } from './claim-events.ts';
 
@@ -23,16 +23,23 @@ const roundKinds: readonly RoundKind[] = ['classic', 'fast'];
  */
 export async function readClaims(path: string): Promise<ReadClaims> {
   const byNode = new Map<string, NodeClaims>();
-  let number = 0;
-  for await (const line of createInterface({ input: createReadStream(path) })) {
-    number += 1;
-    if (line.trim() === '') continue;
+  const entry = statSync(path, { throwIfNoEntry: false });
+  if (entry === undefined)
+    throw new HistoryError('HISTORY_UNREADABLE', `${path} does not exist. Name a file of claims.`);
+  if (entry.isDirectory()) {
+    throw new HistoryError(
+      'HISTORY_UNREADABLE',
+      `${path} is a directory, and --claims takes a file. To check a run with its votes, leave out --claims and --quorums.`,
+    );
+  }
+  await readLines(path, ({ text: line, number }) => {
+    if (line.trim() === '') return;
     const event = eventIn(line, `${path}, line ${number}`);
     const node = event.field('node').text();
     const claims = byNode.get(node) ?? { records: [], events: [] };
     byNode.set(node, claims);
     addEvent(event, number, claims);
-  }
+  });
   if (byNode.size === 0) throw new HistoryError('HISTORY_MALFORMED', `${path} has no events.`);
   return {
     nodes: [...byNode.keys()],

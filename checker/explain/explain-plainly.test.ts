@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../check-history.ts';
-import { addEvent } from '../history/formats/add-event.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { TableBuilder } from '../history/table-builder.ts';
+import { tableOfRecords } from '../history/table-of-records.ts';
 import { modelOrNull } from '../model-for.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { explanationForms } from './explanation.ts';
@@ -135,9 +135,8 @@ test.each(vocabularies)('every violation of %s is still a violation after shrink
 });
 
 function readBack(lines: readonly string[]): OperationTable {
-  const builder = new TableBuilder();
-  for (const [number, line] of lines.entries()) {
-    addEvent(builder, JSON.parse(line), { file: 'minimal', line: number + 1, column: 1 });
-  }
-  return builder.build();
+  return tableOfRecords(
+    lines.map((line): object => JSON.parse(line)),
+    {},
+  );
 }

@@ -1,4 +1,5 @@
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
+import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
@@ -7,7 +8,6 @@ import type { InitialState, PlainChecker } from '../plain/plain-checker.ts';
 import { plainVerdict } from '../plain/plain-verdict.ts';
 import { ddmin } from './ddmin.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
-import { onlyRows } from './only-rows.ts';
 
 /** A few operations that a plain checker rejects for a reason that also applies to the whole history. JSON-serializable. */
 export type PlainExplanation = Readonly<{

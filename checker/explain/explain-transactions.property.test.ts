@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { addEvent } from '../history/formats/add-event.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { TableBuilder } from '../history/table-builder.ts';
+import { tableOfRecords } from '../history/table-of-records.ts';
 import { plantableAnomalies } from '../testing/planted-anomalies.ts';
 import { randomTransactions } from '../testing/random-transactions.ts';
 import { judgeTransactions, type TransactionQuestion } from '../transactions/judge-transactions.ts';
@@ -15,11 +14,10 @@ const shape = { transactions: 300, processes: 5, operationsMax: 4, liveKeys: 3, 
 const needsAssumptions = ['G0', 'cyclic-versions'];
 
 function readBack(lines: readonly string[]): OperationTable {
-  const builder = new TableBuilder();
-  for (const [number, line] of lines.entries()) {
-    addEvent(builder, JSON.parse(line), { file: 'minimal', line: number + 1, column: 1 });
-  }
-  return builder.build();
+  return tableOfRecords(
+    lines.map((line): object => JSON.parse(line)),
+    {},
+  );
 }
 
 describe.each(['list-append', 'rw-register'] as const)('%s', (workload) => {

@@ -1,4 +1,5 @@
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
+import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
@@ -7,7 +8,6 @@ import type { Verdict } from '../verdict.ts';
 import { anomaliesOf, rowsIn } from './anomalies-of-verdict.ts';
 import { ddmin } from './ddmin.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
-import { onlyRows } from './only-rows.ts';
 import { accessesOf, rowsAboutKeys, writersOf } from './transaction-accesses.ts';
 
 /** A transaction of an explanation. */

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { addEvent } from '../history/formats/add-event.ts';
 import type { Op } from '../history/op.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { TableBuilder } from '../history/table-builder.ts';
+import { tableOfRecords } from '../history/table-of-records.ts';
 import { tableOfOps } from '../history/table-rows.ts';
 import { checkLinearizability } from '../linearizability/check-linearizability.ts';
 import { objectShapes } from '../testing/object-shapes.ts';
@@ -15,11 +14,10 @@ const unhurried = { now: () => 0 };
 
 /** The table that `check` would parse from these lines. */
 function readBack(lines: readonly string[]): OperationTable {
-  const builder = new TableBuilder();
-  for (const [number, line] of lines.entries()) {
-    addEvent(builder, JSON.parse(line), { file: 'minimal', line: number + 1, column: 1 });
-  }
-  return builder.build();
+  return tableOfRecords(
+    lines.map((line): object => JSON.parse(line)),
+    {},
+  );
 }
 
 describe.each(Object.entries(objectShapes))('%s', (_name, shape) => {

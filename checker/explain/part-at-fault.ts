@@ -1,7 +1,7 @@
+import { onlyRows } from '../history/only-rows.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { checkLinearizability } from '../linearizability/check-linearizability.ts';
 import type { AnyModel } from '../models/model.ts';
-import { onlyRows } from './only-rows.ts';
 
 /** A part of a history that has no legal order, and is to be explained. */
 export type PartAtFault = Readonly<{

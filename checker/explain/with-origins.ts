@@ -1,7 +1,7 @@
+import { onlyRows } from '../history/only-rows.ts';
 import { endings, neverReturned, type OperationTable } from '../history/operation-table.ts';
 import { checkLinearizability } from '../linearizability/check-linearizability.ts';
 import type { AnyModel } from '../models/model.ts';
-import { onlyRows } from './only-rows.ts';
 import { valuesOfRow } from './values-seen.ts';
 
 /** More operations than this are hard to read at a glance, so the rest of a chain of origins is omitted. */

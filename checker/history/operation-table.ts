@@ -1,3 +1,5 @@
+import type { Doubt } from './doubt.ts';
+
 /** The return position of an operation that never returned or whose outcome is unknown. */
 export const neverReturned: number = 2 ** 31 - 1;
 
@@ -34,4 +36,6 @@ export type OperationTable = Readonly<{
   keys: readonly (string | number)[];
   /** Parsed JSON values. Equal values share one index. */
   values: readonly unknown[];
+  /** What the source leaves open. `checkHistory` refuses the table if that could change the verdict. */
+  doubts?: readonly Doubt[];
 }>;

@@ -281,8 +281,8 @@ test.each<[string, string | Uint8Array, string, Format | 'auto']>([
   ],
   [
     'an unknown type',
-    '{"process":0,"type":"done","f":"read"}',
-    '1:1: expected "type": "invoke", "ok", "fail" or "info", found "done"',
+    '{"process":0,"type":"issued","f":"read"}',
+    '1:1: expected "type": "invoke", "ok", "fail" or "info", found "issued". Say what it means: --outcomes issued=invoke',
     'auto',
   ],
   [

@@ -1,3 +1,5 @@
+import type { FieldsRead } from './fields/describe-fields.ts';
+import type { Mapping } from './fields/mapping.ts';
 import { type Format, formats } from './formats/detect-format.ts';
 import { malformed } from './formats/place.ts';
 import { readCallLog } from './formats/read-call-log.ts';
@@ -6,6 +8,7 @@ import { readJepsenLog } from './formats/read-jepsen-log.ts';
 import { readJsonl } from './formats/read-jsonl.ts';
 import { readPolylin } from './formats/read-polylin.ts';
 import { readPlume, readSessions } from './formats/read-sessions.ts';
+import { RecordReader } from './formats/record-reader.ts';
 import { type TextOptions, textChunks } from './formats/text-chunks.ts';
 import { findHistory, plainLayout, type TextLayout } from './formats/text-layout.ts';
 import { HistoryError } from './history-error.ts';
@@ -14,17 +17,18 @@ import type { OperationTable } from './operation-table.ts';
 import { canSplitByKey, splitByKey } from './split-by-key.ts';
 import { TableBuilder } from './table-builder.ts';
 
-export type ReadOptions = Readonly<{
-  /** Default: `auto`, which detects the format from the start of the file. */
-  format?: Format | 'auto';
-  /**
-   * Whether values are `[key value]` pairs, as `jepsen.independent` writes them; if so, each operation gets its key.
-   * `auto`: only if every value is such a pair. Default: false.
-   */
-  byKey?: boolean | 'auto';
-  /** Limit for the table's columns while it is built. Default: none. */
-  memoryLimitBytes?: number | undefined;
-}>;
+export type ReadOptions = Mapping &
+  Readonly<{
+    /** Default: `auto`, which detects the format from the start of the file. */
+    format?: Format | 'auto';
+    /**
+     * Whether values are `[key value]` pairs, as `jepsen.independent` writes them; if so, each operation gets its key.
+     * `auto`: only if every value is such a pair. Default: false.
+     */
+    byKey?: boolean | 'auto';
+    /** Limit for the table's columns while it is built. Default: none. */
+    memoryLimitBytes?: number | undefined;
+  }>;
 
 export type HistoryFile = Readonly<{
   table: OperationTable;
@@ -37,6 +41,8 @@ export type HistoryFile = Readonly<{
   hasRealTime: boolean;
   /** Sentences about input that was reinterpreted or skipped. */
   notes: readonly string[];
+  /** The fields that were read and ignored; null for a format without named fields. */
+  fields: FieldsRead | null;
 }>;
 
 /**
@@ -54,36 +60,47 @@ export type HistoryFile = Readonly<{
  */
 export async function readTable(
   given: string,
-  { format = 'auto', byKey = false, memoryLimitBytes }: ReadOptions = {},
+  { format = 'auto', byKey = false, memoryLimitBytes, ...mapping }: ReadOptions = {},
 ): Promise<HistoryFile> {
   const stored = historyInStore(given);
   const path = stored ?? given;
   const builder = new TableBuilder({ memoryLimitBytes });
   const { format: found, layout } = await formatOf(path, format);
-  const tornTail = await readers[found](path, builder, { layout });
+  const hasFields = found === 'jsonl' || found === 'json' || found === 'edn';
+  const { fields, outcomes, ignoreFields, order } = mapping;
+  if (!hasFields && (fields ?? outcomes ?? ignoreFields ?? order) !== undefined) {
+    throw new HistoryError(
+      'HISTORY_MALFORMED',
+      `${path}: --fields, --outcomes, --ignore-fields and --order apply to JSON and EDN, and this is ${found}.`,
+    );
+  }
+  const records = new RecordReader(builder, mapping);
+  const tornTail = await readers[found](path, records, { layout });
+  records.end();
   const table = builder.build();
   const isSplit = byKey === true || (byKey === 'auto' && canSplitByKey(table));
   return {
-    table: isSplit ? splitByKey(table, path) : table,
+    table: records.withDoubts(isSplit ? splitByKey(table, path) : table, path),
     format: found,
     events: builder.events,
     tornTail: tornTail === true,
     hasRealTime: found !== 'sessions' && found !== 'plume' && builder.hasRealTime,
     notes: [...(stored === null ? [] : [`The history is ${stored}.`]), ...layoutNotes(layout), ...builder.notes],
+    fields: hasFields ? records.fieldsRead : null,
   };
 }
 
-type Reader = (path: string, builder: TableBuilder, options: TextOptions) => Promise<boolean | void>;
+type Reader = (path: string, records: RecordReader, options: TextOptions) => Promise<boolean | void>;
 
 const readers: Readonly<Record<Format, Reader>> = {
   jsonl: readJsonl,
   json: readJson,
   edn: readEdn,
   'jepsen-log': readJepsenLog,
-  'call-log': readCallLog,
-  polylin: readPolylin,
-  sessions: readSessions,
-  plume: readPlume,
+  'call-log': (path, { builder }, options) => readCallLog(path, builder, options),
+  polylin: (path, { builder }, options) => readPolylin(path, builder, options),
+  sessions: (path, { builder }, options) => readSessions(path, builder, options),
+  plume: (path, { builder }, options) => readPlume(path, builder, options),
 };
 
 const beginningLength = 2 ** 16;

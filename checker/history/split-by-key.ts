@@ -1,3 +1,4 @@
+import { usualFunction } from './fields/function-kinds.ts';
 import { HistoryError } from './history-error.ts';
 import { neverReturned, type OperationTable } from './operation-table.ts';
 import { ValueInterner } from './value-interner.ts';
@@ -11,9 +12,10 @@ type Pair = readonly [key: string | number, value: unknown];
  */
 export function canSplitByKey(table: OperationTable): boolean {
   const isPairAt = table.values.map(isPair);
-  const cas = table.functions.indexOf('cas');
-  const read = table.functions.indexOf('read');
-  const isRegister = table.functions.every((name) => registerFunctions.has(name));
+  const functions = table.functions.map(usualFunction);
+  const cas = functions.indexOf('cas');
+  const read = functions.indexOf('read');
+  const isRegister = functions.every((name) => registerFunctions.has(name));
   let isAnsweredInPairs = true;
   let isAskedByKey = false;
   for (let row = 0; row < table.size; row += 1) {
@@ -68,12 +70,23 @@ function isKeyAlone(value: unknown): boolean {
 }
 
 const registerFunctions: ReadonlySet<string> = new Set(['read', 'write', 'cas']);
-const writes: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'enqueue', 'push']);
+const writes: ReadonlySet<string> = new Set([
+  'write',
+  'cas',
+  'add',
+  'enqueue',
+  'push',
+  'put',
+  'set',
+  'append',
+  'delete',
+  'offer',
+]);
 
 /** Whether this is a write whose response is null or just a success flag. */
 function isAcknowledgement({ functions, f, output, values }: OperationTable, row: number): boolean {
   const answer = values[output[row] ?? -1];
-  return (answer === null || typeof answer === 'boolean') && writes.has(functions[f[row] ?? -1] ?? '');
+  return (answer === null || typeof answer === 'boolean') && writes.has((functions[f[row] ?? -1] ?? '').toLowerCase());
 }
 
 function isCasOfPair(value: unknown): boolean {

@@ -178,17 +178,18 @@ export class TableBuilder {
    * @throws HistoryError HISTORY_UNPAIRED when no running operation of the process has this function and key,
    * HISTORY_MALFORMED when the answer contradicts the invocation: another value for a write, or other micro-operations for
    * a transaction
+   * @returns the row of the operation
    */
-  complete(completion: Completion): void {
+  complete(completion: Completion): number {
     if (this.#isAlone(completion)) {
       const { process, f = 'txn', key = null, value } = completion;
       this.#hasCompletionsAlone = true;
       this.#begin({ process, f, key, value: withoutAnswers(value) });
     }
-    this.#end(completion);
+    return this.#end(completion);
   }
 
-  #end({ process, type, f, key = null, value, timeNs = null }: Completion): void {
+  #end({ process, type, f, key = null, value, timeNs = null }: Completion): number {
     const row = process === null ? this.#takeUnnamed(f) : this.#runningRow(this.#processes.numberOf(process));
     this.#assertSame(row, f, key);
     this.#type.set(row, endings.indexOf(type));
@@ -203,6 +204,16 @@ export class TableBuilder {
       this.#retNs.set(row, timeNs);
       this.#hasTimes = true;
     }
+    return row;
+  }
+
+  /** The operation that a completion with this process and function belongs to; null if there is none. */
+  running(process: ProcessName | null, f: string | undefined): Readonly<{ f: string; input: unknown }> | null {
+    const unnamed = (): number | undefined =>
+      (f === undefined ? [...this.#unnamed.values()].flat() : this.#unnamed.get(f))?.[0];
+    const row = process === null ? unnamed() : this.#lastRow.get(this.#processes.numberOf(process));
+    if (row === undefined || this.#type.at(row) !== running) return null;
+    return { f: [...this.#functions.keys()][this.#f.at(row)] ?? '', input: this.#values.values[this.#input.at(row)] };
   }
 
   /** Skips an event that is not a client operation, such as a fault. It only uses up a position. */
@@ -317,7 +328,8 @@ export class TableBuilder {
   #runningRow(process: number): number {
     const last = this.#lastRow.get(process);
     if (last === undefined) {
-      const remedy = '. Only transactions can be checked without invocations; record when each operation begins';
+      const remedy =
+        '. Only transactions can be checked without invocations; record when each operation begins, or name the times of whole operations with --fields start=NAME,end=NAME';
       throw unpaired(`process ${process} completes an operation that it never began${this.size === 0 ? remedy : ''}`);
     }
     if (this.#type.at(last) === running) return last;

@@ -79,10 +79,13 @@ export function operationOfRow(table: OperationTable, row: number): Operation {
  */
 export function* opsOfTable(table: OperationTable): Generator<Op> {
   let index = 0;
+  let timeNs = 0;
   for (const event of eventsInOrder(table)) {
     const isCall = event >= 0;
     const row = isCall ? event : -event - 1;
-    const { process, f, key, input, output, type, invokeNs, completeNs, node } = operationOfRow(table, row);
+    const { process, f, key, input, output, type, node } = operationOfRow(table, row);
+    // An event without a time gets that of the event before it, so that time does not run backwards.
+    timeNs = table.times === null ? index : timeOr((isCall ? table.times.callNs : table.times.retNs)[row], timeNs);
     const opType: OpType = isCall ? 'invoke' : type;
     yield {
       index,
@@ -91,7 +94,7 @@ export function* opsOfTable(table: OperationTable): Generator<Op> {
       f,
       ...(key === null ? {} : { key }),
       value: opType === 'ok' ? output : input,
-      timeNs: table.times === null ? index : isCall ? invokeNs : (completeNs ?? invokeNs),
+      timeNs,
       ...(node === null ? {} : { node }),
     };
     index += 1;

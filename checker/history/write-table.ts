@@ -93,7 +93,7 @@ function ednOfOp({ index, process, type, f, key, value, timeNs, node }: Op): str
  * ```
  */
 export async function writeTable(path: string, table: OperationTable): Promise<void> {
-  const lines = path.endsWith('.edn') ? ednLines(table) : jsonLines(table);
+  const lines = /\.edn$/i.test(path) ? ednLines(table) : jsonLines(table);
   await pipeline(Readable.from(inPieces(lines)), createWriteStream(path));
 }
 

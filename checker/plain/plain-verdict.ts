@@ -1,4 +1,4 @@
-import { onlyRows } from '../explain/only-rows.ts';
+import { onlyRows } from '../history/only-rows.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { partitions } from '../linearizability/partitions.ts';
 import { strongestVerdict, type Verdict } from '../verdict.ts';

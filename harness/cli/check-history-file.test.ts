@@ -57,6 +57,7 @@ describe('a standalone history file', () => {
     ['--format', ['stale-read.jsonl', '--format', 'json'], 1, 'read as json'],
     ['--by-key', ['queues-by-key.json', '--by-key'], 0, 'in 2 parts'],
     ['limits that suffice', ['bank.edn', '--time-limit', '30', '--memory', '256'], 1, 'INVALID as bank'],
+    ['limits with units', ['bank.edn', '--time-limit', '2m', '--memory', '2G'], 1, 'INVALID as bank'],
   ])('honors %s', async (_what, [name = '', ...flags], status, words) => {
     const { stdout, ...ended } = await check(example(name), ...flags);
     expect([ended.status, stdout]).toEqual([status, expect.stringContaining(words)]);
@@ -126,6 +127,51 @@ describe('a standalone history file', () => {
   });
 });
 
+describe('the way a file was read', () => {
+  const mapped = ['--fields', 'outcome=fate', '--outcomes', 'good=ok', '--outcomes', 'busy=fail'];
+
+  test('is one line below the verdict, and part of --json', async () => {
+    const summary =
+      'Read as whole operations, with process=client, f=op, key, value, outcome=fate, start, end. Ignored fields: node.';
+    const lines = (await check(example('own-fields.jsonl'), ...mapped)).stdout.split('\n');
+    expect([lines[0], lines.includes(summary)]).toEqual(['VALID as register', true]);
+    const { stdout } = await check(example('own-fields.jsonl'), ...mapped, '--json');
+    expect(JSON.parse(stdout)).toMatchObject({ file: { fields: { summary, ignored: ['node'] } } });
+  });
+
+  test.each([
+    [{ name: 'demo' }, 0, 'Read the list history as events'],
+    [{ initial: 5 }, 254, 'the ignored field "initial" could change the verdict'],
+    [{ pending: [{ f: 'write', value: 2 }] }, 254, 'expected one list of operations, found "pending" and "history"'],
+  ])('in an object with %j around the list', async (around, status, words) => {
+    const history = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 }));
+    const { stdout, stderr, ...ended } = await check(fileOf('wrapped.json', JSON.stringify({ ...around, history })));
+    expect([ended.status, stdout + stderr]).toEqual([status, expect.stringContaining(words)]);
+  });
+});
+
+describe('--claims', () => {
+  const votes = ['n1', 'n2', 'n3'].map((node) =>
+    JSON.stringify({ event: 'vote', node, instance: 0, round: 1, value: 'a' }),
+  );
+
+  test.each([
+    ['3/2/2', false],
+    ['3/1/2', true],
+  ])('with the quorums %s warns: %s', async (quorums, isWarned) => {
+    const { stdout } = await check('--claims', fileOf('claims.jsonl', votes.join('\n')), '--quorums', quorums);
+    expect(stdout.includes('\nWarning: The quorums are unsafe')).toBe(isWarned);
+  });
+
+  test.each([
+    ['.', 'is a directory'],
+    ['none.jsonl', 'does not exist'],
+  ])('refuses the path %s', async (name, words) => {
+    const ended = await check('--claims', join(directory, name), '--quorums', '3/2/2');
+    expect(ended).toMatchObject({ status: 254, stderr: expect.stringContaining(words) });
+  });
+});
+
 describe('a usage error prints one line to stderr and exits with 254', () => {
   test.each([
     [['stale-read.jsonl', '--model', 'stak'], 'unknown model "stak"; did you mean "stack"? Known: list-append, '],
@@ -139,12 +185,21 @@ describe('a usage error prints one line to stderr and exits with 254', () => {
     [['bank.edn', '--initial', 'ten'], '--initial takes a JSON object'],
     [['bank.edn', '--initial', '{"0": "ten"}'], 'account "0" of a bank must hold a number'],
     [['bank.edn', '--unwritten-reads', 'maybe'], '--unwritten-reads "maybe" is unknown'],
-    [['bank.edn', '--time-limit', '0'], '--time-limit takes a number of seconds from 0.001'],
-    [['bank.edn', '--memory', '1'], '--memory takes a whole number from 64'],
+    [['bank.edn', '--time-limit', '0'], '--time-limit takes a time from 1ms'],
+    [['bank.edn', '--memory', '1'], '--memory takes a size from 64MB'],
     [['bank.edn', '--modle', 'bank'], "unknown option '--modle' (Did you mean --model?)"],
     [['bank.edn', '--model', 'list-append'], 'a transaction is a list of micro-operations'],
     [['bank.edn', '--format', 'jsonl'], 'bank.edn:1:'],
     [['nowhere.edn'], 'nowhere.edn'],
+    [
+      ['own-fields.jsonl'],
+      'the ignored field "fate" ("good", "busy") could change the verdict. If it is the outcome, add --fields outcome=fate',
+    ],
+    [['own-fields.jsonl', '--fields', 'outcome=fate'], 'own-fields.jsonl:1:1: the outcome "fate": "good" is not known'],
+    [['own-fields.jsonl', '--fields', 'fate'], '--fields takes pairs such as'],
+    [['own-fields.jsonl', '--fields', 'outcom=fate'], 'did you mean "outcome"?'],
+    [['own-fields.jsonl', '--outcomes', 'good=yes'], '--outcomes "yes" is unknown'],
+    [['sessions.txt', '--order', 'time'], 'apply to JSON and EDN'],
   ])('%j', async ([name = '', ...flags], line) => {
     const { status, stdout, stderr } = await check(example(name), ...flags);
     expect([status, stdout, stderr]).toEqual([254, '', expect.stringContaining(line)]);

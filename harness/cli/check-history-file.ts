@@ -6,32 +6,39 @@ import {
   formats,
   type Progress,
 } from '#checker';
-import { decimalNumber, oneOf, UsageError, wholeNumber } from '#foundation';
+import { durationMs, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '../judge/exit-status.ts';
+import { askedMapping, type MappingOptions } from './check-mapping.ts';
+import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { assertWritable, writeExplanation } from './explanation-files.ts';
 
 /** The unparsed options. */
-export type HistoryCommandOptions = Readonly<{
-  model?: string;
-  format?: string;
-  byKey?: boolean;
-  consistency?: string;
-  initial?: string;
-  nilReads?: string;
-  unwrittenReads?: string;
-  linearizableKeys?: boolean;
-  sequentialKeys?: boolean;
-  wfrKeys?: boolean;
-  timeLimit?: string;
-  memory?: string;
-  html?: string;
-  minimal?: string;
-}>;
+export type HistoryCommandOptions = MappingOptions &
+  Readonly<{
+    model?: string;
+    format?: string;
+    byKey?: boolean;
+    consistency?: string;
+    initial?: string;
+    nilReads?: string;
+    unwrittenReads?: string;
+    linearizableKeys?: boolean;
+    sequentialKeys?: boolean;
+    wfrKeys?: boolean;
+    timeLimit?: string;
+    memory?: string;
+    html?: string;
+    minimal?: string;
+  }>;
 
 /** The options that apply only to history files. */
 export const historyFlags = [
   { name: 'model', flag: '--model' },
   { name: 'format', flag: '--format' },
+  { name: 'fields', flag: '--fields' },
+  { name: 'outcomes', flag: '--outcomes' },
+  { name: 'ignoreFields', flag: '--ignore-fields' },
+  { name: 'order', flag: '--order' },
   { name: 'byKey', flag: '--by-key' },
   { name: 'consistency', flag: '--consistency' },
   { name: 'initial', flag: '--initial' },
@@ -56,8 +63,11 @@ export async function checkHistoryFile(
 ): Promise<number> {
   const asked = { ...fileCheckOptions(options), explain: true, signal, onProgress: showProgress };
   assertWritable(path, options);
+  const checked = isStandardInput(path)
+    ? withStandardInput(path, signal, (copy) => checkFile(copy, asked))
+    : checkFile(path, asked);
   // this thread is idle during the check, so it loads the explanations in the meantime
-  const [check, { explanationForms }] = await Promise.all([checkFile(path, asked), import('./explanation-forms.ts')]);
+  const [check, { explanationForms }] = await Promise.all([checked, import('./explanation-forms.ts')]);
   const { kind, explanations = [] } = check.verdict;
   const forms = explanations.length === 0 ? null : explanationForms(explanations);
   // The verdict is printed first, so that a full disk cannot hide it.
@@ -81,8 +91,10 @@ export function fileCheckOptions({
   wfrKeys,
   timeLimit = historyDefaults.timeLimit,
   memory,
+  ...others
 }: HistoryCommandOptions): FileCheckOptions {
   return {
+    ...askedMapping(others),
     ...(model === undefined ? {} : { model }),
     ...(consistency === undefined ? {} : { consistency }),
     ...(initial === undefined ? {} : { initial: initialState(initial) }),
@@ -101,8 +113,10 @@ export function fileCheckOptions({
     writesFollowReads: wfrKeys,
     format: oneOf('--format', format, ['auto', ...formats]),
     byKey: byKey === true ? true : 'auto',
-    timeLimitMs: 1000 * decimalNumber('--time-limit', timeLimit, { min: 0.001, max: 1_000_000, unit: 'seconds' }),
-    ...(memory !== undefined && { memoryLimitBytes: 2 ** 20 * wholeNumber('--memory', memory, 64, 1_000_000) }),
+    timeLimitMs: durationMs('--time-limit', timeLimit, { bare: 'seconds', minMs: 1, maxMs: 1e9 }),
+    ...(memory !== undefined && {
+      memoryLimitBytes: sizeBytes('--memory', memory, { bare: 'MB', minBytes: 64 * 2 ** 20, maxBytes: 1e6 * 2 ** 20 }),
+    }),
   };
 }
 
@@ -137,7 +151,11 @@ function report({ verdict, file }: FileCheck, forms: ExplanationForms | null): s
   if (file !== null) {
     const { ok, fail, info } = file.operations;
     const torn = file.tornTail ? ' The last line was incomplete and is ignored.' : '';
-    lines.push(`Operations: ${ok} ok, ${fail} fail, ${info} info (read as ${file.format}).${torn}`, ...file.notes);
+    lines.push(
+      `Operations: ${ok} ok, ${fail} fail, ${info} info (read as ${file.format}).${torn}`,
+      ...(file.fields === null ? [] : [file.fields.summary]),
+      ...file.notes,
+    );
   }
   lines.push(
     'Not checked, because a history file does not contain them: faults, agreement, state and logs of the nodes.',

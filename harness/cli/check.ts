@@ -1,9 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { formats, historyInStore, historyModels } from '#checker';
+import { fieldMeanings, formats, historyInStore, historyModels } from '#checker';
 import { UsageError } from '#foundation';
 import { checkHistoryFile, type HistoryCommandOptions, historyDefaults } from './check-history-file.ts';
+import { isStandardInput } from './check-standard-input.ts';
 import { exitStatuses, inLines, jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 
@@ -13,11 +14,23 @@ export type CheckCommandOptions = HistoryCommandOptions &
 /** Adds options and the action to the `check` command. */
 export function addCheck(check: Command, end: (status: number) => void): void {
   check
-    .argument('[path]', 'directory of a run, history file, or directory of a Jepsen run')
+    .argument('[path]', 'directory of a run, history file (- for standard input), or directory of a Jepsen run')
     .option('--json', jsonHelp)
     .optionsGroup('History files:')
     .option('--model <name>', 'data model, see below (default: inferred from the operations)')
     .option('--format <name>', 'file format, see below (default: auto, detected from the first bytes)')
+    .option(
+      '--fields <meaning=name,...>',
+      `fields with unusual names, such as outcome=reply.code; meanings: ${fieldMeanings.join(', ')}`,
+      collect,
+    )
+    .option(
+      '--outcomes <word=outcome,...>',
+      'outcome words that are not known, such as stored=ok,busy=fail,lost=info',
+      collect,
+    )
+    .option('--ignore-fields <name,...>', 'fields that say nothing about the operations', collect)
+    .option('--order <by>', 'order of events: lines or time (default: lines, if time gives the same verdict)')
     .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if all values are pairs)')
     .option(
       '--initial <json>',
@@ -27,8 +40,14 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       '--nil-reads <how>',
       'meaning of reads that return null: value (the object is empty) or unknown (always legal, as in Knossos) (default: value)',
     )
-    .option('--time-limit <seconds>', `time limit of the check (default: ${historyDefaults.timeLimit})`)
-    .option('--memory <MB>', 'memory limit for reading and checking (default: half of the memory of this machine)')
+    .option(
+      '--time-limit <duration>',
+      `time limit of the check: seconds, or with a unit such as 2m (default: ${historyDefaults.timeLimit})`,
+    )
+    .option(
+      '--memory <size>',
+      'memory limit for reading and checking: MB, or with a unit such as 2G (default: half of the memory of this machine)',
+    )
     .option(
       '--html <file>',
       'write the violation as a self-contained HTML page, or as a picture if the name ends in .svg',
@@ -55,6 +74,11 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .action(async (path: string | undefined, options: CheckCommandOptions) => end(await checkCommand(path, options)));
 }
 
+/** The values of an option that may be repeated. */
+function collect(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, text];
+}
+
 const checkHelp = `
 Models:  ${inLines(historyModels, 9).trimStart()}
          (priority-queue: the smallest value comes out first)
@@ -67,20 +91,20 @@ Example: ballotproof check examples/histories/stale-read.jsonl`;
 /** Checks a stored run, a history file or a file of claims. */
 export async function checkCommand(path: string | undefined, options: CheckCommandOptions): Promise<number> {
   const { claims, quorums } = options;
+  using interrupts = new Interrupts((line) => process.stderr.write(`${line}\n`), {
+    stopping: 'stopping the check',
+  });
+  const isJson = options.json === true;
   if (claims !== undefined && path === undefined) {
     const { checkClaimsFile } = await import('./check-claims-file.ts');
-    return checkClaimsFile(claims, quorums, { isJson: options.json === true });
+    return await checkClaimsFile(claims, quorums, { signal: interrupts.stop, isJson });
   }
   if (path === undefined) throw new UsageError('specify a run directory or a history file, or use --claims.');
   if (claims !== undefined || quorums !== undefined) {
     throw new UsageError(`--${claims === undefined ? 'quorums' : 'claims'} cannot be combined with ${path}.`);
   }
-  using interrupts = new Interrupts((line) => process.stderr.write(`${line}\n`), {
-    stopping: 'stopping the check',
-  });
-  const isJson = options.json === true;
   // Awaited here, so that interrupts are handled until the check ends.
-  if (isRun(path)) {
+  if (!isStandardInput(path) && isRun(path)) {
     const { checkRun } = await import('./check-run.ts'); // history files do not need the harness
     return await checkRun(path, options, { signal: interrupts.stop, isJson });
   }

@@ -36,7 +36,7 @@ export function writeExplanation(
   kind: VerdictKind,
   { html, minimal }: ExplanationFiles,
 ): readonly string[] {
-  const isPicture = html?.endsWith('.svg') === true;
+  const isPicture = /\.svg$/i.test(html ?? '');
   const drawn = isPicture ? forms?.svg : forms?.html;
   const write = (
     flag: string,
@@ -55,7 +55,7 @@ export function writeExplanation(
     }
     return [`${done}: ${file}`];
   };
-  const isEdn = minimal?.endsWith('.edn') === true;
+  const isEdn = /\.edn$/i.test(minimal ?? '');
   const lines = isEdn ? forms && ednOfMinimal(forms.minimal) : forms?.minimal;
   return [
     ...write('--html', html, 'Drawn', drawn, noPicture),

@@ -21,7 +21,7 @@ const depthMax = 100;
  */
 export function parseExactJson(text: string): unknown {
   if (text.length > 2 * depthMax) endOfJson(text, 0);
-  if (notJson.test(text)) return parseWithNotANumber(text);
+  if ((text.includes('NaN') || text.includes('Infinity')) && notJson.test(text)) return parseWithNotANumber(text);
   return parseNumbersExactly(text);
 }
 

@@ -1,25 +1,28 @@
 import { HistoryError } from '../history-error.ts';
 
-/** A location in a file. Lines and columns count from 1. */
-export type Place = Readonly<{ file: string; line: number; column: number }>;
+/** A location in a file, or in memory if `file` is empty. Lines and columns count from 1, the `item` of a list from 0. */
+export type Place = Readonly<{ file: string; line: number; column: number; item?: number }>;
 
-/** A one-line error with the location, the expected text and the text that was found. */
-export function malformed(place: Place, expected: string, found: string): HistoryError {
-  const { file, line, column } = place;
-  return new HistoryError(
-    'HISTORY_MALFORMED',
-    `${file}:${line}:${column}: expected ${expected}, found ${excerpt(found)}`,
-    {
-      line,
-    },
-  );
+export function placeText({ file, line, column, item }: Place): string {
+  if (item === undefined) return `${file}:${line}:${column}`;
+  return `${file === '' ? '' : `${file}: `}record ${item}, counted from 0`;
+}
+
+/** A one-line error with the location, the expected text, the text that was found, and what to do. */
+export function malformed(place: Place, expected: string, found: string, remedy?: string): HistoryError {
+  const message = `${placeText(place)}: expected ${expected}, found ${excerpt(found)}`;
+  return new HistoryError('HISTORY_MALFORMED', remedy === undefined ? message : `${message}. ${remedy}.`, {
+    line: place.line,
+  });
 }
 
 /** Adds an event's location to an error that has none. Other errors are returned unchanged. */
 export function atPlace(place: Place, error: unknown): unknown {
   if (!(error instanceof HistoryError) || error.line !== null) return error;
-  const { file, line, column } = place;
-  return new HistoryError(error.code, `${file}:${line}:${column}: ${error.message}`, { line, cause: error.cause });
+  return new HistoryError(error.code, `${placeText(place)}: ${error.message}`, {
+    line: place.line,
+    cause: error.cause,
+  });
 }
 
 /** Formats text as one line of at most 80 characters. Control characters are escaped to protect the terminal. */

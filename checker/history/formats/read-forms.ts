@@ -1,7 +1,6 @@
-import type { TableBuilder } from '../table-builder.ts';
 import { EndOfFile, FormScanner, MalformedForm, type Parsed, TextEnds } from './form-scanner.ts';
 import { parseEdn, startOfForm } from './parse-edn.ts';
-import { RecordReader } from './record-reader.ts';
+import type { RecordReader } from './record-reader.ts';
 import { parseJsonObject, startOfToken } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
@@ -22,13 +21,13 @@ const json: Notation = { startOf: startOfToken, parse: parseJsonObject, brackets
  * @returns whether the file ends inside an event or inside the list
  * @throws HistoryError with line and column
  */
-export function readEdn(file: string, builder: TableBuilder, options?: TextOptions): Promise<boolean> {
-  return readForms(new FormScanner(file, options), builder, edn);
+export function readEdn(file: string, records: RecordReader, options?: TextOptions): Promise<boolean> {
+  return readForms(new FormScanner(file, options), records, edn);
 }
 
 /** Reads a JSON history: one list of events, or a sequence of events. Otherwise like `readEdn`. */
-export function readJson(file: string, builder: TableBuilder, options?: TextOptions): Promise<boolean> {
-  return readForms(new FormScanner(file, options), builder, json);
+export function readJson(file: string, records: RecordReader, options?: TextOptions): Promise<boolean> {
+  return readForms(new FormScanner(file, options), records, json);
 }
 
 type Item =
@@ -36,8 +35,7 @@ type Item =
   | Readonly<{ kind: 'open'; closer: string }>
   | Readonly<{ kind: 'separator' | 'close' | 'end' }>;
 
-async function readForms(scanner: FormScanner, builder: TableBuilder, notation: Notation): Promise<boolean> {
-  const records = new RecordReader(builder);
+async function readForms(scanner: FormScanner, records: RecordReader, notation: Notation): Promise<boolean> {
   /** The bracket that ends the list of all events; null: outside of such a list. */
   let closer: string | null = null;
   let needs: State['needs'] = null;
@@ -64,7 +62,6 @@ async function readForms(scanner: FormScanner, builder: TableBuilder, notation: 
   } finally {
     await scanner.close();
   }
-  records.end();
   return isCut;
 }
 

@@ -1,10 +1,10 @@
 import type { TableBuilder } from '../table-builder.ts';
-import { addEvent } from './add-event.ts';
 import { exactNumber } from './exact-number.ts';
 import { MalformedForm } from './form-scanner.ts';
 import { parseEdn } from './parse-edn.ts';
 import { malformed, type Place } from './place.ts';
 import { type Line, readLines } from './read-lines.ts';
+import type { RecordReader } from './record-reader.ts';
 import type { TextOptions } from './text-chunks.ts';
 
 /** Process, type, function and value, separated by tabs or spaces, after any logger prefix. More text may follow. */
@@ -20,7 +20,8 @@ const example = 'a line of Jepsen\'s log or history.txt such as "4\\t:invoke\\t:
  * @returns whether the last line was torn
  * @throws HistoryError with line and column, also when a log has no operations
  */
-export async function readJepsenLog(file: string, builder: TableBuilder, options?: TextOptions): Promise<boolean> {
+export async function readJepsenLog(file: string, records: RecordReader, options?: TextOptions): Promise<boolean> {
+  const { builder } = records;
   let first: Line | null = null;
   let isTorn = false;
   let isLog = false;
@@ -34,7 +35,7 @@ export async function readJepsenLog(file: string, builder: TableBuilder, options
     if (isLast && !isEnded && builder.events > 0 && isCut(text, found, builder)) {
       isTorn = true;
     } else if (found !== null) {
-      addEvent(builder, eventOf(found, text, place), place);
+      records.add(eventOf(found, text, place), place);
     } else if (!isLog || beginning.test(withoutMaps(text))) {
       throw malformed(place, example, text);
     }

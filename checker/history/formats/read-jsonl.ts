@@ -1,9 +1,8 @@
-import type { TableBuilder } from '../table-builder.ts';
 import { endOfJson, parseExactJson } from './exact-json.ts';
 import { MalformedForm } from './form-scanner.ts';
 import { malformed, type Place } from './place.ts';
 import { type Line, readLines } from './read-lines.ts';
-import { RecordReader } from './record-reader.ts';
+import type { RecordReader } from './record-reader.ts';
 import { positionOf } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
@@ -14,8 +13,7 @@ import type { TextOptions } from './text-chunks.ts';
  * @returns whether the last line was torn
  * @throws HistoryError with line and column
  */
-export async function readJsonl(file: string, builder: TableBuilder, options?: TextOptions): Promise<boolean> {
-  const records = new RecordReader(builder);
+export async function readJsonl(file: string, records: RecordReader, options?: TextOptions): Promise<boolean> {
   let index = 0;
   let isRecorded = false;
   let isTorn = false;
@@ -33,14 +31,13 @@ export async function readJsonl(file: string, builder: TableBuilder, options?: T
     index += 1;
   };
   await readLines(file, readLine, { ...options, mayBeCut: true });
-  records.end();
   return isTorn;
 }
 
 const torn = Symbol('torn');
 
 function eventOf({ text: line, isLast }: Line, place: Place, mayBeTorn: boolean): unknown {
-  const text = line.replace(/,\s*$/, ''); // lines that were copied from a list
+  const text = line.endsWith('}') ? line : line.replace(/,\s*$/, ''); // lines that were copied from a list
   try {
     return parseExactJson(text);
   } catch (error) {

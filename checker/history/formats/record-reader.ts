@@ -1,91 +1,184 @@
+import { type Doubt, untried } from '../doubt.ts';
+import { describeFields, type FieldsRead } from '../fields/describe-fields.ts';
+import { keyDoubts } from '../fields/key-doubts.ts';
+import { fieldMeanings, type Mapping } from '../fields/mapping.ts';
+import { Observations } from '../fields/observations.ts';
+import { ignoredIntervals, orderDoubts } from '../fields/order-doubts.ts';
+import { outcomeDoubts } from '../fields/outcome-doubts.ts';
+import { OutcomeWords } from '../fields/outcome-words.ts';
+import { ignored, quoted } from '../fields/questions.ts';
+import { type Found, isEmpty, isRecord, type JsonRecord, RecordFields } from '../fields/record-fields.ts';
+import { type Raised, Seen } from '../fields/seen.ts';
+import { valueDoubts } from '../fields/value-doubts.ts';
 import { HistoryError } from '../history-error.ts';
-import type { ProcessName } from '../process-numbers.ts';
+import { inTimeOrder } from '../in-time-order.ts';
+import type { OperationTable } from '../operation-table.ts';
 import type { TableBuilder } from '../table-builder.ts';
-import { addEvent } from './add-event.ts';
-import { isEtcdRequest } from './etcd-operation.ts';
-import { intervalOperation, isIntervalRecord } from './interval-record.ts';
-import type { Place } from './place.ts';
-import { type Fields, plainFields } from './plain-fields.ts';
-import { TimedOperations } from './timed-operations.ts';
+import { EventRecords } from './event-records.ts';
+import { OperationRecords } from './operation-records.ts';
+import { malformed, type Place, placeText } from './place.ts';
+import { printed } from './printed.ts';
+import { isOperation, recordShape, wrappedLists } from './record-shape.ts';
 import { isTipocketEvent, TipocketEvents } from './tipocket-events.ts';
 
-/** How the records of a file are read. */
-type Kind = Readonly<{ add: (record: unknown, place: Place) => void; end: () => void }>;
+type Records = Readonly<{ fields: RecordFields; reader: EventRecords | OperationRecords }>;
 
-/** Adds the records of a JSON or EDN file to a table. The first record determines which tool's format is used. */
+/** Adds the records of a JSON or EDN history to a table. The first record determines whether they are events or whole operations. */
 export class RecordReader {
-  readonly #builder: TableBuilder;
-  #kind: Kind | null = null;
+  readonly builder: TableBuilder;
+  readonly #mapping: Mapping;
+  readonly #observed: Observations;
+  #records: Records | null = null;
+  #tipocket: TipocketEvents | null = null;
+  /** The object around the list of records: the path of the list, and its other fields. */
+  #wrapper: Readonly<{ list: string; others: readonly (readonly [string, unknown])[] }> | null = null;
+  #isEmpty = true;
+  #ids: readonly number[] | null = null;
 
-  constructor(builder: TableBuilder) {
-    this.#builder = builder;
+  constructor(builder: TableBuilder, mapping: Mapping = {}) {
+    this.builder = builder;
+    this.#mapping = mapping;
+    this.#observed = new Observations(new OutcomeWords(mapping.outcomes));
   }
 
   get isEmpty(): boolean {
-    return this.#kind === null;
+    return this.#isEmpty;
   }
 
   /** @throws HistoryError with the location of the record */
   add(record: unknown, place: Place): void {
-    this.#kind ??= this.#kindOf(record);
-    this.#kind.add(record, place);
+    if (this.#wrapper !== null)
+      throw malformed(place, 'the end of the file after the object with the history', printed(record));
+    const isFirst = this.#isEmpty;
+    this.#isEmpty = false;
+    if (!isFirst || !isRecord(record) || isOperation(record, this.#mapping)) return this.#addRecord(record, place);
+    const lists = wrappedLists(record, this.#mapping);
+    const filled = lists.filter(([, list]) => list.length > 0);
+    const [wrapped = lists[0], second] = filled;
+    if (wrapped === undefined) return this.#addRecord(record, place);
+    const [list, items] = wrapped;
+    if (second !== undefined) {
+      const remedy = `Join them, or leave one out with ${ignored(second[0])}`;
+      throw malformed(place, 'one list of operations', `${quoted(list)} and ${quoted(second[0])}`, remedy);
+    }
+    for (const [item, each] of items.entries()) this.#addRecord(each, { ...place, item });
+    this.#wrapper = {
+      list,
+      others: Object.entries(record).filter(([name]) => name !== list.split('.')[0] && name !== list),
+    };
   }
 
   /** To be called after the last record. @throws HistoryError */
   end(): void {
-    this.#kind?.end();
+    this.#tipocket?.end();
+    if (this.#records?.reader instanceof OperationRecords) this.#ids = this.#records.reader.addTo(this.builder);
   }
 
-  #kindOf(record: unknown): Kind {
-    const builder = this.#builder;
-    if (isTipocketEvent(record)) {
-      const operations = new TimedOperations({ hasOwnStart: true });
-      const events = new TipocketEvents(operations);
-      return {
-        add: (event, place) => events.add(event, place),
-        end: () => {
-          events.end();
-          operations.addTo(builder);
-        },
-      };
+  /** How the fields were read; null if there were no records. */
+  get fieldsRead(): FieldsRead | null {
+    if (this.#records === null) return null;
+    const around = this.#wrapper?.others.map(([name]) => name) ?? [];
+    const { isOfEvents } = this.#observed;
+    return describeFields(this.#records.fields.all, {
+      isOfEvents,
+      list: this.#wrapper?.list,
+      around,
+      order: this.#mapping.order,
+    });
+  }
+
+  /**
+   * Puts the finished table in the order that was asked for, and adds what its records leave open.
+   * @throws HistoryError HISTORY_MALFORMED if a field that the mapping names is in no record
+   */
+  withDoubts(table: OperationTable, file: string): OperationTable {
+    if (this.#records === null) return table;
+    const { all } = this.#records.fields;
+    const { fields = {}, order } = this.#mapping;
+    const refusal = (text: string): HistoryError => new HistoryError('HISTORY_MALFORMED', `${file}: ${text}.`);
+    for (const meaning of fieldMeanings) {
+      const path = fields[meaning];
+      if (path === undefined || all.some((field) => field.path === path)) continue;
+      throw refusal(
+        `no record has the field ${quoted(path)}. The fields are ${all
+          .slice(0, 20)
+          .map((field) => quoted(field.path))
+          .join(', ')}`,
+      );
     }
-    if (isIntervalRecord(record)) {
-      const operations = new TimedOperations({ hasOwnStart: isNumberedRegister(record) });
-      const clients = new Set<ProcessName | null>();
-      return {
-        add: (operation, place) => {
-          const timed = intervalOperation(operation, place);
-          clients.add(timed.process);
-          operations.add(timed);
-        },
-        end: () => {
-          if (clients.size === 1 && isEtcdRecord(record)) throw oneClient([...clients].join(''));
-          operations.addTo(builder);
-        },
-      };
+    const isOrdered = this.#observed.isOfEvents && this.builder.hasRealTime;
+    if (order === 'time' && this.#observed.isOfEvents && (table.times === null || !isOrdered)) {
+      throw refusal(
+        'the events cannot be ordered by time, because invocations have no time. Name the field with --fields time=NAME',
+      );
     }
-    return { add: (event, place) => addEvent(builder, event, place), end: () => undefined };
+    const seen = new Seen(table, this.#observed, all, this.#ids);
+    const raised = [
+      ...valueDoubts(seen),
+      ...this.#initialValues(),
+      ...keyDoubts(seen),
+      ...outcomeDoubts(seen),
+      ...(isOrdered && order === undefined ? orderDoubts(seen) : []),
+      ...(this.builder.hasRealTime ? [] : ignoredIntervals(seen)),
+    ];
+    const doubts = raised.map(
+      ({ question, place, ifValid = [], ifInvalid = [], about = 'fields' }): Doubt => ({
+        question: `${place === undefined ? file : placeText(place)}: ${question}.`,
+        ifValid,
+        ifInvalid,
+        about,
+      }),
+    );
+    const doubted = doubts.length === 0 ? table : { ...table, doubts };
+    return order === 'time' && table.times !== null ? inTimeOrder(doubted, table.times) : doubted;
+  }
+
+  #addRecord(record: unknown, place: Place): void {
+    if (!isRecord(record)) throw malformed(place, 'an event with "process", "type", "f" and "value"', printed(record));
+    if (this.#records === null && this.#tipocket === null && isTipocketEvent(record)) {
+      this.#tipocket = new TipocketEvents((operation, at) => this.#addFields(operation, at));
+    }
+    if (this.#tipocket === null) this.#addFields(record, place);
+    else this.#tipocket.add(record, place);
+  }
+
+  #addFields(record: JsonRecord, place: Place): void {
+    if (isNemesis(record['process'])) return this.builder.skip();
+    if (this.#records === null) {
+      if (isOfNemesis(new RecordFields(this.#mapping).read(record))) return this.builder.skip();
+      const { kind, fields, ...source } = recordShape(record, this.#mapping, this.#observed.words, place);
+      const reader =
+        kind === 'events'
+          ? new EventRecords(this.builder, this.#observed)
+          : new OperationRecords(this.#observed, source);
+      this.#records = { fields, reader };
+    }
+    const found = this.#records.fields.read(record);
+    if (isOfNemesis(found)) this.builder.skip();
+    else this.#records.reader.add(found, place);
+  }
+
+  /** The object around the list may give the registers a first value, which the models do not have. */
+  *#initialValues(): Generator<Raised> {
+    for (const [name, value] of this.#wrapper?.others ?? []) {
+      const isSet = !isEmpty(value) && printed(value) !== '{}';
+      if (
+        !isSet ||
+        !/^(?:init|default|start.?(?:state|value))/i.test(name) ||
+        this.#mapping.ignoreFields?.includes(name)
+      )
+        continue;
+      const question = `the ignored field ${quoted(name)} could change the verdict, because objects are assumed to start empty. Record the initial values as the first writes, and add ${ignored(name)}`;
+      yield { question, ifValid: untried, ifInvalid: untried };
+    }
   }
 }
 
-/** `{"Input":{"Op":1,"Value":15}}`: a register in a Go program, which has its own initial value, often 0. */
-function isNumberedRegister(record: unknown): boolean {
-  const { op, key } = requestOf(record);
-  return typeof op === 'number' && key === undefined;
+/** Faults only use up a position. */
+function isOfNemesis({ process }: Found): boolean {
+  return isNemesis(process?.value);
 }
 
-function isEtcdRecord(record: unknown): boolean {
-  return isEtcdRequest(requestOf(record));
-}
-
-function requestOf(record: unknown): Fields {
-  return plainFields((plainFields(record) ?? {})['input']) ?? {};
-}
-
-/** etcd's tests write one file per client, and a client's reads return values that other clients wrote. */
-function oneClient(client: string): HistoryError {
-  return new HistoryError(
-    'HISTORY_MALFORMED',
-    `expected the operations of all clients, found only those of client ${client}; join the files: cat client-*/operations.json > all.json`,
-  );
+function isNemesis(process: unknown): boolean {
+  return process === 'nemesis' || process === ':nemesis';
 }

@@ -1,3 +1,4 @@
+import { functionKind } from '../fields/function-kinds.ts';
 import type { ProcessName } from '../process-numbers.ts';
 import type { TableBuilder } from '../table-builder.ts';
 import { atPlace, malformed, type Place } from './place.ts';
@@ -19,7 +20,7 @@ export type TimedOperation = Readonly<{
   place: Place;
 }>;
 
-type Event = Readonly<{ operation: TimedOperation; time: bigint; isStart: boolean }>;
+type Event = Readonly<{ operation: TimedOperation; time: bigint; isStart: boolean; id: number }>;
 
 /**
  * Sorts operations with start and end times into time order. If one ends exactly when another begins, they are
@@ -28,6 +29,7 @@ type Event = Readonly<{ operation: TimedOperation; time: bigint; isStart: boolea
 export class TimedOperations {
   readonly #events: Event[] = [];
   readonly #hasOwnStart: boolean;
+  #count = 0;
 
   /** `hasOwnStart`: registers may have an unrecorded initial value. */
   constructor({ hasOwnStart }: Readonly<{ hasOwnStart: boolean }>) {
@@ -37,19 +39,28 @@ export class TimedOperations {
   /** @throws HistoryError HISTORY_MALFORMED if the operation ends before it begins */
   add(operation: TimedOperation): void {
     const { type, start, end, place } = operation;
-    this.#events.push({ operation, time: start, isStart: true });
+    const id = this.#count++;
+    this.#events.push({ operation, time: start, isStart: true, id });
     if (type === 'info') return;
     if (end < start) throw malformed(place, 'an operation that ends after it begins', 'an earlier end');
-    this.#events.push({ operation, time: end, isStart: false });
+    this.#events.push({ operation, time: end, isStart: false, id });
   }
 
-  /** @throws HistoryError with the location of the operation */
-  addTo(builder: TableBuilder): void {
+  /**
+   * @returns for each row, the number of its operation in the order of `add`; -1 for the write of an initial value
+   * @throws HistoryError with the location of the operation
+   */
+  addTo(builder: TableBuilder): readonly number[] {
     if (this.#hasOwnStart) this.#writeInitialValues(builder);
     const lanes = new Lanes();
     const events = this.#events.toSorted(inTime);
-    for (const { operation, isStart } of events) {
-      const { f, key = null, input, output, type, place } = operation;
+    const ids = Array.from({ length: builder.size }, () => -1);
+    // A read that returns two elements has a key only if all operations are pairs.
+    const hasPairs = events.every(({ operation: { input } }) => Array.isArray(input) && input.length === 2);
+    for (const { operation, isStart, id } of events) {
+      const { f, key = null, output, type, place } = operation;
+      const input = !hasPairs && Array.isArray(operation.input) && isAsking(f) ? null : operation.input;
+      if (isStart) ids.push(id);
       try {
         if (isStart) builder.invoke({ process: lanes.take(operation), f, key, value: input });
         else builder.complete({ process: lanes.release(operation), type, f, key, value: output });
@@ -57,6 +68,7 @@ export class TimedOperations {
         throw atPlace(place, error);
       }
     }
+    return ids;
   }
 
   /**
@@ -89,6 +101,10 @@ export class TimedOperations {
       );
     }
   }
+}
+
+function isAsking(f: string): boolean {
+  return functionKind(f) === 'read' || functionKind(f) === 'take';
 }
 
 function inTime(one: Event, other: Event): number {

@@ -1,61 +1,46 @@
-import { plainOperation, processOf } from './interval-record.ts';
+import { isRecord, type JsonRecord } from '../fields/record-fields.ts';
 import { malformed, type Place } from './place.ts';
-import { type Fields, plainFields } from './plain-fields.ts';
+import { plainFields } from './plain-fields.ts';
 import { printed } from './printed.ts';
-import type { TimedOperation, TimedOperations } from './timed-operations.ts';
 
 /** Whether a record is an event of TiPocket's recorder: `{"action":"invoke","proc":1,"data":{"Op":1,"Value":15}}`. */
-export function isTipocketEvent(record: unknown): boolean {
-  return typeof record === 'object' && record !== null && 'action' in record && 'proc' in record;
+export function isTipocketEvent(record: JsonRecord): boolean {
+  return 'action' in record && 'proc' in record && 'data' in record && !('f' in record || 'op' in record);
 }
 
-type Begun = Readonly<{ request: Fields; start: bigint; place: Place }>;
+type Begun = Readonly<{ input: unknown; start: number; place: Place }>;
 
-/** Pairs the events of TiPocket's recorder, which are in time order. State `dump` events are skipped. */
+/** Pairs the events of TiPocket's recorder, which are in time order, into whole operations. State `dump` events are skipped. */
 export class TipocketEvents {
-  readonly #operations: TimedOperations;
-  readonly #running = new Map<TimedOperation['process'], Begun>();
-  #time = 0n;
+  readonly #add: (operation: JsonRecord, place: Place) => void;
+  readonly #running = new Map<unknown, Begun>();
+  #time = 0;
 
-  constructor(operations: TimedOperations) {
-    this.#operations = operations;
+  constructor(add: (operation: JsonRecord, place: Place) => void) {
+    this.#add = add;
   }
 
   /** @throws HistoryError with the location of the event */
-  add(record: unknown, place: Place): void {
-    const { action, proc, data } = plainFields(record) ?? {};
+  add({ action, proc, data }: JsonRecord, place: Place): void {
     if (action === 'dump') return;
-    const process = processOf(proc, place);
-    const fields = plainFields(data);
-    if (fields === null || (action === 'invoke' && !('op' in fields))) {
+    if (!isRecord(data) || (action === 'invoke' && !('op' in (plainFields(data) ?? {})))) {
       throw malformed(place, 'TiPocket\'s operations on a register, with "Op" 0 (read) or 1 (write)', printed(data));
     }
-    this.#time += 1n;
-    const begun = this.#running.get(process);
+    this.#time += 1;
+    const begun = this.#running.get(proc);
     if (action === 'invoke') {
-      if (begun !== undefined) throw malformed(place, `the return of process ${String(process)}`, 'another invocation');
-      this.#running.set(process, { request: fields, start: this.#time, place });
+      if (begun !== undefined) throw malformed(place, `the return of process ${printed(proc)}`, 'another invocation');
+      this.#running.set(proc, { input: data, start: this.#time, place });
       return;
     }
     if (action !== 'return') throw malformed(place, '"action": "invoke", "return" or "dump"', printed(action));
-    if (begun === undefined) throw malformed(place, `an invocation of process ${String(process)}`, 'a return');
-    this.#running.delete(process);
-    this.#operations.add(operationOf(process, begun, { fields, end: this.#time }));
+    if (begun === undefined) throw malformed(place, `an invocation of process ${printed(proc)}`, 'a return');
+    this.#running.delete(proc);
+    this.#add({ proc, input: begun.input, output: data, start: begun.start, end: this.#time }, begun.place);
   }
 
   /** Adds the operations that never returned. */
   end(): void {
-    for (const [process, begun] of this.#running) {
-      this.#operations.add(operationOf(process, begun, { fields: { unknown: true }, end: this.#time }));
-    }
+    for (const [proc, { input, start, place }] of this.#running) this.#add({ proc, input, start, end: null }, place);
   }
-}
-
-function operationOf(
-  process: TimedOperation['process'],
-  { request, start, place }: Begun,
-  { fields, end }: Readonly<{ fields: Fields; end: bigint }>,
-): TimedOperation {
-  const outcome = { ...fields, output: fields['value'] };
-  return { ...plainOperation(outcome, request, place), process, start, end, place };
 }

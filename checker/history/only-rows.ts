@@ -1,11 +1,18 @@
-import type { OperationTable } from '../history/operation-table.ts';
+import type { Reading } from './doubt.ts';
+import type { OperationTable } from './operation-table.ts';
 
 /** The operations in `rows` (ascending) as a standalone history, with their original positions. O(rows). */
 export function onlyRows(table: OperationTable, rows: readonly number[]): OperationTable {
   const ints = (column: Int32Array): Int32Array => Int32Array.from(rows, (row) => column[row] ?? -1);
   const bytes = (column: Uint8Array): Uint8Array => Uint8Array.from(rows, (row) => column[row] ?? 0);
   const floats = (column: Float64Array): Float64Array => Float64Array.from(rows, (row) => column[row] ?? Number.NaN);
-  const { times, homes } = table;
+  const { times, homes, doubts } = table;
+  const moved = (reading: Reading): Reading => {
+    if (reading.kind === 'outcome') return { ...reading, group: bytes(reading.group) };
+    if (reading.kind === 'key') return { ...reading, key: ints(reading.key) };
+    if (reading.kind === 'untried') return reading;
+    return { ...reading, times: { callNs: floats(reading.times.callNs), retNs: floats(reading.times.retNs) } };
+  };
   return {
     ...table,
     size: rows.length,
@@ -19,5 +26,12 @@ export function onlyRows(table: OperationTable, rows: readonly number[]): Operat
     ret: ints(table.ret),
     times: times && { callNs: floats(times.callNs), retNs: floats(times.retNs) },
     homes: homes && { ...homes, node: ints(homes.node) },
+    ...(doubts && {
+      doubts: doubts.map((doubt) => ({
+        ...doubt,
+        ifValid: doubt.ifValid.map(moved),
+        ifInvalid: doubt.ifInvalid.map(moved),
+      })),
+    }),
   };
 }

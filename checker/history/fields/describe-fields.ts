@@ -1,0 +1,53 @@
+import { fieldMeanings, type Mapping } from './mapping.ts';
+import type { Field } from './record-fields.ts';
+
+/** How the records of a history were read. */
+export type FieldsRead = Readonly<{
+  /** One line with the fields that were read, and those that were ignored. */
+  summary: string;
+  ignored: readonly string[];
+}>;
+
+/** `list`: the field with the records, in an object whose other fields are `around`. */
+type Shape = Readonly<{
+  isOfEvents: boolean;
+  list: string | undefined;
+  around: readonly string[];
+  order: Mapping['order'];
+}>;
+
+const shownMax = 20;
+
+/** `Read as whole operations with process=client, f=op, value, start, end, outcome=status. Ignored fields: latency.` */
+export function describeFields(fields: readonly Field[], { isOfEvents, list, around, order }: Shape): FieldsRead {
+  const read = fieldMeanings.flatMap((meaning) => {
+    const isRead = ({ readAs }: Field): boolean =>
+      readAs.includes(meaning) && !(meaning === 'outcome' && readAs.includes('type'));
+    const paths = fields
+      .filter(isRead)
+      .map(({ path }) => shown(path))
+      .join('+');
+    return paths === '' ? [] : [paths === meaning ? meaning : `${meaning}=${paths}`];
+  });
+  const ignored = [
+    ...fields.filter(({ readAs, inner }) => readAs.length === 0 && inner === null).map(({ path }) => path),
+    ...around,
+  ];
+  const more = ignored.length > shownMax ? ` and ${ignored.length - shownMax} more` : '';
+  const shape = isOfEvents
+    ? `events in the order of their ${order === 'time' ? 'times' : 'lines'}`
+    : 'whole operations';
+  const hasOutcome =
+    isOfEvents ||
+    fields.some(({ readAs, isMapped }) => readAs.includes('outcome') || (isMapped && readAs.includes('output')));
+  return {
+    summary:
+      `Read ${list === undefined ? '' : `the list ${shown(list)} `}as ${shape}, with ${read.join(', ')}` +
+      `${hasOutcome ? '' : ' and no outcome: what returned is ok'}. Ignored fields: ${ignored.slice(0, shownMax).map(shown).join(', ') || 'none'}${more}.`,
+    ignored,
+  };
+}
+
+function shown(path: string): string {
+  return /^[\p{L}\p{N}_.?@$-]{1,60}$/u.test(path) ? path : JSON.stringify(path.slice(0, 60));
+}
