@@ -71,6 +71,12 @@ describe('outcomes', () => {
     expect([answer(whole), answer(paired)]).toEqual(['valid', 'valid']);
   });
 
+  test('a flag that only a cas sets is false in all other answers', () => {
+    const history = inTurn(write(1, { ok: false }), { op: 'cas', value: [7, 8], ok: false }, read(1, { ok: false }));
+    expect(answer(history)).toContain('--outcomes false=');
+    expect(answer(history, { outcomes: { false: 'ok' } })).toBe('valid');
+  });
+
   test('a key that was not found is an answer', () => {
     const get = { op: 'get', key: 'a', value: '', err: 'ErrNoKey' };
     const put = { op: 'put', key: 'a', value: 'x', err: 'OK' };

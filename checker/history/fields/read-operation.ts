@@ -76,7 +76,12 @@ export function readAnswer(found: Found, context: Context): Answer {
   for (const entry of found.signs ?? []) {
     const said = words.ofSign(entry);
     if (said === null) others.push(entry);
-    else statements.push({ entry, said });
+    // Even if false is `ok` for a lookup, a condition that is false did not hold.
+    else
+      statements.push({
+        entry,
+        said: said === 'ok' && entry.value === false && kind === 'conditional' ? 'fail' : said,
+      });
   }
   const { value, output } = found;
   const isAsking = kind === 'read' || kind === 'take';
