@@ -37,11 +37,11 @@ try {
 
 async function bench(args: readonly string[]): Promise<number> {
   if (args.length === 0 || args.join(' ') === 'start') return measureStart();
-  if (args.join(' ') === 'environment') return measured('harness/environments/docker/measure-docker.ts', []);
-  if (args.join(' ') === 'collisions') return measured('harness/cli/measure-collisions.ts', []);
+  if (args.join(' ') === 'environment') return measured('bench/measure-docker.ts', []);
+  if (args.join(' ') === 'collisions') return measured('bench/measure-collisions.ts', []);
   // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')
-    return measured('harness/cli/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
+    return measured('bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
   if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
   if (args[0] === 'checker' && !args.includes('--help')) {
     measureChecker(args.slice(1));

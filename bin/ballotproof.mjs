@@ -33,7 +33,7 @@ async function run() {
   // Compiled code is kept, also for the nodes that a run starts: a second start is several times faster.
   process.env.NODE_COMPILE_CACHE ??= join(tmpdir(), 'node-compile-cache');
   module.enableCompileCache?.(process.env.NODE_COMPILE_CACHE);
-  const { main } = await import('../dist/harness/cli/main.js');
+  const { main } = await import('../dist/cli/main.js');
   const status = await main(process.argv.slice(2));
   process.stdout.write('', () => process.exit(status)); // only once all that went into a pipe has left
 }

@@ -22,10 +22,10 @@ let main = '';
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'ballotproof-bin-'));
-  main = join(root, 'dist/harness/cli/main.js');
+  main = join(root, 'dist/cli/main.js');
   cpSync(join(projectRoot, 'bin'), join(root, 'bin'), { recursive: true });
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
-  mkdirSync(join(root, 'dist/harness/cli'), { recursive: true });
+  mkdirSync(join(root, 'dist/cli'), { recursive: true });
   writeFileSync(main, standIn);
 });
 

@@ -63,6 +63,10 @@ export type SystemAudit = Readonly<{
   violation: BrokenInstance | null;
   /** Whether the system promises to serve clients again soon after all faults have been healed. */
   promisesRecovery: boolean;
+  /** Whether the exit of a node is a violation. Otherwise the nodes report their bugs by alarms, and an exit has another cause. */
+  isExitViolation: boolean;
+  /** What link faults hit, for example `single messages`. */
+  linkUnit: string;
   /** Whether nodes report a digest of their state, and how many reads they served on leases. */
   hasDigests: boolean;
   countsLeaseReads: boolean;

@@ -9,6 +9,7 @@ export type {
   SystemTable,
   SystemWitness,
 } from './audit.ts';
+export type { Capability } from './capability.ts';
 export type { Attempt, Completion, Endpoint, Receipt } from './client.ts';
 export type { Clock } from './clock.ts';
 export type { Cluster, CollectedNode, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
@@ -54,3 +55,5 @@ export type {
   StartOccasion,
   System,
 } from './system.ts';
+export type { DrawnRun, GivenOption, PlayStage, StepOutcome, SystemProfile } from './system-profile.ts';
+export type { HistoryJudge, Operation, WorkloadDefinition } from './workload-definition.ts';

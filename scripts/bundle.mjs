@@ -14,7 +14,7 @@ const recordFile = join(dist, 'sources.json');
 const library = [
   'checker/index.ts',
   'checker/testing/index.ts',
-  'harness/vitest/index.ts',
+  'library/vitest/index.ts',
   'quorums/index.ts',
   'systems/definition/index.ts',
 ];
@@ -26,7 +26,7 @@ const library = [
  */
 export const entryGroups = [
   [
-    'harness/cli/main.ts',
+    'cli/main.ts',
     'simulator/hunt/hunt-seed.ts',
     'simulator/mutants/mutant-task.ts',
     'harness/environments/watchdog/main.ts',

@@ -36,7 +36,7 @@ test.each([
   ['nemesis/target.ts', `export * from '#workloads';`],
   ['nemesis/target.ts', `import '#workloads';`],
   ['nemesis/target.ts', `const workloads = await import('#workloads');`],
-  ['nemesis/target.test.ts', `import { SimCluster } from '../harness/built-in/simulated/sim-links.ts';`],
+  ['nemesis/target.test.ts', `import { SimCluster } from '../systems/paxos/simulated/sim-links.ts';`],
   ['harness/judge/judge-run.ts', `import { pairOps } from '../../checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { pairOps } from '#checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { generateRegisters } from '#checker/testing';`],

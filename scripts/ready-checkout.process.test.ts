@@ -31,7 +31,7 @@ test('a command runs the current sources, and rebuilds bundles only when a sourc
   );
   expect(await run('use.mjs')).toBe('function');
 
-  const source = join(checkout, 'harness/cli/list.ts');
+  const source = join(checkout, 'cli/list.ts');
   writeFileSync(
     source,
     readFileSync(source, 'utf8').replace('process.stdout.write(', "process.stdout.write('edited ' + "),

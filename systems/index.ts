@@ -9,39 +9,58 @@ export type { SystemDefinition } from './definition/definition.ts';
 export { type LoadedDefinition, loadDefinition } from './definition/load-definition.ts';
 export { neededQuorums } from './definition/needed-nodes.ts';
 export { ownFaultsOf } from './definition/own-faults.ts';
-export { ownWorkloads } from './definition/own-workloads.ts';
 export type { PlannedDefinition } from './definition/planned-definition.ts';
-export { readSecrets } from './definition/secrets.ts';
-export type { HistoryJudge, WorkloadDefinition } from './definition/workload-definition.ts';
-export { type Fields, YamlValue } from './file/yaml-value.ts';
 export { type Finding, findingArguments, findingOptions, findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
+export { loadSystem, systemOptions } from './load-system.ts';
 export { majorities } from './majority.ts';
 export { type PaxosStatus, roundText } from './paxos/ask-node.ts';
 export type { PaxosFacts } from './paxos/audit/paxos-facts.ts';
 export { SightingCollector } from './paxos/audit/witness/sightings.ts';
 export { sightingsFile, sightingsText } from './paxos/audit/witness/sightings-file.ts';
-export { type ClientNumbers, clientOfProcess } from './paxos/client-of-process.ts';
+export type { Answer, Certificate } from './paxos/certify/certificate.ts';
+export { answerOf } from './paxos/certify/certificate.ts';
+export { certificatePage } from './paxos/certify/certificate-page.ts';
+export { performTests } from './paxos/certify/perform-tests.ts';
 export { completionOf } from './paxos/completion-of.ts';
-export { openingBalance } from './paxos/data-types.ts';
 export { eventsBytes, eventsFile } from './paxos/diagram/events-file.ts';
 export { realRunEvents } from './paxos/diagram/real-run-events.ts';
+export type { AvailabilityRow } from './paxos/measure/compare-with-prediction.ts';
+export { compareWithPrediction, comparisonTable } from './paxos/measure/compare-with-prediction.ts';
+export { leaderAmong } from './paxos/measure/led-cluster.ts';
+export { measureAvailability } from './paxos/measure/measure-availability.ts';
+export { runningCluster } from './paxos/measure/running-cluster.ts';
 export { operationOf } from './paxos/operation-of.ts';
+export { paxosTest } from './paxos/paxos.ts';
 export { type PaxosFiles, readPaxosFiles } from './paxos/paxos-files.ts';
 export { type PaxosSettings, type PaxosSteering, paxosContact, paxosSystem } from './paxos/paxos-system.ts';
-export type { GivenOption } from './paxos/plan/paxos-options.ts';
 export type { PaxosPlan, ProtocolName } from './paxos/plan/paxos-plan.ts';
-export { type PaxosRequest, paxosDefaults, quorumRunDefaults } from './paxos/plan/paxos-request.ts';
+export { type PaxosRequest, paxosDefaults, paxosRunOptions } from './paxos/plan/paxos-request.ts';
+export type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';
 export { planPaxos } from './paxos/plan/plan-paxos.ts';
 export { planQuorums } from './paxos/plan/plan-quorums.ts';
+export { preparePaxosRun } from './paxos/plan/prepare-paxos-run.ts';
 export { readQuorumSystem, readQuorums } from './paxos/plan/quorums-file.ts';
+export { readPaxosPlan } from './paxos/plan/stored-paxos-plan.ts';
 export { recordedOptions } from './paxos/recorded-node.ts';
+export type { BreakResult, BreakRun } from './paxos/replay/break/break-result.ts';
+export { breakResult, convictors } from './paxos/replay/break/break-result.ts';
+export type { BreakTarget } from './paxos/replay/break/break-target.ts';
+export { printedTarget } from './paxos/replay/break/break-target.ts';
+export { evidenceOnDisk } from './paxos/replay/break/evidence-on-disk.ts';
+export { readBreakFile } from './paxos/replay/break/read-break-file.ts';
+export { scheduleSteps } from './paxos/replay/break/schedule-of-counterexample.ts';
+export type { SweepOptions } from './paxos/replay/break/sweep.ts';
+export { sweepUnsafeSettings } from './paxos/replay/break/sweep.ts';
+export type { FailingScenario } from './paxos/replay/index.ts';
+export { findFailingScenario, replayRun, replayText, resentCommands, scenarioOfRun } from './paxos/replay/index.ts';
+export { playPlan } from './paxos/replay/play/play-plan.ts';
+export { playScript } from './paxos/replay/play/play-script.ts';
+export type { PlayedMutant, PlayedRun } from './paxos/replay/play/played-report.ts';
+export { playedReport, playedText } from './paxos/replay/play/played-report.ts';
+export { shrinkForNodes } from './paxos/replay/play/shrink-for-nodes.ts';
+export { unseenOnNodes } from './paxos/replay/play/simulate-as-on-nodes.ts';
+export { SimEnvironment } from './paxos/simulated/index.ts';
+export { paxosSimulation } from './paxos/simulated/paxos-simulation.ts';
 export { paxosSteering } from './paxos/steering/paxos-steering.ts';
-export {
-  auditRun,
-  drawViolation,
-  type SystemPlan,
-  systemOptions,
-  systemsCommand,
-  systemTitle,
-} from './planned-system.ts';
+export { readRun } from './read-run.ts';

@@ -8,6 +8,9 @@ import { untilOk } from './generator/until-ok.ts';
 /** The accounts of every bank. */
 export const bankAccounts: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
+/** The balance of an account before its first transfer. The node stores the difference, so that no account has to be opened. */
+export const openingBalance = 10;
+
 const amountMax = 5;
 const finalAttemptsMax = 1000;
 

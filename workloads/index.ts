@@ -5,7 +5,7 @@ export {
   keysOfTransaction,
   registerTransactionOps,
 } from './append.ts';
-export { bankAccounts, bankFinalReads, bankOps } from './bank.ts';
+export { bankAccounts, bankFinalReads, bankOps, openingBalance } from './bank.ts';
 export { counterOps } from './counter.ts';
 export { fencedLockOps } from './fenced-lock.ts';
 export { each, type Intent, opFor } from './generator/each.ts';

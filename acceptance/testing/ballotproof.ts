@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { RunResults } from '#harness';
+import type { RunResults } from '#cli';
 import { type Program, type ProgramResult, projectDirectory, type Shell } from './shell.ts';
 
 const program = join(projectDirectory, 'bin', 'ballotproof.mjs');

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { BreakResult } from '#harness';
+import type { BreakResult } from '../../systems/paxos/replay/break/break-result.ts';
 import { isShort } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import type { Endpoint, System } from '#ports';
-import { environmentNamed } from '../cli/environment-named.ts';
-import { executeRun } from '../cli/execute-run.ts';
-import { planRuns } from '../cli/run.ts';
+import { planRuns } from '../../cli/run.ts';
+import { environmentNamed } from '../runner/environment-named.ts';
+import { executeRun } from '../runner/execute-run.ts';
 import { type Sabotage, sabotaged } from './testing/sabotaged-run.ts';
 
 const never = new AbortController().signal;
@@ -30,7 +30,7 @@ async function judged(
   const [planned] = await planRuns('register', { ...options, system: path, nemesis, store: folder, testCount: '1' });
   if (planned === undefined) throw new Error('nothing was planned');
   const { verdict, findings } = await executeRun({
-    plan: planned.plan,
+    ...planned,
     system: change(planned.system),
     environment: sabotaged(await environmentNamed('process', planned.plan.faultKinds), sabotage),
     storeDirectory: folder,

@@ -10,10 +10,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} definitely failed, ${ops.info} unknown).`,
     ...faultKinds.map((kind) => faultSentence(kind, facts)),
   ];
-  if (faultKinds.includes('link')) {
-    const hit = facts.isDefined === true ? 'IP packets, in a relay' : 'single messages';
-    sentences.push(`Link faults hit ${hit} between the nodes.`);
-  }
+  if (faultKinds.includes('link')) sentences.push(`Link faults hit ${facts.linkUnit ?? 'messages'} between the nodes.`);
   if (clocks !== null && clocks.leaseReads !== null) {
     sentences.push(`${clocks.leaseReads} lease reads were served in windows with confirmed clock skew.`);
   }

@@ -22,6 +22,8 @@ import type { RunFacts, SelfTestFacts, Successes, WindowFacts } from './run-fact
 
 export type GatheredRun = Readonly<{
   plan: RunPlan;
+  /** Whether the workload is a custom one. */
+  isCustom: boolean;
   workload: Pick<RunWorkload, 'hasReads'>;
   ops: readonly Op[];
   observations: RunObservations | null;
@@ -35,14 +37,15 @@ export type Gathered = Readonly<{ facts: RunFacts; summary: OperationSummary }>;
 
 /** Derives the facts of a run from its files. Pure. */
 export function gatherFacts(run: GatheredRun): Gathered {
-  const { plan, workload, ops, observations, audit, verdicts, selfTests, contradictions, areAlarmsEvidence } = run;
+  const { plan, isCustom, workload, ops, observations, audit, verdicts, selfTests, contradictions, areAlarmsEvidence } =
+    run;
   const alarms = uniqueAlarms(audit.alarms);
   const operations = pairOps(ops);
   const summary = summarizeOperations(operations);
   // No observations: the controller was killed in the middle of the run.
   const { isInterrupted, final, notReady } = observations ?? { isInterrupted: true, final: null, notReady: null };
   const { title, quorumText, findings, evidence, table, violation, promisesRecovery, hasDigests, notJudged } = audit;
-  const windows = windowFacts(plan, { ops, operations, quorums: audit.quorums, isInterrupted });
+  const windows = windowFacts(plan, { ops, operations, quorums: audit.quorums, isInterrupted, isCustom });
   const facts: RunFacts = {
     ...audit.facts,
     system: {
@@ -67,14 +70,14 @@ export function gatherFacts(run: GatheredRun): Gathered {
     notHealed: [...healingProblems(ops), ...(notReady === null ? [] : [notReady])],
     alarms: areAlarmsEvidence ? alarms : [],
     unexpectedExits: observations?.unexpectedExits ?? [],
-    isDefined: plan.system !== undefined,
-    ...(!areAlarmsEvidence && { wereNodesMistreated: true }),
+    isExitViolation: audit.isExitViolation && areAlarmsEvidence,
+    linkUnit: audit.linkUnit,
     digests: observations?.digests ?? null,
     recorderLagP99Ms: observations?.recorderLagP99Ms ?? null,
     hostClockMovedMs: observations?.hostClockMovedMs ?? null,
     hostLoad: observations?.hostLoad ?? null,
     clocks: clockFacts(faultWindows(ops), { countsLeaseReads: audit.countsLeaseReads }),
-    lists: plan.workload === 'append' && !isCustom(plan) ? listFacts(operations) : null,
+    lists: plan.workload === 'append' && !isCustom ? listFacts(operations) : null,
     verdicts,
     selfTests,
     contradictions,
@@ -101,11 +104,12 @@ type WindowSources = Readonly<{
   operations: readonly Operation[];
   quorums: QuorumFamily;
   isInterrupted: boolean;
+  isCustom: boolean;
 }>;
 
 function windowFacts(
   plan: RunPlan,
-  { ops, operations, quorums, isInterrupted }: WindowSources,
+  { ops, operations, quorums, isInterrupted, isCustom }: WindowSources,
 ): readonly WindowFacts[] {
   const endNs = ops.at(-1)?.timeNs ?? 0;
   const windows = faultWindows(ops);
@@ -116,9 +120,7 @@ function windowFacts(
   );
   // The names of custom operations do not say whether they write.
   const successes = (seen: Availability | undefined): Successes =>
-    isCustom(plan)
-      ? { reads: 0, writes: seen?.counts.ok ?? 0 }
-      : { reads: seen?.okReads ?? 0, writes: seen?.okWrites ?? 0 };
+    isCustom ? { reads: 0, writes: seen?.counts.ok ?? 0 } : { reads: seen?.okReads ?? 0, writes: seen?.okWrites ?? 0 };
   const facts = windows.map((window, place): WindowFacts => {
     const { number, kind, text, outcome, evidence, startNs, endNs: untilNs, fault } = window;
     return {
@@ -152,8 +154,4 @@ function afterWindow(
 ): TimeWindow {
   const startNs = healedNs ?? endNs;
   return { name: `after window ${number}`, kind, startNs, endNs: Math.max(startNs, next?.startNs ?? lastNs) };
-}
-
-function isCustom({ system }: RunPlan): boolean {
-  return system?.hasOwnWorkload === true;
 }

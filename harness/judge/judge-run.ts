@@ -1,17 +1,17 @@
 import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
-import { auditRun, ownWorkloads } from '#systems';
+import type { SystemProfile } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
-import { readObservations, readPlan } from '../run/stored-run.ts';
-import { workloadOf } from '../run/workloads.ts';
+import { readObservations } from '../run/stored-run.ts';
+import { workloadOfRun } from '../run/workloads.ts';
 import { believed } from './believed.ts';
 import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
-import { judgeHistory } from './judge-history.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { type Finding, findings } from './verdict-table.ts';
@@ -28,19 +28,21 @@ export type Judgement = Readonly<{
   summary: OperationSummary;
 }>;
 
+/** A run on disk, with its plan and what is known about its system. */
+export type JudgedRun = Readonly<{ files: RunFiles; plan: RunPlan; profile: SystemProfile }>;
+
 export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal }>;
 
 /**
  * Judges a run from its files; the same files give the same judgement.
  * @throws OperatingError RUN_UNREADABLE, or HistoryError when the history is malformed
  */
-export async function judgeRun(files: RunFiles, limits: JudgingLimits): Promise<Judgement> {
-  const plan = readPlan(files);
+export async function judgeRun({ files, plan, profile }: JudgedRun, limits: JudgingLimits): Promise<Judgement> {
   const observations = readObservations(files);
   const { ops } = await readHistory(files.history);
   const record = { ops, digests: observations?.digests ?? null, alarms: observations?.alarms ?? [] };
-  const audit = await auditRun(plan, nodeFiles(files, plan.nodes, observations), record);
-  const workload = workloadOf(plan, await ownWorkloads(plan));
+  const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
+  const workload = await workloadOfRun(plan, profile);
   const clientsView = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
   // In an invalid history a planted violation proves nothing about the checker.
   const selfTests =
@@ -50,10 +52,19 @@ export async function judgeRun(files: RunFiles, limits: JudgingLimits): Promise<
   const testimony = believed({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
-    contradictions: checkRecord({ plan, ops, observations }),
+    contradictions: checkRecord({ plan, profile, ops, observations }),
     mishaps: observations?.mishaps ?? [],
   });
-  const { facts, summary } = gatherFacts({ plan, workload, ops, observations, audit, selfTests, ...testimony });
+  const { facts, summary } = gatherFacts({
+    plan,
+    isCustom: profile.customWorkloads !== undefined,
+    workload,
+    ops,
+    observations,
+    audit,
+    selfTests,
+    ...testimony,
+  });
   const found = findings(facts);
   const verdict = finalVerdict(facts, found);
   return {

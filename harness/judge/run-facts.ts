@@ -88,10 +88,10 @@ export type RunFacts = Readonly<{
   /** Faults that could not be healed at the end, in sentences. */
   notHealed: readonly string[];
   alarms: readonly Readonly<{ node: string; message: string }>[];
-  /** Whether the system has a definition, unlike the built-in node (default: false). */
-  isDefined?: boolean;
-  /** Whether the harness did something to the nodes that the plan does not say (default: false). */
-  wereNodesMistreated?: boolean;
+  /** Whether the crash of a node is a violation. It is none if the harness did something unplanned to the nodes (default: false). */
+  isExitViolation?: boolean;
+  /** What link faults hit (default: messages). */
+  linkUnit?: string;
   unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
   /** The state digests of the nodes that answered after the final reads; null: not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;

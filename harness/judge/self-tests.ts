@@ -1,7 +1,7 @@
 import type { Op, Planting } from '#checker';
 import type { Rng } from '#ports';
+import { judgeHistory } from '../run/judge-history.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import { judgeHistory } from './judge-history.ts';
 import type { SelfTestFacts } from './run-facts.ts';
 
 export type SelfTesting = Readonly<{

@@ -27,7 +27,7 @@ const cases: readonly Case[] = [
   ],
   [
     'crash of a node',
-    { isDefined: true, unexpectedExits: [{ node: 'n3', status: 'exited with status 2', logTail: 'panic\n' }] },
+    { isExitViolation: true, unexpectedExits: [{ node: 'n3', status: 'exited with status 2', logTail: 'panic\n' }] },
     'invalid',
     1,
     'n3 ended by itself (exited with status 2); last log line: panic',
@@ -35,8 +35,7 @@ const cases: readonly Case[] = [
   [
     'unexpected exit of a node',
     {
-      isDefined: true,
-      wereNodesMistreated: true,
+      isExitViolation: false,
       unexpectedExits: [{ node: 'n3', status: 'exited with status 1', logTail: 'the data is locked' }],
     },
     'unknown',

@@ -296,9 +296,9 @@ function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): bool
 
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
-/** The built-in node reports its bugs by alarms. SIGKILL and SIGTERM come from outside, for example when memory runs out. */
-function isCrash({ status }: UnexpectedExit, { isDefined = false, wereNodesMistreated = false }: RunFacts): boolean {
-  return isDefined && !wereNodesMistreated && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
+/** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
+function isCrash({ status }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
+  return isExitViolation && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
 }
 
 function exitSentence({ node, status, logTail }: UnexpectedExit): string {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fingerprintOfSentence } from '../command-runner/fingerprint.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
+import { fingerprintOfSentence } from './commands/fingerprint.ts';
 import type { Finding, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';
 

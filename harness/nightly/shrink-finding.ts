@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuoted } from '#foundation';
-import { runProgramOf } from '../command-runner/adapters/run-command.ts';
+import { runProgramOf } from './commands/adapters/run-command.ts';
 import type { NightRecord } from './night.ts';
 
 const secondsMax = 60;

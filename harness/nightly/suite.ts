@@ -1,5 +1,5 @@
 import { oneOf } from '#foundation';
-import { type Fields, YamlValue } from '#systems';
+import { type Fields, YamlValue } from '../yaml/yaml-value.ts';
 
 /** A suite of tests for one night. */
 export type Suite = Readonly<{

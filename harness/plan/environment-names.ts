@@ -1,4 +1,4 @@
-/** The values of `--environment`. `harness/cli/environment-named.ts` has the environment for each name. */
+/** The values of `--environment`. `harness/runner/environment-named.ts` has the environment for each name. */
 export const environmentNames = ['docker', 'process', 'sim'] as const;
 
 /** A value of `--environment`. */

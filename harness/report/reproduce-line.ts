@@ -1,50 +1,22 @@
 import { shellQuoted } from '#foundation';
-import { type GivenOption, systemOptions, systemsCommand } from '#systems';
+import type { GivenOption, SystemProfile } from '#ports';
+import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 /** The command that repeats a run. `commit`: the source commit; null: unknown. */
-export function reproduceLine(plan: RunPlan, commit: string | null): string {
-  const { name, given } = systemsCommand(plan) ?? { name: ['run', plan.scenario], given: optionsOf(plan) };
+export function reproduceLine(
+  { plan, profile }: Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>,
+  commit: string | null,
+): string {
+  const common = Object.values(runOptions).map(
+    ({ flag, print }): GivenOption => [/[\w-]+/.exec(flag.slice(2))?.[0] ?? '', print(plan)],
+  );
+  const ofRun = { name: ['run', plan.scenario], given: common.toSpliced(1, 0, ...profile.options) };
+  const { name, given } = profile.command ?? ofRun;
   const line = ['npx ballotproof', ...name.map(shellQuoted), ...given.flatMap(optionText)].join(' ');
   return `${line}${commit === null ? '' : `   # at ${commit}`}`;
 }
 
-function optionsOf(plan: RunPlan): readonly GivenOption[] {
-  return [
-    ['environment', plan.environment],
-    ...systemOptions(plan),
-    ['workload', plan.workload],
-    ['values', plan.register.values],
-    ['keys', plan.register.keys ?? null],
-    ['value-size', plan.valueBytes ?? null],
-    ['consistency', plan.consistency ?? null],
-    ['resend', plan.resendFraction * 100],
-    ['nemesis', plan.nemesis],
-    ['nemesis-interval', plan.nemesisIntervalMs / 1000],
-    ['clock', plan.clock],
-    ['zones', plan.zones === undefined ? null : zonesText(plan.zones)],
-    ['link-delay', linkDelayText(plan)],
-    ['rate', plan.ratePerSecond],
-    ['concurrency', plan.concurrency / (plan.pipeline ?? 1)],
-    ['pipeline', plan.pipeline ?? null],
-    ['op-timeout', plan.opTimeoutMs / 1000],
-    ['time-limit', plan.timeLimitMs / 1000],
-    ['seed', plan.seed],
-  ];
-}
-
-function zonesText(zones: NonNullable<RunPlan['zones']>): string {
-  return Object.entries(zones)
-    .map(([name, nodes]) => `${name}=${nodes.join(',')}`)
-    .join(';');
-}
-
-function linkDelayText({ nodes, linkDelayMs, linkDelaysMs: ms }: RunPlan): string | null {
-  if (ms !== undefined) return JSON.stringify({ nodes, ms });
-  return linkDelayMs > 0 ? String(linkDelayMs) : null;
-}
-
-/** An option without a name is an argument. */
 function optionText([name, value]: GivenOption): readonly string[] {
   if (value === null) return [];
   if (value === true) return [`--${name}`];

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import type { OperationSummary } from '#checker';
-import { type AskedPaxosRun, preparePaxosRun } from '../built-in/prepare-paxos-run.ts';
+import { paxosTest } from '#systems';
+import { type AskedPaxosRun, preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
 import { evidenceOf } from '../judge/evidence.ts';
 import { factsOfAGoodRun, goodWindow } from '../judge/facts-of-a-good-run.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { combinedVerdict, findings } from '../judge/verdict-table.ts';
+import { reproduceLine } from './reproduce-line.ts';
 import { summaryText } from './summary.ts';
 
 const latency = { p50Ms: 8.04, p99Ms: 120, maxMs: 900 };
@@ -24,7 +26,10 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
     facts,
     summary,
   };
-  return summaryText(judgement, { directory: '/runs/7', commit: '3f2c1aa' });
+  return summaryText(judgement, {
+    directory: '/runs/7',
+    reproduce: reproduceLine(paxosTest(judgement.plan), '3f2c1aa'),
+  });
 }
 
 test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {

@@ -8,9 +8,8 @@ import {
   readHistory,
 } from '#checker';
 import type { SystemDrawing } from '#ports';
-import { drawViolation } from '#systems';
 import { nemesisEvent } from '../judge/fault-windows.ts';
-import type { Judgement } from '../judge/judge-run.ts';
+import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
@@ -36,12 +35,13 @@ export type RunResults = Readonly<{
  * history in `violation.html` and the related files.
  */
 export async function writeReport(
-  files: RunFiles,
+  run: Pick<JudgedRun, 'files' | 'profile'>,
   judgement: Judgement,
   commit: string | null,
 ): Promise<Readonly<{ results: RunResults; summary: string }>> {
+  const { files, profile } = run;
   const { directory } = files;
-  const reproduce = reproduceLine(judgement.plan, commit);
+  const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit);
   const results = {
     version: 1,
     sentence: verdictSentence(judgement),
@@ -65,26 +65,30 @@ export async function writeReport(
   const data = pageData(ops, { nodes: judgement.plan.nodes, windows: judgement.facts.windows, blamed, leaders });
   writeFileSync(
     files.report.html,
-    reportPage({ judgement, data, reproduce, explanation, drawing: drawingOf(files, judgement, ops) }),
+    reportPage({ judgement, data, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
   );
   writeFileSync(files.report.svg, overviewSvg(data));
-  const summary = summaryText(judgement, { directory, commit, page: files.report.html, violation });
+  const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation });
   writeJson(files.results, results);
   writeFileSync(files.summary, summary);
   return { results, summary };
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */
-function drawingOf(files: RunFiles, { plan, facts }: Judgement, ops: readonly Op[]): SystemDrawing | null {
+function drawingOf(
+  { files, profile }: Pick<JudgedRun, 'files' | 'profile'>,
+  { plan, facts }: Judgement,
+  ops: readonly Op[],
+): SystemDrawing | null {
   const { violation } = facts.system;
-  if (violation === null) return null;
+  if (violation === null || profile.draw === undefined) return null;
   const faults = ops.flatMap((op) => {
     const event = nemesisEvent(op);
     const lines = event === null ? [] : nemesisLines(event, plan.nodes);
     return lines.map((line) => ({ atMs: op.timeNs / 1e6, ...line }));
   });
   const { directory } = files;
-  return drawViolation(plan, nodeFiles(files, plan.nodes, readObservations(files)), violation, {
+  return profile.draw(nodeFiles(files, plan.nodes, readObservations(files)), violation, {
     ops,
     faults,
     directory,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Completion, PlannedOp } from '#ports';
-import { standaloneClock } from '../built-in/simulated/virtual-clock.ts';
+import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { Clients } from './clients.ts';
 
 const op: PlannedOp = { process: 0, f: 'write', key: 'r0', value: 1, atNs: 0 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Op, readHistory } from '#checker';
-import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
+import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 import type { RunFiles } from './run-store.ts';
 
 async function opsOf({ history }: RunFiles): Promise<readonly Op[]> {

@@ -1,6 +1,6 @@
 import { type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { reserve } from '#workloads';
-import { type HistoryLimits, judgeHistory } from '../judge/judge-history.ts';
+import { type HistoryLimits, judgeHistory } from './judge-history.ts';
 import type { RunWorkload } from './workloads.ts';
 
 /**

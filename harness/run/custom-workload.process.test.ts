@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Op } from '#checker';
-import { callBallotproof } from '../cli/testing/call-ballotproof.ts';
+import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 /** Its operations have the names of bundled ones. Each answer is the number of operations that the clients have performed. */
 const definition = `

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
+import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 
 /** The data bugs, and the workloads that notice them. */
 const noticedBy: Readonly<Record<string, readonly string[]>> = {

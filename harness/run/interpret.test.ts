@@ -3,7 +3,7 @@ import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Completion, Generator, PlannedOp } from '#ports';
 import { each, type Intent, until, untilOk } from '#workloads';
-import { standaloneClock } from '../built-in/simulated/virtual-clock.ts';
+import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { interpret } from './interpret.ts';
 
 const writes = (count: number): Intent[] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
+import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 
 test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', 'lock', 'unique-ids', 'monotonic']]])(
   '%j pass together on a correct cluster with faults, and each checker finds its planted violations',

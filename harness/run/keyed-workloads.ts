@@ -10,7 +10,6 @@ import {
   plantStaleRegisterRead,
   plantWrongTotal,
 } from '#checker';
-import { openingBalance } from '#systems';
 import {
   appendFinalReads,
   bankAccounts,
@@ -23,6 +22,7 @@ import {
   keyedQueueOps,
   keyedSetOps,
   keysOfTransaction,
+  openingBalance,
   registerFinalReads,
   registerTransactionOps,
   sessionOps,

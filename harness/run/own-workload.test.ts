@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Op, OpType } from '#checker';
 import { seededRng } from '#foundation';
-import type { WorkloadDefinition } from '#systems';
-import { judgeHistory } from '../judge/judge-history.ts';
+import type { WorkloadDefinition } from '#ports';
 import { runSelfTests } from '../judge/self-tests.ts';
+import { judgeHistory } from './judge-history.ts';
 import { workloadOf } from './workloads.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };

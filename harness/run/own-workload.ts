@@ -1,11 +1,8 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
 import { seededRng } from '#foundation';
-import type { Generator, Rng } from '#ports';
-import type { HistoryJudge, WorkloadDefinition } from '#systems';
+import type { Generator, HistoryJudge, Operation, Rng, WorkloadDefinition } from '#ports';
 import { each, type Intent, onNodes, opFor, untilOk } from '#workloads';
 import type { RunWorkload } from './workloads.ts';
-
-type Operation = ReturnType<WorkloadDefinition['next']>;
 
 const finalAttemptsMax = 1000;
 

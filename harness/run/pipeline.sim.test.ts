@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
+import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 import type { RunFiles } from './run-store.ts';
 
 type Sent = Readonly<{ client: string; sequence: number; acknowledged: number }>;

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { CollectedNode } from '#ports';
-import type { StepOutcome } from '../replay/play/perform-script.ts';
+import type { CollectedNode, StepOutcome } from '#ports';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';

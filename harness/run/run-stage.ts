@@ -1,8 +1,7 @@
 import { seededRng } from '#foundation';
-import type { Cluster, QuorumFamily, Rng } from '#ports';
-import { clientOfProcess } from '#systems';
+import type { Cluster, PlayStage, QuorumFamily, Rng, SystemProfile } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
-import type { PlayStage } from '../replay/play/perform-script.ts';
+import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
 import { Receipts } from './receipts.ts';
@@ -15,6 +14,7 @@ import type { RunWorkload } from './workloads.ts';
 export type RunStageOptions = Readonly<{
   run: StoredRun;
   plan: RunPlan;
+  profile: SystemProfile;
   workload: RunWorkload;
   cluster: Cluster;
   quorums: QuorumFamily;
@@ -36,14 +36,14 @@ export class RunStage implements AsyncDisposable {
   readonly receipts: Receipts | null;
   readonly #keys = new Set<string>();
 
-  constructor({ run, plan, workload, cluster, quorums, observe }: RunStageOptions) {
+  constructor({ run, plan, profile, workload, cluster, quorums, observe }: RunStageOptions) {
     this.plan = plan;
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;
     this.rng = seededRng(plan.seed);
-    this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload);
-    this.receipts = plan.system === undefined ? null : new Receipts();
+    this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload, profile);
+    this.receipts = profile.receipts === undefined ? null : new Receipts();
     this.recorder = new FileRecorder(run.files.history, cluster.clock, (op) => {
       if (op.process !== 'nemesis') for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.warmUp?.take(op);

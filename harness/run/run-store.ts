@@ -54,6 +54,8 @@ export function runFiles(directory: string): RunFiles {
 export type OpenRunRequest = Readonly<{
   storeDirectory: string;
   plan: RunPlan;
+  /** The value of `--system`. If it names a file, the run keeps a copy. */
+  source?: string;
   /** Human-readable start of the directory name, for example `20261122T014915`. */
   startedAt: string;
 }>;
@@ -63,14 +65,14 @@ export type OpenRunRequest = Readonly<{
  * that begin in the same second get separate directories.
  * @throws OperatingError STORE_NOT_WRITABLE
  */
-export function openRun({ storeDirectory, plan, startedAt }: OpenRunRequest): StoredRun {
+export function openRun({ storeDirectory, plan, source, startedAt }: OpenRunRequest): StoredRun {
   try {
     const directory = newDirectory(join(resolve(storeDirectory), plan.scenario), `${startedAt}-${plan.seed}`);
     const files = runFiles(directory);
     writeJson(files.plan, plan);
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
-    if (plan.system !== undefined) keepDefinition(plan.system.source, directory);
+    if (source !== undefined) keepDefinition(source, directory);
     pointLatest(resolve(storeDirectory), directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {

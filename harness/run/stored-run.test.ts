@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { preparePaxosRun } from '../built-in/prepare-paxos-run.ts';
-import { readPaxosPlan } from '../built-in/stored-paxos-plan.ts';
+import { readRun } from '#systems';
+import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { readPaxosPlan } from '../../systems/paxos/plan/stored-paxos-plan.ts';
 import { runFiles, writeJson } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 
@@ -20,14 +21,14 @@ test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as c
   (quorums) => {
     const plan = preparePaxosRun('register', { seed: '7', quorums });
     writeJson(runFiles(directory).plan, plan);
-    expect(readPlan(runFiles(directory))).toEqual(plan);
+    expect(readRun(runFiles(directory)).plan).toEqual(plan);
   },
 );
 
 test('an old plan without a quorum kind is read with cardinality quorums and no message steering', () => {
   const { messages, ...plan } = preparePaxosRun('register', { seed: '7' });
   writeJson(runFiles(directory).plan, { ...plan, quorums: { nodes: 5, phase1: 3, classic: 3, fast: 4 } });
-  expect(readPlan(runFiles(directory))).toEqual({ ...plan, messages });
+  expect(readRun(runFiles(directory)).plan).toEqual({ ...plan, messages });
   expect(messages).toBeNull();
 });
 

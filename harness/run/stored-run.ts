@@ -1,12 +1,11 @@
 import { OperatingError } from '#foundation';
-import { withCurrentFields } from '../built-in/with-current-fields.ts';
 import { appendDefaults, type RunPlan } from '../plan/run-plan.ts';
 import type { RunObservations } from './run-observations.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 
 /**
- * Reads the plan of a stored run. Only the version is validated, because the harness wrote the file. Plans of older versions are
- * migrated.
+ * Reads the plan of a stored run. Only the version is validated, because the harness wrote the file. Its system migrates its own
+ * fields of older plans.
  * @throws OperatingError RUN_UNREADABLE
  */
 export function readPlan({ plan, directory }: RunFiles): RunPlan {
@@ -15,7 +14,7 @@ export function readPlan({ plan, directory }: RunFiles): RunPlan {
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
   assertVersion1(value, plan);
   const { append = appendDefaults, ...rest } = value as WrittenPlan;
-  return withCurrentFields({ ...rest, append });
+  return { ...rest, append };
 }
 
 type WrittenPlan = Omit<RunPlan, 'append'> & Partial<Pick<RunPlan, 'append'>>;

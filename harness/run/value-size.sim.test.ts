@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
-import { objections, simulatedRun } from '../cli/testing/simulated-run.ts';
+import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 
 const short = { nemesis: 'none', timeLimit: '2' };
 

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { preparePaxosRun } from '../built-in/prepare-paxos-run.ts';
-import { standaloneClock } from '../built-in/simulated/virtual-clock.ts';
-import { prepareDefinedRun } from '../plan/prepare-defined-run.ts';
+import { testedDefinition } from '../../systems/definition/tested-definition.ts';
+import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
+import { prepareRun } from '../plan/prepare-run.ts';
 import { WarmUp } from './warm-up.ts';
 
 const definition = {
@@ -11,16 +12,16 @@ const definition = {
   ready: async () => true,
   workloads: { register: () => ({ perform: async () => null }) },
 };
-const plan = prepareDefinedRun(
+const plan = prepareRun(
   'register',
   { seed: '1', environment: 'docker' },
-  { name: 'kv', source: 'kv', definition },
+  testedDefinition({ name: 'kv', source: 'kv', definition }),
 );
 
 /** The length of a warm-up in seconds. Each node is asked for a read and a write every 100 ms. */
 async function seconds(succeeds: (node: string, f: string, atMs: number) => boolean): Promise<number> {
   const clock = standaloneClock();
-  const warmUp = new WarmUp(plan, { hasReads: true });
+  const warmUp = new WarmUp(plan, { hasReads: true }, { name: 'kv', receipts: { failStatuses: [] } });
   const over = new AbortController();
   const clients = (async () => {
     while (!over.signal.aborted) {

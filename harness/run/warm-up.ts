@@ -1,6 +1,6 @@
 import { type Op, readsAndWrites } from '#checker';
 import { UsageError } from '#foundation';
-import type { Cluster } from '#ports';
+import type { Cluster, SystemProfile } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunWorkload } from './workloads.ts';
 
@@ -19,10 +19,16 @@ const refusing = { afterMs: 3000, errors: 5 } as const;
 export class WarmUp {
   readonly #plan: RunPlan;
   readonly #hasReads: boolean;
+  readonly #profile: Pick<SystemProfile, 'name' | 'receipts'>;
   readonly #tallies: ReadonlyMap<string, Readonly<Record<Kind, Tally>>>;
   #isOver = false;
 
-  constructor(plan: RunPlan, { hasReads }: Pick<RunWorkload, 'hasReads'>) {
+  constructor(
+    plan: RunPlan,
+    { hasReads }: Pick<RunWorkload, 'hasReads'>,
+    profile: Pick<SystemProfile, 'name' | 'receipts'>,
+  ) {
+    this.#profile = profile;
     this.#plan = plan;
     this.#hasReads = hasReads;
     const tally = (): Tally => ({ isServed: false, errors: 0, lastError: '' });
@@ -73,16 +79,16 @@ export class WarmUp {
   }
 
   #refuseFailingClients(): void {
-    const { system, workload } = this.#plan;
+    const [{ name, receipts }, { workload }] = [this.#profile, this.#plan];
     const tallies = [...this.#tallies];
     const [node, unread] = tallies.find(([, { read }]) => !read.isServed && read.errors > 0) ?? [];
     const writes = tallies.map(([, { write }]) => write);
     const failed =
       unread?.read ?? (writes.some(({ isServed }) => isServed) ? undefined : writes.find(({ errors }) => errors > 0));
-    if (system === undefined || failed === undefined) return;
+    if (receipts === undefined || failed === undefined) return;
     const what = node === undefined ? `no ${this.#hasReads ? 'write' : 'operation'}` : `no read through ${node}`;
     throw new UsageError(
-      `${system.name}: ${what} succeeded within ${timeLimitMs / 1000} s, although the node is ready. ` +
+      `${name}: ${what} succeeded within ${timeLimitMs / 1000} s, although the node is ready. ` +
         `The last error was: ${failed.lastError}. Correct the client of the workload ${workload} in the definition.`,
     );
   }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op, OpType } from '#checker';
 import { seededRng } from '#foundation';
-import { judgeHistory } from '../judge/judge-history.ts';
 import { runSelfTests } from '../judge/self-tests.ts';
+import { judgeHistory } from './judge-history.ts';
 import { workloadOf } from './workloads.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };

@@ -15,8 +15,7 @@ import {
   plantSwappedAppends,
 } from '#checker';
 import { UsageError } from '#foundation';
-import type { Generator } from '#ports';
-import type { WorkloadDefinition } from '#systems';
+import type { Generator, SystemProfile, WorkloadDefinition } from '#ports';
 import {
   appendFinalReads,
   appendOps,
@@ -30,9 +29,9 @@ import {
   setFinalReads,
   setOps,
 } from '#workloads';
-import type { HistoryLimits } from '../judge/judge-history.ts';
 import { type RunPlan, type WorkloadName, workloadNames } from '../plan/run-plan.ts';
 import { combinedWorkload } from './combined-workload.ts';
+import type { HistoryLimits } from './judge-history.ts';
 import { keyedWorkloads } from './keyed-workloads.ts';
 import { ownWorkload } from './own-workload.ts';
 
@@ -126,16 +125,24 @@ const finalReadsMax = 12_000;
 /** Planted violations that only models with real-time order forbid. */
 const violatesRealTime: readonly string[] = ['stale read of a list', 'lost append', 'stale read of a register'];
 
-/** The part of a plan that determines the workload. Without a system it is the built-in node. */
-export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency' | 'system'> &
-  Partial<Pick<RunPlan, 'concurrency'>>;
+/** The part of a plan that determines the workload. */
+export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
+  Partial<Pick<RunPlan, 'concurrency'> & Pick<SystemProfile, 'hasKeyedObjects'>>;
+
+/** The workload of a plan, as its system offers it. */
+export async function workloadOfRun(
+  plan: RunPlan,
+  { hasKeyedObjects, customWorkloads }: SystemProfile,
+): Promise<RunWorkload> {
+  return workloadOf({ ...plan, hasKeyedObjects }, await customWorkloads?.());
+}
 
 /**
  * The workload of a run. Its transactions are checked against the consistency model of the plan. Comma-separated names give one combined
  * workload. `own`: the workloads that the definition of the system adds.
  */
 export function workloadOf(plan: PlannedWorkload, own: Readonly<Record<string, WorkloadDefinition>> = {}): RunWorkload {
-  const { workload: name, consistency, system, concurrency = 1 } = plan;
+  const { workload: name, consistency, hasKeyedObjects = true, concurrency = 1 } = plan;
   if (name.includes(',')) {
     const parts = name.split(',').map((part) => [part, workloadOf({ ...plan, workload: part }, own)] as const);
     return combinedWorkload(new Map(parts), concurrency);
@@ -143,7 +150,7 @@ export function workloadOf(plan: PlannedWorkload, own: Readonly<Record<string, W
   const known = workloadNames.find((candidate) => candidate === name);
   const defined = own[name];
   if (defined !== undefined) return ownWorkload(name, defined, plantingsOf(defined));
-  const workload = known === undefined ? undefined : (system === undefined ? workloads : workloadsOfOthers)[known];
+  const workload = known === undefined ? undefined : (hasKeyedObjects ? workloads : workloadsOfOthers)[known];
   if (workload === undefined) throw new UsageError(`the workload ${name} is not defined.`);
   return withinTime(consistency === undefined ? workload : heldTo(consistency, workload));
 }

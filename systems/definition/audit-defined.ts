@@ -27,6 +27,8 @@ export async function auditDefined(
     table: null,
     violation: null,
     promisesRecovery: system.promisesRecovery === true,
+    isExitViolation: true,
+    linkUnit: 'IP packets, in a relay',
     hasDigests: false,
     countsLeaseReads: false,
     witness: null,

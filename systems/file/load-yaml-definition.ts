@@ -1,9 +1,9 @@
 import { dirname, resolve } from 'node:path';
+import { YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition/definition.ts';
 import { nodeFields, nodeKeys } from './node-fields.ts';
 import { programClient, programKeys } from './program-client.ts';
 import { registerClient, registerKeys } from './register-client.ts';
-import { YamlValue } from './yaml-value.ts';
 
 /**
  * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/your-own-system.md describes

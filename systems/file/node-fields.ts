@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
@@ -7,7 +8,6 @@ import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
 import { fileText } from './file-text.ts';
 import { eachName, filled, type PlaceholderValue, placeholderObjection } from './template.ts';
-import type { Fields, YamlValue } from './yaml-value.ts';
 
 /** The keys of a definition file that describe the nodes. */
 export const nodeKeys = [

@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../definition/secrets.ts';
@@ -8,7 +9,6 @@ import { namesIn, portIn, secretsIn, templateIn } from './node-fields.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
 import { tryRegister } from './try-register.ts';
-import type { Fields, YamlValue } from './yaml-value.ts';
 
 /** The keys of a definition file that describe clients of any language. */
 export const programKeys = ['client', 'workloads', 'without'] as const;

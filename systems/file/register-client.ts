@@ -1,3 +1,4 @@
+import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#ports';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { secretsAmong } from '../definition/secrets.ts';
@@ -9,7 +10,6 @@ import { namesIn, portIn, secretsIn, templateIn, templatesIn } from './node-fiel
 import { parseRequestLine, type RequestLine } from './request-line.ts';
 import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
-import type { Fields, YamlValue } from './yaml-value.ts';
 
 /** The keys of a definition file that describe the clients. */
 export const registerKeys = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader', 'register'] as const;

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
+import type { YamlValue } from '#harness/yaml';
 import { textOf } from '../definition/session-endpoint.ts';
 import { fileText } from './file-text.ts';
-import type { YamlValue } from './yaml-value.ts';
 
 /** In PEM: the authority that has signed the certificates of the nodes, and the certificate and key of the clients. */
 export type ClientTls = Readonly<{ ca: string; cert?: string; key?: string }>;

@@ -1,6 +1,7 @@
 import type { Held, MicroOperation } from '#cluster-node';
 import { invariant } from '#foundation';
 import type { Attempt } from '#ports';
+import { openingBalance } from '#workloads';
 import { isObject } from './client-outcome.ts';
 
 /** An operation of a workload as one transaction. `answer`: what the client returns, from the results (default: nothing). */
@@ -8,9 +9,6 @@ export type AsTransaction = Readonly<{
   micros: (attempt: Attempt) => readonly MicroOperation[];
   answer?: (results: readonly Held[], attempt: Attempt) => unknown;
 }>;
-
-/** The balance of an account before its first transfer. The node stores the difference, so that no account has to be opened. */
-export const openingBalance = 10;
 
 /** How the built-in node performs `attempt`; null: it is an operation on a register, or a transaction already. */
 export function asTransaction({ f, key }: Pick<Attempt, 'f' | 'key'>): AsTransaction | null {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
+import { callBallotproof } from '../../../cli/testing/call-ballotproof.ts';
 import { engineOrThrow } from './engine.ts';
 import { clusterLabel, labelsOf } from './labels.ts';
 import { ensureNodeImage } from './node-image.ts';

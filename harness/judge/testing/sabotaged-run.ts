@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Op } from '#checker';
 import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#ports';
-import { paxosSystem } from '#systems';
-import type { PaxosRunPlan } from '../../built-in/paxos-run-plan.ts';
-import { type AskedPaxosRun, preparePaxosRun } from '../../built-in/prepare-paxos-run.ts';
-import { environmentNamed } from '../../cli/environment-named.ts';
-import { executeRun } from '../../cli/execute-run.ts';
+import { paxosSimulation, paxosSystem, paxosTest, readRun } from '#systems';
+import type { PaxosRunPlan } from '../../../systems/paxos/plan/paxos-run-plan.ts';
+import { type AskedPaxosRun, preparePaxosRun } from '../../../systems/paxos/plan/prepare-paxos-run.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
+import { environmentNamed } from '../../runner/environment-named.ts';
+import { executeRun } from '../../runner/execute-run.ts';
 import { type Judgement, judgeRun } from '../judge-run.ts';
 
 /** The parts of a harness that a test breaks. The rest of the run is real. */
@@ -40,10 +40,10 @@ export async function sabotagedRun(
   const store = mkdtempSync(join(tmpdir(), 'sabotaged-run-'));
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
   const plan = preparePaxosRun(scenario, { environment: 'sim', ...asked });
-  const real = await environmentNamed(plan.environment, plan.faultKinds);
+  const real = await environmentNamed(plan.environment, plan.faultKinds, paxosSimulation);
   let directory = '';
   const judgement = await executeRun({
-    plan,
+    ...paxosTest(plan),
     environment: sabotaged(real, sabotage),
     system: paxosSystem(sabotage.nodes?.(plan) ?? plan),
     storeDirectory: store,
@@ -79,7 +79,7 @@ export async function judgeForged(files: RunFiles, forgery: Forgery): Promise<Ju
     writeJson(files.observations, forgery.observations?.(observations) ?? observations);
     const plan = readJson(files.plan) as PaxosRunPlan;
     writeJson(files.plan, forgery.plan?.(plan) ?? plan);
-    return await judgeRun(files, { timeLimitMs: 60_000, signal: never });
+    return await judgeRun(readRun(files), { timeLimitMs: 60_000, signal: never });
   } finally {
     for (const [place, path] of paths.entries()) writeFileSync(path, before[place] ?? '');
   }

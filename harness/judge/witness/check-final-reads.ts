@@ -3,7 +3,7 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { keysOf } from './accessed-keys.ts';
 
-type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'system' | 'concurrency'>;
+type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'concurrency'> & Readonly<{ hasKeyedObjects: boolean }>;
 
 /**
  * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. They have to begin
@@ -33,12 +33,15 @@ const withoutReads: readonly string[] = ['lock', 'unique-ids'];
 const ofEachKey: readonly string[] = ['register', 'append', 'rw-register', 'counter', 'bank', 'monotonic'];
 
 /** Null: a definition decides. Clients are divided among several workloads by their process numbers. */
-function neededThroughEachNode(ops: readonly Op[], { workload, system, concurrency }: FinalPlan): number | null {
+function neededThroughEachNode(
+  ops: readonly Op[],
+  { workload, hasKeyedObjects, concurrency }: FinalPlan,
+): number | null {
   const names = workload.split(',');
   let needed = 0;
   for (const [place, name] of names.entries()) {
     if (withoutReads.includes(name)) continue;
-    const isOfOneObject = system !== undefined && (name === 'set' || name === 'queue');
+    const isOfOneObject = !hasKeyedObjects && (name === 'set' || name === 'queue');
     if (isOfOneObject) needed += 1;
     else if (ofEachKey.includes(name) || name === 'set' || name === 'queue') {
       const own = ops.filter(

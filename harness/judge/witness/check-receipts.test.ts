@@ -1,18 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PlannedDefinition } from '#systems';
 import type { ReceiptCount } from '../../run/receipts.ts';
 import { checkReceipts } from './check-receipts.ts';
-
-const system: PlannedDefinition = {
-  name: 'kv',
-  source: 'kv',
-  set: {},
-  image: null,
-  needs: null,
-  alarms: [],
-  hasLeader: false,
-  failStatuses: [429],
-};
 
 function check(
   kind: ReceiptCount['kind'],
@@ -21,7 +9,10 @@ function check(
   node = 'n1',
 ): string {
   const receipt = { node, isPassedOn: false, answers };
-  return checkReceipts([{ node: 'n1', kind, type, receipt, first: 7, count: 1 }], { system, ratePerSecond: 10 }).join();
+  return checkReceipts([{ node: 'n1', kind, type, receipt, first: 7, count: 1 }], {
+    failStatuses: [429],
+    ratePerSecond: 10,
+  }).join();
 }
 
 test.each([

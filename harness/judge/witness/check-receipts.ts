@@ -1,7 +1,7 @@
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { ReceiptCount } from '../../run/receipts.ts';
 
-type ReceiptPlan = Pick<RunPlan, 'system' | 'ratePerSecond'>;
+type ReceiptPlan = Pick<RunPlan, 'ratePerSecond'> & Readonly<{ failStatuses: readonly number[] }>;
 
 /** With fewer operations, all may have been passed on by chance. */
 const operationsMin = 20;
@@ -11,7 +11,7 @@ const success = /^(ok|2(?!02)\d\d)$/;
 
 /** Checks the nodes and outcomes in the history of a defined system against the answers that its clients got. */
 export function checkReceipts(counts: readonly ReceiptCount[], plan: ReceiptPlan): readonly string[] {
-  const allowed = ['fail', ...redirects, ...(plan.system?.failStatuses ?? []).map(String)];
+  const allowed = ['fail', ...redirects, ...plan.failStatuses.map(String)];
   const found = counts.flatMap((row) => {
     const objection = objectionToNode(row, plan) ?? objectionToOutcome(row, allowed);
     const more = row.count === 1 ? '' : ` (and ${row.count - 1} more)`;

@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import type { SystemProfile } from '#ports';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { checkFailures } from './check-failures.ts';
@@ -13,6 +14,7 @@ import { areUnique, checkValues } from './check-values.ts';
 /** The files that the harness wrote about a run. */
 export type HarnessFiles = Readonly<{
   plan: RunPlan;
+  profile: SystemProfile;
   ops: readonly Op[];
   /** Null: the controller was killed in the middle of the run. */
   observations: RunObservations | null;
@@ -22,20 +24,22 @@ export type HarnessFiles = Readonly<{
  * Describes contradictions between the plan, the history and the observations. Works with any system, and shares no code
  * with the runner. A contradiction is a harness error, so the run proves nothing about the system.
  */
-export function checkRecord({ plan: given, ops, observations }: HarnessFiles): readonly string[] {
+export function checkRecord({ plan: given, profile, ops, observations }: HarnessFiles): readonly string[] {
   // A custom workload may have the name of a bundled one, whose rules do not apply to it.
-  const plan = given.system?.hasOwnWorkload === true ? { ...given, workload: 'custom' } : given;
+  const plan = profile.customWorkloads === undefined ? given : { ...given, workload: 'custom' };
+  const { name, receipts, hasKeyedObjects } = profile;
   // The clients and faults of a played scenario follow the scenario and not the plan.
-  const isPlayed = 'messages' in plan && plan.messages !== null;
+  const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false;
   return [
     ...(isPlayed ? [] : checkProcesses(ops, plan)),
     ...(isPlayed ? [] : checkHomes(ops, plan)),
-    ...checkReceipts(observations?.receipts ?? [], plan),
-    ...(isPlayed ? [] : checkTimeouts(ops, plan)),
+    ...checkReceipts(observations?.receipts ?? [], { ...plan, failStatuses: receipts?.failStatuses ?? [] }),
+    // The drivers that definitions use have timeouts of their own.
+    ...(isPlayed || receipts !== undefined ? [] : checkTimeouts(ops, plan)),
     ...(isPlayed ? [] : checkValues(ops, plan)),
-    ...(areUnique(plan) ? checkFailures(ops, plan.system?.name ?? null) : []),
+    ...(areUnique(plan) ? checkFailures(ops, receipts === undefined ? null : name) : []),
     ...(isPlayed ? [] : checkSchedule(ops, plan, { isWhole })),
-    ...(isWhole ? checkFinalReads(ops, plan, observations.final) : []),
+    ...(isWhole ? checkFinalReads(ops, { ...plan, hasKeyedObjects }, observations.final) : []),
   ];
 }

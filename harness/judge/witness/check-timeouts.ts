@@ -4,12 +4,8 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 /** Timers may fire a little early, and the history has the time at which an operation was recorded. */
 const toleratedFraction = 0.9;
 
-/** Checks that the clients waited for their responses. Drivers of other systems have their own timeouts. */
-export function checkTimeouts(
-  ops: readonly Op[],
-  { opTimeoutMs, system }: Pick<RunPlan, 'opTimeoutMs' | 'system'>,
-): readonly string[] {
-  if (system !== undefined) return [];
+/** Checks that the clients waited for their responses. */
+export function checkTimeouts(ops: readonly Op[], { opTimeoutMs }: Pick<RunPlan, 'opTimeoutMs'>): readonly string[] {
   const begunNs = new Map<Op['process'], number>();
   const early = ops.filter(({ process, type, error, timeNs }) => {
     if (type === 'invoke') begunNs.set(process, timeNs);

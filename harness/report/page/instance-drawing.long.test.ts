@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { simulatedRun } from '../../cli/testing/simulated-run.ts';
+import { readRun } from '#systems';
+import { simulatedRun } from '../../../cli/testing/simulated-run.ts';
 import { writeReport } from '../write-report.ts';
 
 /** The text of the diagram in the page, a line for each row. */
@@ -14,14 +15,14 @@ test('the page of a run with a double vote shows the messages up to the second v
   const options = { mutant: 'double-vote', timeLimit: '10', nemesis: 'pause@leader' };
   const { judgement, files } = await simulatedRun('register', options);
   expect(judgement.verdict).toBe('invalid');
-  await writeReport(files, judgement, null);
+  await writeReport(readRun(files), judgement, null);
   const lines = diagramIn(readFileSync(files.report.html, 'utf8'));
   const text = lines.join(' ');
   expect(text).toMatch(/asks for .* on disk: vote in instance /);
   expect(text.indexOf('where it had voted')).toBeGreaterThan(text.lastIndexOf('on disk: vote in instance'));
 
   rmSync(join(files.directory, 'nodes', 'events.jsonl.gz'));
-  await writeReport(files, judgement, null);
+  await writeReport(readRun(files), judgement, null);
   const without = readFileSync(files.report.html, 'utf8');
   expect(diagramIn(without)).toEqual([]);
   expect(without).toContain('The messages of this instance were not recorded.');
@@ -29,7 +30,7 @@ test('the page of a run with a double vote shows the messages up to the second v
 
 test('a run without a violation stores no messages and draws none', async () => {
   const { judgement, files } = await simulatedRun('register', { timeLimit: '5', nemesis: 'none' });
-  await writeReport(files, judgement, null);
+  await writeReport(readRun(files), judgement, null);
   expect(existsSync(join(files.directory, 'nodes', 'events.jsonl.gz'))).toBe(false);
   expect(diagramIn(readFileSync(files.report.html, 'utf8'))).toEqual([]);
 });

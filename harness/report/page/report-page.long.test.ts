@@ -1,10 +1,9 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { simulatedRun } from '../../cli/testing/simulated-run.ts';
-import { runFiles } from '../../run/run-store.ts';
+import { readRun } from '#systems';
+import { simulatedRun } from '../../../cli/testing/simulated-run.ts';
 import { writeReport } from '../write-report.ts';
 import { findBrowser, isBrowserAbsent } from './testing/find-browser.ts';
 
@@ -36,7 +35,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
 
   async function openRun(...run: Parameters<typeof simulatedRun>): Promise<string> {
     const { judgement, files } = await simulatedRun(...run);
-    await writeReport(files, judgement, null);
+    await writeReport(readRun(files), judgement, null);
     await page.goto(`file://${files.report.html}`);
     // the script draws before the next frame, which a busy machine may delay
     await page.locator('#count', { hasText: /\d/ }).waitFor();
@@ -134,7 +133,7 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
     ]);
     writeFileSync(files.history, ops.map((op) => `${JSON.stringify(op)}\n`).join(''));
     const plan = { ...judgement.plan, nemesis: evil };
-    await writeReport(runFiles(join(files.directory)), { ...judgement, plan }, null);
+    await writeReport(readRun(files), { ...judgement, plan }, null);
     await page.goto(`file://${files.report.html}`);
     await expect.poll(inView).toBe(2);
     expect(await page.locator('img').count()).toBe(0);

@@ -65,6 +65,8 @@ export async function auditPaxos(
         ? null
         : { ...broken, ...instanceVotes(broken.instance, claimed, plan.quorums) },
     promisesRecovery: true,
+    isExitViolation: false,
+    linkUnit: 'single messages',
     hasDigests: true,
     countsLeaseReads: plan.reads === 'lease',
     witness: await witnessRun(plan, { files, paxos }, { ...record, alarms }),

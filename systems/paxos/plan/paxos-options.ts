@@ -1,9 +1,7 @@
 import { defaultProtocolOptions, type ProtocolOptions } from '#cluster-node';
+import type { GivenOption } from '#ports';
 import { type CardinalitySystem, type QuorumSystem, systemJson } from '#quorums';
 import type { PaxosPlan } from './paxos-plan.ts';
-
-/** An option of a command line. Null: omitted. */
-export type GivenOption = readonly [name: string, value: string | number | true | null];
 
 /** The options of `run` that give the built-in node this setting. */
 export function paxosOptions({

@@ -1,8 +1,9 @@
 import { defaultProtocolOptions } from '#cluster-node';
+import type { OptionHelp } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
 
 /**
- * The options of `run` for the built-in node, as unchecked text, except `quorums`, which is read from a file. Undefined options are
+ * The options of `run` for the built-in node, as unchecked text. `quorums` may already be read. Undefined options are
  * derived from the others.
  */
 export type PaxosRequest = Readonly<{
@@ -12,7 +13,7 @@ export type PaxosRequest = Readonly<{
   classic: string | undefined;
   fast: string | undefined;
   /** Replaces `nodes` and the three sizes. */
-  quorums: QuorumSystem | undefined;
+  quorums: QuorumSystem | string | undefined;
   unsafeQuorums: boolean;
   onBrokenPick: string;
   reads: string;
@@ -23,7 +24,7 @@ export type PaxosRequest = Readonly<{
 }>;
 
 /** The defaults, as shown in the help of `run`. */
-export const paxosDefaults: PaxosRequest = {
+export const paxosDefaults: PaxosRequest & Readonly<{ quorums: undefined }> = {
   nodes: '5',
   protocol: 'fast-flexible',
   phase1: undefined,
@@ -37,11 +38,55 @@ export const paxosDefaults: PaxosRequest = {
   mutant: undefined,
 };
 
-/**
- * The defaults of a run with only quorum faults. With short windows each kind of tight event happens several times a minute. At a
- * low rate operations rarely collide, so leaders stay in fast rounds, whose decisions the run tests.
- */
-export const quorumRunDefaults: Readonly<{ nemesisInterval: string; rate: string }> = {
-  nemesisInterval: '6',
-  rate: '50',
+const option = (name: keyof PaxosRequest, flag: string, help: string): OptionHelp => {
+  const usual = paxosDefaults[name];
+  return { group: 'Built-in node', flag, help, ...(typeof usual === 'string' && { default: usual }) };
 };
+
+/** The help of these options. */
+export const paxosRunOptions: Readonly<Record<keyof PaxosRequest, OptionHelp>> = {
+  nodes: {
+    group: 'Cluster',
+    flag: '--nodes <n>',
+    help: "number of nodes, 1 to 31; in the simulator at most 15 (default: the system's own; 5 for the built-in node)",
+  },
+  protocol: option('protocol', '--protocol <name>', 'classic, flexible, fast or fast-flexible'),
+  reads: option('reads', '--reads <how>', 'how reads are served: log, index, lease, or local (unsafe)'),
+  votes: option('votes', '--votes <to>', 'recipients of fast-round votes: proposer, or everybody'),
+  recovery: option(
+    'recovery',
+    '--recovery <how>',
+    'how collisions are recovered: coordinated, new-round or uncoordinated',
+  ),
+  firstLeader: option('firstLeader', '--first-leader <how>', 'elected, or first-node, which leads from the start'),
+  mutant: option(
+    'mutant',
+    '--mutant <name>',
+    'break one rule in every node; "ballotproof mutants --help" lists the protocol mutants, docs/running.md the data mutants',
+  ),
+  phase1: option('phase1', '--phase1 <n>', 'size of a phase-1 quorum, L (default: depends on --protocol)'),
+  classic: option(
+    'classic',
+    '--classic <n>',
+    'size of a phase-2 quorum in a classic round, R (default: depends on --protocol)',
+  ),
+  fast: option('fast', '--fast <n>', 'size of a phase-2 quorum in a fast round, F (default: depends on --protocol)'),
+  quorums: option(
+    'quorums',
+    '--quorums <N/L/R/F or file>',
+    'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; replaces --nodes and the three sizes',
+  ),
+  unsafeQuorums: option(
+    'unsafeQuorums',
+    '--unsafe-quorums',
+    'allow unsafe quorums; does not change how the run is judged',
+  ),
+  onBrokenPick: option(
+    'onBrokenPick',
+    '--on-broken-pick <how>',
+    'what a coordinator does if two values may already be chosen: stop the node, or choose one of them',
+  ),
+};
+
+/** The same options after `quorums` has been read. */
+export type ReadPaxosRequest = Omit<PaxosRequest, 'quorums'> & Readonly<{ quorums: QuorumSystem | undefined }>;

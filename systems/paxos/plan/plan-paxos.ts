@@ -1,11 +1,11 @@
 import { currentRulesVersion, dataBugs, mutants, protocolChoices } from '#cluster-node';
 import { oneOf } from '#foundation';
 import type { PaxosPlan } from './paxos-plan.ts';
-import { type PaxosRequest, paxosDefaults } from './paxos-request.ts';
+import { paxosDefaults, type ReadPaxosRequest } from './paxos-request.ts';
 import { planQuorums } from './plan-quorums.ts';
 
 /** The nodes of a run, and the part of its plan that only the built-in node has. @throws UsageError for an invalid option */
-export function planPaxos(given: Partial<PaxosRequest>): Readonly<{ nodes: readonly string[]; own: PaxosPlan }> {
+export function planPaxos(given: Partial<ReadPaxosRequest>): Readonly<{ nodes: readonly string[]; own: PaxosPlan }> {
   const { nodes, protocol, quorums } = planQuorums(given);
   const { unsafeQuorums, onBrokenPick, reads, votes, recovery, firstLeader, mutant } = { ...paxosDefaults, ...given };
   return {

@@ -2,11 +2,11 @@ import { oneOf, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem, quorumObjection, usesFastRounds } from '#quorums';
 import { chosenSizes } from './chosen-sizes.ts';
 import type { PaxosPlan, ProtocolName } from './paxos-plan.ts';
-import { type PaxosRequest, paxosDefaults } from './paxos-request.ts';
+import { paxosDefaults, type ReadPaxosRequest } from './paxos-request.ts';
 
 /** Requested quorums. Undefined values are derived from the other options. */
 export type QuorumRequest = Partial<
-  Pick<PaxosRequest, 'nodes' | 'protocol' | 'quorums' | 'phase1' | 'classic' | 'fast' | 'unsafeQuorums'>
+  Pick<ReadPaxosRequest, 'nodes' | 'protocol' | 'quorums' | 'phase1' | 'classic' | 'fast' | 'unsafeQuorums'>
 >;
 
 export type PlannedQuorums = Pick<PaxosPlan, 'protocol' | 'quorums'> & Readonly<{ nodes: readonly string[] }>;

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { numberOfPadded } from '#foundation';
-import { type ClientNumbers, clientOfProcess } from '../../client-of-process.ts';
+import { type ClientNumbers, clientOfProcess } from '#harness/run';
 
 /**
  * An operation of the history with its expected sequence number. `name` identifies it: the client, and the number of operations that it had

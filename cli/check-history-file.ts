@@ -1,0 +1,174 @@
+import {
+  checkFile,
+  type ExplanationForms,
+  type FileCheck,
+  type FileCheckOptions,
+  formats,
+  type Progress,
+} from '#checker';
+import { durationMs, oneOf, sizeBytes, UsageError } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { askedMapping, type MappingOptions } from './check-mapping.ts';
+import { isStandardInput, withStandardInput } from './check-standard-input.ts';
+import { assertWritable, writeExplanation } from './explanation-files.ts';
+
+/** The unparsed options. */
+export type HistoryCommandOptions = MappingOptions &
+  Readonly<{
+    model?: string;
+    format?: string;
+    byKey?: boolean;
+    consistency?: string;
+    initial?: string;
+    nilReads?: string;
+    unwrittenReads?: string;
+    linearizableKeys?: boolean;
+    sequentialKeys?: boolean;
+    wfrKeys?: boolean;
+    timeLimit?: string;
+    memory?: string;
+    html?: string;
+    minimal?: string;
+  }>;
+
+/** The options that apply only to history files. */
+export const historyFlags = [
+  { name: 'model', flag: '--model' },
+  { name: 'format', flag: '--format' },
+  { name: 'fields', flag: '--fields' },
+  { name: 'outcomes', flag: '--outcomes' },
+  { name: 'ignoreFields', flag: '--ignore-fields' },
+  { name: 'order', flag: '--order' },
+  { name: 'byKey', flag: '--by-key' },
+  { name: 'consistency', flag: '--consistency' },
+  { name: 'initial', flag: '--initial' },
+  { name: 'nilReads', flag: '--nil-reads' },
+  { name: 'unwrittenReads', flag: '--unwritten-reads' },
+  { name: 'linearizableKeys', flag: '--linearizable-keys' },
+  { name: 'sequentialKeys', flag: '--sequential-keys' },
+  { name: 'wfrKeys', flag: '--wfr-keys' },
+  { name: 'timeLimit', flag: '--time-limit' },
+  { name: 'memory', flag: '--memory' },
+  { name: 'html', flag: '--html' },
+  { name: 'minimal', flag: '--minimal' },
+] as const;
+
+export const historyDefaults = { timeLimit: '600' } as const;
+
+/** Checks a history file, prints the result and returns the exit status. */
+export async function checkHistoryFile(
+  path: string,
+  options: HistoryCommandOptions,
+  { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
+): Promise<number> {
+  const asked = { ...fileCheckOptions(options), explain: true, signal, onProgress: showProgress };
+  assertWritable(path, options);
+  const checked = isStandardInput(path)
+    ? withStandardInput(path, signal, (copy) => checkFile(copy, asked))
+    : checkFile(path, asked);
+  // this thread is idle during the check, so it loads the explanations in the meantime
+  const [check, { explanationForms }] = await Promise.all([checked, import('./explanation-forms.ts')]);
+  const { kind, explanations = [] } = check.verdict;
+  const forms = explanations.length === 0 ? null : explanationForms(explanations);
+  // The verdict is printed first, so that a full disk cannot hide it.
+  process.stdout.write(isJson ? `${JSON.stringify({ version: 2, path, ...check })}\n` : report(check, forms));
+  const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);
+  (isJson ? process.stderr : process.stdout).write(written.join(''));
+  return exitStatus[kind];
+}
+
+/** @throws UsageError */
+export function fileCheckOptions({
+  model,
+  format = 'auto',
+  byKey,
+  consistency,
+  initial,
+  nilReads,
+  unwrittenReads,
+  linearizableKeys,
+  sequentialKeys,
+  wfrKeys,
+  timeLimit = historyDefaults.timeLimit,
+  memory,
+  ...others
+}: HistoryCommandOptions): FileCheckOptions {
+  return {
+    ...askedMapping(others),
+    ...(model === undefined ? {} : { model }),
+    ...(consistency === undefined ? {} : { consistency }),
+    ...(initial === undefined ? {} : { initial: initialState(initial) }),
+    ...(nilReads === undefined ? {} : { nilReads: oneOf('--nil-reads', nilReads, ['value', 'unknown'] as const) }),
+    ...(unwrittenReads === undefined
+      ? {}
+      : {
+          unwrittenReads: oneOf('--unwritten-reads', unwrittenReads, [
+            'initial-state',
+            'garbage-read',
+            'ignored',
+          ] as const),
+        }),
+    linearizableKeys,
+    sequentialKeys,
+    writesFollowReads: wfrKeys,
+    format: oneOf('--format', format, ['auto', ...formats]),
+    byKey: byKey === true ? true : 'auto',
+    timeLimitMs: durationMs('--time-limit', timeLimit, { bare: 'seconds', minMs: 1, maxMs: 1e9 }),
+    ...(memory !== undefined && {
+      memoryLimitBytes: sizeBytes('--memory', memory, { bare: 'MB', minBytes: 64 * 2 ** 20, maxBytes: 1e6 * 2 ** 20 }),
+    }),
+  };
+}
+
+function initialState(text: string): Readonly<Record<string, string | number | boolean | null>> {
+  const isScalar = (value: unknown): value is string | number | boolean | null =>
+    typeof value !== 'object' || value === null;
+  try {
+    const parsed: unknown = JSON.parse(text);
+    if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) {
+      const fields: [string, unknown][] = Object.entries(parsed);
+      if (fields.every((field): field is [string, string | number | boolean | null] => isScalar(field[1])))
+        return Object.fromEntries(fields);
+    }
+  } catch {
+    // reported below, like every other wrong value
+  }
+  throw new UsageError(`--initial takes a JSON object of initial values, for example '{"x": 0}', not '${text}'.`);
+}
+
+function report({ verdict, file }: FileCheck, forms: ExplanationForms | null): string {
+  const { kind, model } = verdict;
+  const sentences = kind === 'unknown' ? verdict.reasons : verdict.evidence;
+  const lines = [
+    `${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}`,
+    ...sentences.map((sentence) => `  - ${sentence}`),
+  ];
+  if (forms !== null) {
+    const { words } = forms;
+    lines.push('Why', ...words.sentences.map((sentence) => `  - ${sentence}`));
+    lines.push(...words.operations.map((operation) => `    ${operation}`));
+  }
+  if (file !== null) {
+    const { ok, fail, info } = file.operations;
+    const torn = file.tornTail ? ' The last line was incomplete and is ignored.' : '';
+    lines.push(
+      `Operations: ${ok} ok, ${fail} fail, ${info} info (read as ${file.format}).${torn}`,
+      ...(file.fields === null ? [] : [file.fields.summary]),
+      ...file.notes,
+    );
+  }
+  lines.push(
+    'Not checked, because a history file does not contain them: faults, agreement, state and logs of the nodes.',
+  );
+  return `${lines.join('\n')}\n`;
+}
+
+/** Updates one progress line on a terminal; prints nothing elsewhere. */
+function showProgress({ done, total, operationsPerSecond, remainingMs }: Progress): void {
+  if (!process.stderr.isTTY) return;
+  const remaining = remainingMs === null ? '' : `, ${Math.ceil(remainingMs / 1000)} s left`;
+  process.stderr.write(
+    `\r\u001b[Kchecked ${done} of ${total} operations, ${Math.round(operationsPerSecond)}/s${remaining}`,
+  );
+  if (done >= total) process.stderr.write('\r\u001b[K');
+}

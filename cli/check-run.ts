@@ -1,0 +1,28 @@
+import { UsageError } from '#foundation';
+import { judgeRun } from '#harness/judge';
+import { writeReport } from '#harness/report';
+import { runFiles } from '#harness/run';
+import { sourceCommit } from '#harness/runner';
+import { readRun } from '#systems';
+import { type HistoryCommandOptions, historyFlags } from './check-history-file.ts';
+
+const judgingMs = 600_000;
+
+/** Checks the stored run in `directory`, rewrites its report and returns the exit status. */
+export async function checkRun(
+  directory: string,
+  options: HistoryCommandOptions,
+  { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
+): Promise<number> {
+  const misplaced = historyFlags.find(({ name }) => options[name] !== undefined);
+  if (misplaced) {
+    throw new UsageError(
+      `${misplaced.flag} applies only to history files. ${directory} is a run, and its plan sets the model and the limits.`,
+    );
+  }
+  const run = readRun(runFiles(directory));
+  const judgement = await judgeRun(run, { timeLimitMs: judgingMs, signal });
+  const { results, summary } = await writeReport(run, judgement, await sourceCommit());
+  process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summary);
+  return judgement.exitStatus;
+}

@@ -1,0 +1,49 @@
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { StandInEngine } from '../harness/environments/docker/testing/stand-in-engine.ts';
+import { doctorCommand } from './doctor.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+
+let directory = '';
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'doctor-'));
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+test('prints the packet filter that works in containers, and finds etcd on architectures that etcd does not support', async () => {
+  const etcd = join(directory, 'etcd');
+  writeFileSync(etcd, '#!/bin/sh\n[ -n "$ETCD_UNSUPPORTED_ARCH" ] && echo "etcd Version: 3.4.23"\n');
+  chmodSync(etcd, 0o755);
+  await using _engine = await StandInEngine.start({
+    'GET /images/*/json': () => ({ body: { Id: 'sha256:1' } }),
+    'POST /containers/create': () => ({ status: 201, body: { Id: 'probe' } }),
+    'POST /containers/*/start': () => ({ status: 204, body: null }),
+    'POST /containers/*/wait': () => ({ body: { StatusCode: 11 } }),
+    'DELETE /containers/*': () => ({ status: 204, body: null }),
+  });
+  vi.stubEnv('PATH', `${directory}${delimiter}${process.env['PATH'] ?? ''}`);
+  const printed: string[] = [];
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => printed.push(String(text)) > 0);
+  expect(await doctorCommand()).toBe(0);
+  const lines = printed
+    .join('')
+    .split('\n')
+    .map((line) => line.trim().replaceAll(/ {2,}/g, ' '));
+  expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
+  expect(lines).toContain('etcd ok etcd Version: 3.4.23');
+});
+
+test('does not call Docker ok if Node does not start in the image', async () => {
+  await using _engine = await StandInEngine.start({
+    'POST /build': () => ({ lines: [{ stream: 'libatomic.so.1: not found' }, { error: 'a non-zero code: 86' }] }),
+  });
+  const { stdout } = await callBallotproof('doctor');
+  expect(stdout).toMatch(/node image +absent +Node .* does not start .*libatomic/);
+  expect(stdout).toMatch(/environment docker +absent +see "node image"/);
+});

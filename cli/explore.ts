@@ -1,0 +1,212 @@
+import { writeFileSync } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Command } from 'commander';
+import { defaultProtocolOptions, type Message, mutants, paxosRules, type RoundKind, rulesWith } from '#cluster-node';
+import { durationMs, oneOf, SystemClock, setInvariants, UsageError, wholeNumber } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
+import {
+  type Exploration,
+  type ExploreLimits,
+  type ExploreScope,
+  explorationSteps,
+  explorationText,
+  messageKinds,
+  messagesThatChoose,
+  type PlannedRound,
+  pathScenario,
+  scenarioText,
+} from '#simulator';
+import { askedVariants, type VariantOptions, variantFlags } from './asked-variants.ts';
+import { jsonHelp } from './help-texts.ts';
+import { Interrupts } from './interrupts.ts';
+import { askedSystem } from './quorum/asked-system.ts';
+import { refuseWithoutFolder } from './refuse-without-folder.ts';
+
+/** The options of `explore` as parsed by commander. */
+export type ExploreOptions = Readonly<{
+  nodes?: string;
+  phase1?: string;
+  classic?: string;
+  fast?: string;
+  rounds: string;
+  plan?: string;
+  homes?: string;
+  crashes: string;
+  instances: string;
+  messages?: string;
+  mutant?: string;
+  statesMax: string;
+  timeLimit?: string;
+  out?: string;
+  json?: boolean;
+}> &
+  VariantOptions;
+
+/** Adds options and the action to the `explore` command. */
+export function addExplore(explore: Command, end: (status: number) => void): void {
+  explore.optionsGroup('Cluster:');
+  for (const [name, flags, help] of variantFlags)
+    explore.option(flags, `${help} (default: ${defaultProtocolOptions[name]})`);
+  explore
+    .option('--nodes <n>', `number of nodes, 1 to ${nodesMax}`)
+    .option('--phase1 <n>', 'size of a phase-1 quorum, L')
+    .option('--classic <n>', 'size of a phase-2 quorum in a classic round, R')
+    .option('--fast <n>', 'size of a phase-2 quorum in a fast round, F (default: no fast rounds)')
+    .option('--mutant <name>', 'break one protocol rule in every node; sets default quorum sizes')
+    .optionsGroup('Events to try:')
+    .option(
+      '--rounds <n>',
+      'number of rounds, assigned to the nodes round-robin; the first is fast if --fast is given',
+      '2',
+    )
+    .option('--plan <list>', 'explicit list of rounds, such as n1:fast,n2,n1; overrides --rounds')
+    .option('--homes <list>', 'nodes that receive one client command each (default: n1,n2)')
+    .option('--crashes <n>', 'maximum number of crashes per node', '0')
+    .option('--instances <n>', 'number of instances in which nodes vote', '1')
+    .option('--messages <list>', `kinds of messages that are delivered (default: ${messagesThatChoose.join(',')})`)
+    .optionsGroup('Options:')
+    .option('--states-max <n>', 'maximum number of states', '200M')
+    .option('--time-limit <time>', 'time limit, in seconds or such as 10m (default: none)')
+    .option('--out <file>', 'write the shortest path to a violation as a scenario file')
+    .option('--json', jsonHelp)
+    .addHelpText('after', help)
+    .action(async (options: ExploreOptions) => end(await exploreCommand(options)));
+}
+
+const nodesMax = 5;
+
+const help = `
+Exit status: 0 all states explored, no violation; 1 violation found; 2 stopped before all states were explored; 254 wrong usage;
+255 Ballotproof itself failed.
+Example: ballotproof explore --nodes 3 --phase1 2 --classic 2 --rounds 2 --crashes 1`;
+
+/**
+ * Explores and prints the result. Returns 0 if all states were explored without a violation, 1 for a violation, and 2 if the
+ * search stopped early.
+ */
+export async function exploreCommand(options: ExploreOptions): Promise<number> {
+  const scope = askedScope(options);
+  const statesMax = wholeNumber('--states-max', options.statesMax, 1, 2_000_000_000);
+  const { timeLimit, out, json } = options;
+  refuseWithoutFolder('--out', out);
+  const limitMs =
+    timeLimit === undefined
+      ? Number.POSITIVE_INFINITY
+      : durationMs('--time-limit', timeLimit, { bare: 'seconds', minMs: 100 });
+  const clock = new SystemClock();
+  const passedMs = (): number => clock.nowNs() / 1e6;
+  let saidAtMs = passedMs();
+  setInvariants(options.mutant === undefined);
+  using interrupts = new Interrupts(say, { clock, stopping: 'stopping' });
+  const found = await inTurns(scope, {
+    statesMax,
+    shouldStop: () => interrupts.stop.aborted || passedMs() >= limitMs,
+    progress: ({ states, waiting, depth }) => {
+      if (passedMs() - saidAtMs < 1_000) return;
+      saidAtMs = passedMs();
+      say(`${states} states, ${waiting} of them unexplored, depth ${depth}`);
+    },
+  });
+  setInvariants(true);
+  const took = { ms: Math.round(passedMs()), rssMB: Math.round(process.resourceUsage().maxRSS / 1024) };
+  process.stdout.write(
+    json === true ? `${JSON.stringify({ ...found, ...took })}\n` : explorationText(scope, found, took),
+  );
+  if (out !== undefined) writeScenario(out, scope.system, found, options);
+  return exitStatus[verdicts[found.end]];
+}
+
+/** Explores in slices, so that signals are handled between them. */
+async function inTurns(scope: ExploreScope, limits: ExploreLimits): Promise<Exploration> {
+  const steps = explorationSteps(scope, limits);
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return step.value;
+    await nextTurn();
+  }
+}
+
+function say(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
+const verdicts = { complete: 'valid', violation: 'invalid', states: 'unknown', stopped: 'unknown' } as const;
+
+/** Parses the options into a scope. Starts nothing. @throws UsageError */
+export function askedScope(options: ExploreOptions): ExploreScope {
+  const mutant =
+    options.mutant === undefined ? null : mutants.get(oneOf('--mutant', options.mutant, [...mutants.keys()]));
+  const { nodes, phase1, classic, fast } = options;
+  const sizes = {
+    ...(nodes && { nodes }),
+    ...(phase1 && { phase1 }),
+    ...(classic && { classic }),
+    ...(fast && { fast }),
+  };
+  const isOfMutant = mutant !== null && mutant !== undefined && Object.keys(sizes).length === 0;
+  if (!isOfMutant) refuseWithoutSizes(options);
+  const system = isOfMutant ? mutant.system : askedSystem(undefined, sizes);
+  const names = nodeNames(system);
+  if (names.length > nodesMax) throw new UsageError(`explore takes at most ${nodesMax} nodes, not ${names.length}.`);
+  return {
+    system,
+    rules: rulesWith(mutant?.rules ?? paxosRules, { ...defaultProtocolOptions, ...askedVariants(options) }),
+    rounds: askedRounds(options, system, names),
+    numbers: null,
+    homes: (options.homes?.split(',') ?? names.slice(0, 2)).map((name) => nodeNamed('--homes', name, names)),
+    crashes: wholeNumber('--crashes', options.crashes, 0, 9),
+    instances: wholeNumber('--instances', options.instances, 1, 9),
+    reduces: options.mutant === undefined,
+    delivered: new Set(
+      options.messages?.split(',').map((kind) => oneOf<Message['kind']>('--messages', kind, messageKinds)) ??
+        messagesThatChoose,
+    ),
+  };
+}
+
+/** @throws UsageError */
+function refuseWithoutSizes(options: ExploreOptions): void {
+  const missing = (['nodes', 'phase1', 'classic'] as const).find((size) => options[size] === undefined);
+  if (missing === undefined) return;
+  throw new UsageError(
+    `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or only --mutant.`,
+  );
+}
+
+function askedRounds(options: ExploreOptions, system: QuorumSystem, names: readonly string[]): readonly PlannedRound[] {
+  const hasFast = usesFastRounds(system);
+  if (options.plan === undefined) {
+    const rounds = wholeNumber('--rounds', options.rounds, 1, 9);
+    return Array.from({ length: rounds }, (_, place) => ({
+      node: place % names.length,
+      kind: place === 0 && hasFast ? 'fast' : 'classic',
+    }));
+  }
+  return options.plan.split(',').map((word) => {
+    const [name = '', kind = 'classic'] = word.split(':');
+    const roundKind = oneOf<RoundKind>('--plan', kind, ['classic', 'fast']);
+    if (roundKind === 'fast' && !hasFast)
+      throw new UsageError(`--plan ${word}: there are no fast rounds without --fast.`);
+    return { node: nodeNamed('--plan', name, names), kind: roundKind };
+  });
+}
+
+function nodeNamed(option: string, name: string, names: readonly string[]): number {
+  return names.indexOf(oneOf(option, name, names));
+}
+
+function writeScenario(file: string, system: QuorumSystem, { violation }: Exploration, options: ExploreOptions): void {
+  if (violation === null || violation.path.length === 0) return;
+  const because = `Found by exhaustive exploration: ${violation.message}.`;
+  writeFileSync(
+    file,
+    scenarioText(
+      pathScenario(violation.path, {
+        system,
+        protocol: askedVariants(options),
+        mutant: options.mutant ?? null,
+        because,
+      }),
+    ),
+  );
+}

@@ -1,0 +1,27 @@
+import { environmentNames } from '#harness/plan';
+
+/** The exit statuses of the commands that give a verdict. */
+export const exitStatuses =
+  'Exit status: 0 valid, 1 invalid, 2 unknown, 254 wrong usage, 255 Ballotproof itself failed.';
+
+/** The units that options accept. */
+export const unitsHelp = 'Times take units (500ms, 90s, 2m, 1h30m), and so do counts (10k, 2M).';
+
+export const storeDefault = 'store';
+export const storeHelp = 'directory for the files of runs';
+export const jsonHelp = 'print the result as JSON';
+
+/** Help for `--environment` in commands that start real nodes by default. */
+export const environmentHelp: string = `${environmentNames.join(', ')} (sim: simulated nodes in virtual time) (default: docker if a Docker engine answers, else process)`;
+
+/** Joins words with commas and wraps them into indented lines of at most 80 characters. */
+export function inLines(words: readonly string[], indent = 2): string {
+  const lines: string[] = [];
+  for (const [place, word] of words.entries()) {
+    const text = place === words.length - 1 ? word : `${word},`;
+    const last = lines.at(-1);
+    if (last === undefined || last.length + text.length >= 80) lines.push(`${' '.repeat(indent)}${text}`);
+    else lines[lines.length - 1] = `${last} ${text}`;
+  }
+  return lines.join('\n');
+}

@@ -1,0 +1,153 @@
+import { readFileSync } from 'node:fs';
+import { Command, CommanderError, type ParseOptionsResult } from 'commander';
+import { packageRoot, visibleText } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { addWhenNamed } from './add-when-named.ts';
+import { exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
+import { errorLine, errorStatus } from './print-error.ts';
+import { withJoinedSettings } from './quorum/joined-settings.ts';
+import { withShippedFiles } from './shipped-files.ts';
+import { withVisibleText } from './visible-output.ts';
+
+/** Runs a command line (without the program's name) and returns its exit status; never rejects. */
+export async function main(argv: readonly string[]): Promise<number> {
+  using _ = withVisibleText(process.stdout);
+  let status: number = exitStatus.usage;
+  const program = commandLine((ended) => {
+    status = ended;
+  });
+  try {
+    await program.parseAsync(withHelpLast(argv), { from: 'user' });
+    return status;
+  } catch (error) {
+    if (error instanceof CommanderError) {
+      if (error.exitCode === 0) return 0; // help and version
+      process.stderr.write(`${visibleText(usageLine(error))}\n`);
+      return exitStatus.usage;
+    }
+    process.stderr.write(`${visibleText(withShippedFiles(errorLine(error)))}\n`);
+    return errorStatus(error);
+  }
+}
+
+/** Turns `help run` into `run --help`, because a command gets its options only when the command line names it. */
+function withHelpLast(argv: readonly string[]): string[] {
+  const [first, ...rest] = argv;
+  return first === 'help' && rest.length > 0 ? [...rest, '--help'] : [...argv];
+}
+
+/** Commander puts its suggestion on a second line; Ballotproof prints errors on one line. */
+export function usageLine({ message, code }: CommanderError): string {
+  if (code === 'commander.help') return 'no command given; run "ballotproof --help".';
+  return message.replace(/^error: /, '').replaceAll(/\s*\n\s*/g, ' ');
+}
+
+/** Builds the parser with all commands. A command calls `end` with its exit status. */
+export function commandLine(end: (status: number) => void): Command {
+  const program = new Program('ballotproof')
+    .description(
+      'Fault-injection tests for consensus clusters: start nodes, inject faults, record client histories and check them.',
+    )
+    .version(packageVersion(), '--version', 'print the version')
+    .addHelpText('after', `\n${exitStatuses}`)
+    .addHelpText('after', 'Example: ballotproof run register --environment sim --seed 4711')
+    .configureHelp({
+      optionDescription: ({ description, defaultValue }) =>
+        typeof defaultValue === 'string' ? `${description} (default: ${defaultValue})` : description,
+    })
+    .configureOutput({
+      writeOut: (text) => process.stdout.write(withShippedFiles(text)),
+      writeErr: () => undefined, // errors are printed once, by `main`
+    })
+    .exitOverride();
+  program.commandsGroup('Test a cluster:');
+  addWhenNamed(program, 'run', 'start a cluster, inject faults while clients work, and check the result', async (run) =>
+    (await import('./run-options.ts')).addRun(run, end),
+  );
+  addWhenNamed(program, 'check', 'check a stored run or a history file', async (check) =>
+    (await import('./check.ts')).addCheck(check, end),
+  );
+  program
+    .command('list')
+    .description('list the presets of "run"')
+    .addHelpText('after', '\nExample: ballotproof list')
+    .action(async () => end((await import('./list.ts')).listCommand()));
+  addWhenNamed(
+    program,
+    'systems',
+    'list the systems that can be tested, and write and check your own definition',
+    async (systems) => (await import('./systems/commands.ts')).addSystems(systems, end),
+  );
+  addWhenNamed(
+    program,
+    'findings',
+    'reproduce published findings on databases, each with a control',
+    async (findings) => (await import('./findings.ts')).addFindings(findings, end),
+  );
+  addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and report what is new', async (nightly) =>
+    (await import('./nightly-options.ts')).addNightly(nightly, end),
+  );
+  program
+    .command('compare <run> <other>')
+    .description('show two stored runs or nights side by side')
+    .option('--json', 'print the result as JSON')
+    .addHelpText('after', '\nExample: ballotproof compare store/register/20261122T014915-1 store/latest')
+    .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>
+      end(await (await import('./compare.ts')).compareCommand(one, other, options)),
+    );
+  program.commandsGroup('Choose quorums:');
+  addWhenNamed(program, 'quorum', 'check, list, compare, break, measure and change quorum settings', async (quorum) =>
+    (await import('./quorum/commands.ts')).addQuorum(quorum, end),
+  );
+  program.commandsGroup('Find and reproduce bugs:');
+  addWhenNamed(program, 'hunt', 'run random scenarios on simulated clusters until one fails', async (hunt) =>
+    (await import('./simulation/commands.ts')).addHunt(hunt, end),
+  );
+  addWhenNamed(
+    program,
+    'replay',
+    'repeat a run: a simulated run with a message diagram, a run on real nodes one node at a time',
+    async (replay) => (await import('./simulation/commands.ts')).addReplay(replay, end),
+  );
+  addWhenNamed(
+    program,
+    'shrink',
+    'reduce a failing run to the fewest events that still fail in the simulator',
+    async (shrink) => (await import('./simulation/commands.ts')).addShrink(shrink, end),
+  );
+  addWhenNamed(program, 'explore', 'try every order of events in a small cluster', async (explore) =>
+    (await import('./explore.ts')).addExplore(explore, end),
+  );
+  addWhenNamed(
+    program,
+    'mutants',
+    'verify that deliberately broken protocols are caught and the correct protocol passes',
+    async (mutants) => (await import('./mutants.ts')).addMutants(mutants, end),
+  );
+  program.commandsGroup('This machine:');
+  program
+    .command('doctor')
+    .description('show which environments work on this machine and how to enable the others')
+    .addHelpText('after', '\nExample: ballotproof doctor')
+    .action(async () => end(await (await import('./doctor.ts')).doctorCommand()));
+  program
+    .command('clean')
+    .description('clean up after killed runs: remove their processes, containers and networks')
+    .option('--store <dir>', storeHelp, storeDefault)
+    .addHelpText('after', '\nExample: ballotproof clean')
+    .action(async (options: Readonly<{ store: string }>) =>
+      end(await (await import('./clean.ts')).cleanCommand(options)),
+    );
+  return program.helpCommand('help [command]', 'show the help of a command');
+}
+
+class Program extends Command {
+  override parseOptions(args: string[]): ParseOptionsResult {
+    return super.parseOptions(withJoinedSettings(args));
+  }
+}
+
+function packageVersion(): string {
+  const { version } = JSON.parse(readFileSync(new URL('package.json', packageRoot), 'utf8')) as { version: string };
+  return version;
+}

@@ -1,0 +1,44 @@
+import type { Mutant } from '#cluster-node';
+import { invariant } from '#foundation';
+import { directedScenarios } from '#simulator';
+import type { PlayedMutant, PlayedRun } from '#systems';
+import { playScript } from '#systems';
+import { type PlayPlace, playOnce } from './simulation/play-on-cluster.ts';
+
+/** `observe` is called after each mutant. */
+export type MutantPlay = PlayPlace &
+  Readonly<{
+    /** Maximum number of attempts to catch a mutant. */
+    tries: number;
+    observe: (played: PlayedMutant) => void;
+  }>;
+
+/**
+ * Plays the directed schedule of each mutant to real nodes, once with the mutant and once with the correct protocol. Interrupted
+ * mutants are left out.
+ */
+export async function mutantsOnCluster(list: readonly Mutant[], play: MutantPlay): Promise<readonly PlayedMutant[]> {
+  const all: PlayedMutant[] = [];
+  for (const mutant of list) {
+    if (play.interrupts.stop.aborted) break;
+    const played = await mutantOnCluster(mutant, play);
+    if (play.interrupts.stop.aborted) break;
+    all.push(played);
+    play.observe(played);
+  }
+  return all;
+}
+
+async function mutantOnCluster(mutant: Mutant, { tries: triesMax, ...place }: MutantPlay): Promise<PlayedMutant> {
+  const scenario = directedScenarios().get(mutant.name);
+  invariant(scenario !== undefined, 'every mutant has a directed scenario', { mutant: mutant.name });
+  const { objection } = playScript(scenario);
+  if (objection !== null) return { mutant, objection, tries: [], control: null };
+  const { stop } = place.interrupts;
+  const tries: PlayedRun[] = [];
+  while (tries.length < triesMax && tries.at(-1)?.verdict !== 'invalid' && !stop.aborted) {
+    tries.push(await playOnce(scenario, place));
+  }
+  const control = stop.aborted ? null : await playOnce(scenario, place, { mutant: null });
+  return { mutant, objection, tries, control };
+}

@@ -1,0 +1,80 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { summarizeNight } from '../harness/nightly/classify.ts';
+import type { NightRecord, NightSummary } from '../harness/nightly/night.ts';
+import { NightFiles } from '../harness/nightly/night-files.ts';
+import { parseShard, testsOfShard } from '../harness/nightly/shards.ts';
+import { readSuite } from '../harness/nightly/suite.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'ballotproof-nights-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const common = { kind: 'test', seed: 1, directory: null, reproduce: 'npx ballotproof run set', tookMs: 1 } as const;
+const passed: NightRecord = { ...common, command: 'run bank', verdict: 'valid', sentence: 'fine', fingerprint: null };
+const failed: NightRecord = { ...common, command: 'run set', verdict: 'invalid', sentence: 'lost', fingerprint: 'f' };
+
+/** A store with one night. A night without records is unfinished. */
+function storeWith(shard: string, ...records: readonly NightRecord[]): string {
+  const store = mkdtempSync(join(folder, 'store-'));
+  const files = NightFiles.open(store, 'tests: [run bank, run set]', new Date());
+  const night = {
+    suite: readSuite(files.suitePath),
+    records,
+    earlier: [],
+    shrunk: new Map(),
+    startedAt: '',
+    tookMs: 2,
+  };
+  if (records.length > 0) files.finish({ ...summarizeNight(night), shard: parseShard(shard) });
+  return store;
+}
+
+function merge(...stores: readonly string[]): ReturnType<typeof callBallotproof> {
+  return callBallotproof('nightly', 'merge', ...stores, '--json', '--store', join(folder, 'merged'));
+}
+
+test('two merged shards equal one nightly run, and failures are logged even if stdout is JSON', async () => {
+  const { status, stdout, stderr } = await merge(storeWith('1/2', passed), storeWith('2/2', failed));
+  const whole = NightFiles.last(storeWith('1/1', passed, failed))?.summary;
+  expect({ ...(JSON.parse(stdout) as NightSummary), startedAt: '' }).toEqual(whole);
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/^RED: .*new \(f\): lost.*run set.*page: /s)]);
+});
+
+test('a missing or unfinished shard fails the merge', async () => {
+  const first = storeWith('1/2', passed);
+  expect(await merge(first)).toMatchObject({ status: 254, stderr: expect.stringContaining('shard 2/2 is missing') });
+  expect(await merge(first, storeWith('2/2'))).toMatchObject({
+    status: 254,
+    stderr: expect.stringContaining('not finished'),
+  });
+});
+
+test('a summary that a cache kept from an earlier night is not merged', async () => {
+  const cached = storeWith('2/2', passed);
+  rmSync(NightFiles.last(cached)?.suitePath ?? '');
+  expect(await merge(storeWith('1/2', passed), cached)).toMatchObject({
+    status: 254,
+    stderr: expect.stringContaining('only the summary of an earlier night'),
+  });
+});
+
+test('no shard is empty, even with fewer tests than shards', () => {
+  const tests = ['a', 'b'].map((command) => ({ command, weight: 1 }));
+  expect([1, 2, 3].map((part) => testsOfShard(tests, { part, parts: 3 }))).toEqual([
+    [tests[0]],
+    [tests[1]],
+    [tests[0]],
+  ]);
+});
+
+test('two nightly runs are shown side by side', async () => {
+  const nights = [storeWith('1/1', passed), storeWith('1/1', passed, failed)];
+  const { stdout } = await callBallotproof(
+    'compare',
+    ...nights.map((store) => NightFiles.last(store)?.directory ?? ''),
+  );
+  expect(stdout).toMatch(/verdict +green +red\nfinding f +- +new\n.*run set +not run +1 invalid/s);
+});

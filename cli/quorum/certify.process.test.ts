@@ -1,0 +1,39 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
+
+const store = mkdtempSync(join(tmpdir(), 'certify-'));
+afterAll(() => rmSync(store, { recursive: true, force: true }));
+
+test('an unsafe change is rejected immediately, and a report page is written', async () => {
+  const { status, stdout } = await callBallotproof('quorum', 'certify', '7/4/3/5', '--store', store);
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/^DO NOT: the quorums are unsafe: .+ N=7 L=5 R=3 F=5\.\n/),
+  ]);
+  const [directory = ''] = readdirSync(join(store, 'certificates'));
+  const page = readFileSync(join(store, 'certificates', directory, 'certificate.html'), 'utf8');
+  for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+See it happen: .* break 7\/4\/3\/5/);
+  expect(page).toContain('4 + 4 = 8 &gt; 7');
+  expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
+});
+
+const definition = join(import.meta.dirname, '../../examples/systems/my-kv.yaml');
+
+test.each([
+  ['7/5/3/6', 2, /^NOT ENOUGH EVIDENCE: .*not tested on the nodes of your system/],
+  ['7/4/3/5', 1, /^DO NOT: the quorums are unsafe/],
+])('%s with --system ends with status %i, and records no test', async (setting, expected, answer) => {
+  const options = ['--system', definition, '--store', join(store, 'own'), '--json'];
+  const { status, stdout, stderr } = await callBallotproof('quorum', 'certify', setting, ...options);
+  expect([status, stderr]).toEqual([expected, expect.stringMatching(answer)]);
+  expect(JSON.parse(stdout)).toMatchObject({ trials: [], controls: [], nodes: expect.stringMatching(/^No tests ran/) });
+});
+
+test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is refused', async (setting) => {
+  const options = ['--system', './absent.yaml', '--store', join(store, 'absent')];
+  expect(await callBallotproof('quorum', 'certify', setting, ...options)).toMatchObject({ status: 254 });
+  expect(existsSync(join(store, 'absent'))).toBe(false);
+});

@@ -1,0 +1,18 @@
+import { exitStatus } from '#harness/judge';
+import { comparison, comparisonText } from '#quorums/report';
+import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+import { askedSystem } from './asked-system.ts';
+
+/** The options of `quorum compare` as parsed by commander. */
+export type CompareOptions = AskedCircumstances & Readonly<{ json?: boolean }>;
+
+/** Compares two systems. Returns 0 if both are safe, 1 if one is unsafe and 2 if one is undecided. */
+export function compareCommand(a: string, b: string, options: CompareOptions): number {
+  const [one, other] = [askedSystem(a, {}), askedSystem(b, {})];
+  const compared = comparison(one, other, askedCircumstances(options, [one, other]));
+  const text = options.json === true ? `${JSON.stringify(compared)}\n` : comparisonText(one, other, compared);
+  process.stdout.write(text);
+  const safeties = [compared.a.safety, compared.b.safety];
+  if (safeties.includes('unsafe')) return exitStatus.invalid;
+  return safeties.includes('undecided') ? exitStatus.unknown : exitStatus.valid;
+}

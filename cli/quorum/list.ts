@@ -1,0 +1,30 @@
+import { oneOf, UsageError, wholeNumber } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { majority } from '#quorums';
+import { listText, type Preference, settingsList } from '#quorums/report';
+import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+
+/** The options of `quorum list` as parsed by commander. */
+export type ListOptions = AskedCircumstances &
+  Readonly<{ classicOnly?: boolean; prefer?: string; all?: boolean; json?: boolean }>;
+
+const preferences: readonly Preference[] = ['crashes', 'fast-latency', 'leader-change'];
+
+/** Longer lists are hard to read. */
+const nodesMax = 31;
+
+/** Lists the safe settings for a number of nodes, best first. */
+export function listCommand(nodes: string, options: ListOptions): number {
+  const prefer = options.prefer === undefined ? 'crashes' : oneOf('--prefer', options.prefer, preferences);
+  const hasFastRounds = options.classicOnly !== true;
+  if (!hasFastRounds && prefer === 'fast-latency') {
+    throw new UsageError('--prefer fast-latency and --classic-only cannot be combined.');
+  }
+  const count = wholeNumber('the number of nodes', nodes, 1, nodesMax);
+  const list = settingsList(
+    { nodes: count, hasFastRounds, prefer, all: options.all === true },
+    askedCircumstances(options, [{ kind: 'cardinality', ...majority(count) }]),
+  );
+  process.stdout.write(options.json === true ? `${JSON.stringify(list)}\n` : listText(list));
+  return exitStatus.valid;
+}

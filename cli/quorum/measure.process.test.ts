@@ -1,0 +1,45 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { waitUntil } from '#foundation';
+import { isAlive } from '../../harness/environments/left-overs/index.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+let store = '';
+beforeEach(() => {
+  store = mkdtempSync(join(tmpdir(), 'ballotproof-measure-'));
+});
+afterEach(() => {
+  rmSync(store, { recursive: true, force: true });
+});
+
+const onProcesses = ['--environment', 'process', '--seed', '7'];
+
+test('an interrupted measurement leaves no node behind, and reports what is missing', { timeout: 60_000 }, async () => {
+  const { child, ended } = startBallotproof('quorum', 'measure', '3/2/2', ...onProcesses, '--store', store);
+  const owned = join(store, 'latest', 'owned.jsonl');
+  const processes = (): readonly { pid: number; startTicks: number; bootId: string; pidNamespace: string }[] =>
+    readFileSync(owned, 'utf8')
+      .trim()
+      .split('\n')
+      .slice(1)
+      .map((line) => (JSON.parse(line) as { process: never }).process);
+  expect(await waitUntil(() => existsSync(owned) && processes().length === 3, { timeoutMs: 30_000 })).toBe(true);
+  const nodes = processes();
+  expect(nodes.map((one) => isAlive(one))).toEqual([true, true, true]);
+  child.kill('SIGINT');
+  const { status, stdout } = await ended;
+  expect(status).toBe(2);
+  expect(stdout).toMatch(/classic +1 +- +progress +interrupted +\?/);
+  expect(stdout).toContain('Some paths could not be measured.');
+  expect(nodes.filter((one) => isAlive(one))).toEqual([]);
+  expect(readdirSync(join(store, 'availability'))).toHaveLength(1);
+});
+
+test('unsafe quorums are rejected with a one-line error', async () => {
+  const { status, stdout, stderr } = await callBallotproof('quorum', 'measure', '3/1/2', ...onProcesses);
+  expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
+  expect(stderr).toContain('1 + 2 = 3 is not > 3');
+});

@@ -1,0 +1,58 @@
+import { type Command, CommanderError } from 'commander';
+import { UsageError } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import type { Suite, SuiteTest } from '#harness/nightly';
+import { commandWords } from '#harness/nightly';
+import { environmentNamed, faultsOfPlan } from '#harness/runner';
+import { commandLine, usageLine } from './main.ts';
+import { errorLine, errorStatus } from './print-error.ts';
+import { planRuns, type RunCommandOptions } from './run.ts';
+import { type HuntOptions, planHunt } from './simulation/hunt.ts';
+
+/**
+ * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard.
+ * @throws UsageError with the line of the first wrong command
+ */
+export async function refuseWrongCommands(
+  { controls, tests, places }: Suite,
+  ownTests: readonly SuiteTest[],
+): Promise<void> {
+  const own = new Set([...controls, ...ownTests].map((test) => test.command));
+  for (const command of new Set([...controls, ...tests].map((test) => test.command))) {
+    const objection = await objectionTo(command, own.has(command));
+    if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
+  }
+}
+
+async function objectionTo(command: string, runsHere: boolean): Promise<string | null> {
+  const silent = { writeOut: () => undefined };
+  const program = commandLine(() => undefined).configureOutput(silent);
+  program.hook(
+    'preSubcommand',
+    (_program, named) => void named.configureOutput(silent).action(() => plan(named, runsHere)),
+  );
+  try {
+    await program.parseAsync([...commandWords(command)], { from: 'user' });
+    return null;
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 'it only prints a text.' : usageLine(error);
+    // Other errors, such as a Docker engine that does not answer, fail only their own test.
+    return errorStatus(error) === exitStatus.usage ? errorLine(error) : null;
+  }
+}
+
+/** The night gives each command its seed. The machine of another shard may have other secrets, programs and rights. */
+async function plan(command: Command, runsHere: boolean): Promise<void> {
+  const [argument] = command.args;
+  if (command.name() === 'hunt') {
+    planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
+    return;
+  }
+  const options = command.opts<RunCommandOptions>();
+  const { system, environment } = options;
+  if (!runsHere && system !== undefined) return;
+  const [first] = await planRuns(argument, { ...options, seed: '1' });
+  if (first !== undefined && (environment === 'sim' || (environment === 'process' && runsHere))) {
+    await environmentNamed(environment, faultsOfPlan(first.plan), first.profile);
+  }
+}

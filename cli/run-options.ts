@@ -1,0 +1,48 @@
+import type { Command } from 'commander';
+import { type OptionHelp, runOptions } from '#harness/plan';
+import { faultVariants, faultWords, targetWords } from '#nemesis';
+import { knownSystems, systemOptions } from '#systems';
+import { exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
+import { type RunCommandOptions, runCommand } from './run.ts';
+
+const systemOption: OptionHelp = {
+  group: 'System',
+  flag: '--system <name or file>',
+  help: `system to test: ${Object.keys(knownSystems).join(', ')}, or the file of a definition`,
+  default: 'paxos, the built-in node',
+};
+
+const groups = ['System', 'Cluster', 'Clients', 'Faults', 'Built-in node', 'Repetition and output'];
+
+/** Adds options and the action to the `run` command. Their defaults are only shown, because a preset overrides them. */
+export function addRun(run: Command, end: (status: number) => void): void {
+  run
+    .argument('[preset]', 'preset name; "ballotproof list" shows all (default: register, or the preset of --workload)')
+    .addHelpText('after', runHelp);
+  const options = [systemOption, ...Object.values(runOptions), ...Object.values(systemOptions)];
+  for (const option of options.toSorted((one, other) => groups.indexOf(one.group) - groups.indexOf(other.group))) {
+    const help = option.default === undefined ? option.help : `${option.help} (default: ${option.default})`;
+    run.optionsGroup(`${option.group}:`);
+    if (option.isRepeated !== true) run.option(option.flag, help);
+    else run.option(option.flag, help, (given: string, before?: readonly string[]) => [...(before ?? []), given]);
+  }
+  run
+    .optionsGroup('Repetition and output:')
+    .option(
+      '--test-count <n>',
+      'number of runs, with seeds SEED, SEED+1, …; the worst verdict sets the exit status',
+      '1',
+    )
+    .option('--store <dir>', storeHelp, storeDefault)
+    .option('--json', `${jsonHelp}, one line for each run`)
+    .action(async (preset: string | undefined, given: RunCommandOptions) => end(await runCommand(preset, given)));
+}
+
+const runHelp = `
+Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap:
+${faultWords.map((kind) => `  ${kind.padEnd(10)} ${inLines(faultVariants[kind], 13).trimStart()}`.trimEnd()).join('\n')}
+Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
+
+${unitsHelp}
+${exitStatuses}
+Example: ballotproof run register --environment sim --nemesis kill@leader,partition:ring --seed 7`;

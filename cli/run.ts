@@ -1,0 +1,72 @@
+import { errorLine, UsageError, visibleText } from '#foundation';
+import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
+import type { PlannedTest } from '#harness/plan';
+import type { RunResults } from '#harness/report';
+import type { RunFiles } from '#harness/run';
+import { environmentFor, planTests, removeAllLeftOvers, type TestRequest } from '#harness/runner';
+import { loadSystem } from '#systems';
+import { Interrupts } from './interrupts.ts';
+import { runWithProgress } from './run-with-progress.ts';
+
+/** The options of `run` as parsed by commander. It also has those of the system. */
+export type RunCommandOptions = Omit<TestRequest, 'preset'> &
+  Readonly<{ system?: string; set?: readonly string[]; store: string; json?: boolean }>;
+
+/** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. */
+export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
+  const { system: source, store, json, ...request } = options;
+  const system = await loadSystem(source);
+  // Wrong options are refused before the slow search for an engine.
+  const likely = system.runsIn('docker') ? 'docker' : 'process';
+  let tests = planTests(system, { environment: likely, ...request, preset });
+  await removeAllLeftOvers({ store, environment: request.environment, say });
+  if (request.environment === undefined) {
+    const { name, reason } = await environmentFor(system);
+    say(`environment ${name}: ${reason}; choose another with --environment`);
+    if (name !== likely) tests = planTests(system, { ...request, environment: name, preset });
+  }
+
+  using interrupts = new Interrupts(say);
+  const outcomes: RunOutcome[] = [];
+  for (const test of tests) {
+    if (interrupts.stop.aborted) break;
+    outcomes.push(await runOnce(test, { store, isJson: json === true, interrupts }));
+  }
+  return exitStatus[strongestOutcome(outcomes)];
+}
+
+/** The runs of a command line. Starts nothing. @throws UsageError */
+export async function planRuns(
+  preset: string | undefined,
+  { system: source, store: _store, json: _json, ...request }: RunCommandOptions,
+): Promise<readonly PlannedTest[]> {
+  const system = await loadSystem(source);
+  return planTests(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...request, preset });
+}
+
+type Output = Readonly<{ store: string; isJson: boolean; interrupts: Interrupts }>;
+
+/** Executes one run and prints its report. If the harness fails, prints the error, so that the next run can start. */
+async function runOnce(test: PlannedTest, { store, isJson, interrupts }: Output): Promise<RunOutcome> {
+  const { plan, profile } = test;
+  say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
+  try {
+    const { judgement, files, results, summary } = await runWithProgress(test, { store, interrupts });
+    process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summary);
+    if (isJson) for (const line of briefLines(results, files)) say(line);
+    return judgement.verdict;
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    say(errorLine(error));
+    return 'failed';
+  }
+}
+
+/** A short summary for the log, used when the results go elsewhere. */
+function briefLines({ verdict, sentence, reproduce }: RunResults, { report }: RunFiles): readonly string[] {
+  return [`${verdict.toUpperCase()}: ${visibleText(sentence)}`, `page: ${report.html}`, `reproduce: ${reproduce}`];
+}
+
+function say(line: string): void {
+  process.stderr.write(`${line}\n`);
+}

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { sentenceWords } from '#simulator';
+import { fingerprintOfRun, fingerprintOfSentence } from '../harness/nightly/commands/fingerprint.ts';
+
+test('violations of one kind have the same fingerprint, regardless of command, node and time', () => {
+  const objection = (node: string, command: readonly unknown[], atS: string): string =>
+    `${sentenceWords(`${node} sends a no-op, instance 4, though ${JSON.stringify(command)} may have been chosen below`)} (at ${atS} s)`;
+  const read = objection('n4', ['sim-3/1', 2, 2, 'read', 'r0'], '0.42');
+  const cas = objection('n2', ['sim-9/7', 5, 4, 'cas', 'r1', null, 3], '12.00');
+  expect(read).toContain('"read r0 (client 1.2)"');
+  expect(fingerprintOfSentence(read)).toBe(fingerprintOfSentence(cas));
+  expect(fingerprintOfSentence(read)).not.toBe(fingerprintOfSentence('n4 executes something twice'));
+});
+
+test('runs have the same fingerprint if the same check fails on the same system', () => {
+  const stale = fingerprintOfRun('linearizability: read 4 contradicts write 7', 'etcd');
+  expect(fingerprintOfRun('linearizability: cas 1 to 2 contradicts read 3 and write 5', 'etcd')).toBe(stale);
+  expect(fingerprintOfRun('linearizability: read 4 contradicts write 7', 'redis')).not.toBe(stale);
+  expect(fingerprintOfRun('set: 3 elements were lost', 'etcd')).not.toBe(stale);
+});

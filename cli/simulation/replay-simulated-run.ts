@@ -1,0 +1,144 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { exitStatus, nemesisEvent, nemesisLines } from '#harness/judge';
+import type { RunEvent } from '#harness/run';
+import { type RunFiles, readObservations, runFiles } from '#harness/run';
+import { type ReportedRun } from '#harness/runner';
+import { RunRecorder, relevantEvents } from '#simulator';
+import type { PaxosRunPlan } from '#systems';
+import { paxosTest, SimEnvironment } from '#systems';
+import { Interrupts } from '../interrupts.ts';
+import { runWithProgress } from '../run-with-progress.ts';
+import { differenceBetween, differenceInHistory } from './compare-runs.ts';
+import type { DiagramRequest } from './diagram-options.ts';
+import { drawDiagram } from './draw-diagram.ts';
+
+type SimulatedRun = Readonly<{ before: RunFiles; plan: PaxosRunPlan }>;
+
+/**
+ * Repeats a stored run of the simulator in a temporary directory, draws its events, and compares the history and the
+ * traces and journals of all nodes byte by byte. Exit status: the verdict of the repetition, or 2 if something differs.
+ * A run that ends early at an event gets no verdict: 1 if an oracle found a violation, otherwise 0.
+ */
+export async function replaySimulatedRun(run: SimulatedRun, diagram: DiagramRequest, isJson: boolean): Promise<number> {
+  const store = mkdtempSync(join(tmpdir(), 'ballotproof-replay-'));
+  try {
+    using interrupts = new Interrupts((line) => void process.stderr.write(`${line}\n`));
+    const again = new Repetition(run, diagram);
+    const outcome = outcomeOf(run, await again.repeat(store, interrupts), interrupts.stop.aborted);
+    const title = `${run.plan.scenario}, seed ${run.plan.seed}`;
+    const drawn = drawDiagram(again.recorder.events, diagram, { names: run.plan.nodes, title });
+    const { sentence, json } = outcome;
+    process.stdout.write(
+      isJson ? `${JSON.stringify({ version: 1, ...json })}\n` : `${[...drawn, sentence].join('\n')}\n`,
+    );
+    return outcome.exitStatus;
+  } finally {
+    rmSync(store, { recursive: true, force: true });
+  }
+}
+
+/** The result of a repetition: the whole run, or the part up to the requested event. */
+type Repeated =
+  | (ReportedRun & Readonly<{ kind: 'whole' }>)
+  | Readonly<{
+      kind: 'ended';
+      files: RunFiles;
+      /** Number of lines recorded in the history until then. */
+      lines: number;
+      until: number;
+      objections: readonly string[];
+    }>;
+
+/** A running repetition, with its events collected. */
+class Repetition {
+  readonly recorder: RunRecorder;
+  readonly #plan: PaxosRunPlan;
+  readonly #until: number | undefined;
+  readonly #past = new AbortController();
+  #files: RunFiles | null = null;
+  #lines = 0;
+
+  constructor({ plan }: SimulatedRun, diagram: DiagramRequest) {
+    const { until } = diagram;
+    this.#plan = plan;
+    this.#until = until;
+    this.recorder = new RunRecorder({
+      until,
+      onPast: () => this.#past.abort(new Error(`event ${until} is past`)),
+      relevant: (events) => relevantEvents(events, diagram, plan.nodes),
+    });
+  }
+
+  async repeat(store: string, { stop, abandon }: Interrupts): Promise<Repeated> {
+    const interrupts = { stop, abandon: AbortSignal.any([abandon, this.#past.signal]) };
+    const environment = new SimEnvironment(this.recorder);
+    const observe = (event: RunEvent): void => this.#take(event);
+    try {
+      const carried = await runWithProgress(paxosTest(this.#plan), { store, interrupts, environment, observe });
+      return this.#ended() ?? { kind: 'whole', ...carried };
+    } catch (error) {
+      const ended = this.#ended();
+      if (ended === null) throw error; // otherwise the run has ended at the requested event
+      return ended;
+    }
+  }
+
+  #ended(): Extract<Repeated, { kind: 'ended' }> | null {
+    if (!this.#past.signal.aborted || this.#files === null || this.#until === undefined) return null;
+    const objections = this.recorder.violations.map(({ judge, message }) => `${judge}: ${message}`);
+    return { kind: 'ended', files: this.#files, lines: this.#lines, until: this.#until, objections };
+  }
+
+  #take(event: RunEvent): void {
+    if (event.kind === 'opened') this.#files = runFiles(event.directory);
+    if (event.kind !== 'op' || this.#past.signal.aborted) return;
+    this.#lines += 1;
+    const nemesis = nemesisEvent(event.op);
+    if (nemesis === null) return;
+    const { nodes: names } = this.#plan;
+    for (const { nodes, words } of nemesisLines(nemesis, names)) {
+      this.recorder.fault(
+        names.flatMap((name, node) => (nodes.includes(name) ? [node] : [])),
+        words,
+      );
+    }
+  }
+}
+
+type Outcome = Readonly<{ sentence: string; json: Readonly<Record<string, unknown>>; exitStatus: number }>;
+
+function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: boolean): Outcome {
+  if (again.kind === 'ended') {
+    const { until, lines, objections } = again;
+    const difference = differenceInHistory(before, again.files, lines);
+    const [objection = null] = objections;
+    const same =
+      difference === null
+        ? `As recorded: the same ${lines} lines of the history`
+        : `This commit differs: ${difference}`;
+    const objected = objection === null ? 'no oracle found a violation' : `an oracle found a violation: ${objection}`;
+    const status = objection === null ? exitStatus.valid : exitStatus.invalid;
+    return {
+      sentence: `Ended after event ${until}, without a verdict; ${objected}. ${same}.`,
+      json: { difference, until, objection },
+      exitStatus: difference === null ? status : exitStatus.unknown,
+    };
+  }
+  const { verdict, exitStatus: judged } = again.judgement;
+  const difference = differenceBetween(before, again.files, plan.nodes);
+  return {
+    sentence: `${comparison(before, difference, wasStopped)}; ${verdict}.`,
+    json: { difference, verdict },
+    exitStatus: difference === null ? judged : exitStatus.unknown,
+  };
+}
+
+function comparison(before: RunFiles, difference: string | null, wasStopped: boolean): string {
+  if (difference === null) return 'As recorded: the same history, the same traces and the same journals, byte for byte';
+  if (wasStopped) return `Stopped before the end: ${difference}`;
+  return readObservations(before)?.isInterrupted === true
+    ? `The recorded run was interrupted, this one was not: ${difference}`
+    : `This commit differs: ${difference}`;
+}

@@ -1,0 +1,76 @@
+import { readHistory } from '#checker';
+import { OperatingError, UsageError } from '#foundation';
+import { readJson, runFiles, workloadOf } from '#harness/run';
+import type { Clock } from '#ports';
+import { type FailingScenario, findFailingScenario, readPaxosPlan, resentCommands, scenarioOfRun } from '#systems';
+
+export type NearRunRequest = Readonly<{
+  directory: string;
+  clock: Clock;
+  /** Number of earlier tries. */
+  after: number;
+  timeLimitMs: number;
+  stop: AbortSignal;
+  observe(line: string): void;
+}>;
+
+/** The workloads that scenarios support. */
+const shrinkable: ReadonlySet<string> = new Set(['register', 'append']);
+
+/** Findings about the protocol. Others, such as a stall, cannot be reproduced near the run. */
+const convictingRows: ReadonlySet<unknown> = new Set(['a checker objects', 'alarm in a node']);
+
+/**
+ * Finds a scenario that fails in the simulator like the stored run in `directory`, with the operations and faults of
+ * the run at about the same times. null: none was found in time.
+ * @throws UsageError if no checker found a violation and no node raised an alarm; OperatingError, HistoryError
+ */
+export async function scenarioNearRun(request: NearRunRequest): Promise<FailingScenario | null> {
+  const { directory, observe } = request;
+  const files = runFiles(directory);
+  const plan = readPaxosPlan(files);
+  if (plan.messages !== null) {
+    throw new OperatingError(
+      'RUN_UNREADABLE',
+      `${directory} was played from a scenario; shrink that scenario instead ("messages" in plan.json).`,
+    );
+  }
+  if (!shrinkable.has(plan.workload)) {
+    throw new UsageError(
+      `${directory} ran the workload ${plan.workload}; only runs of ${[...shrinkable].join(' and ')} can be shrunk. Use "replay" to repeat it.`,
+    );
+  }
+  const objections = objectionsIn(readJson(files.results));
+  if (objections.length === 0) {
+    throw new UsageError(
+      `nothing to shrink: no checker found a violation in ${directory}, and no node raised an alarm. Run "check" to check it again.`,
+    );
+  }
+  const { ops } = await readHistory(files.history);
+  const scenario = scenarioOfRun(plan, ops, resentCommands(files, plan));
+  observe(scenario.because);
+  const checker = workloadOf(plan).checker;
+  const seenByClients = objections.some((sentence) => sentence.startsWith(checker));
+  const found = await findFailingScenario({
+    ...request,
+    scenario,
+    seenByClients,
+    observe: ({ tries }) => {
+      if (tries % 10 === 0) observe(`${tries} tries`);
+    },
+  });
+  if (found === null) return null;
+  observe(`try ${found.tries} fails in the simulator too`);
+  return { ...found, scenario: { ...found.scenario, because: scenario.because } };
+}
+
+/** The violations found by checkers and nodes in `results.json`. */
+function objectionsIn(results: unknown): readonly string[] {
+  if (typeof results !== 'object' || results === null || !('findings' in results)) return [];
+  const { findings } = results;
+  if (!Array.isArray(findings)) return [];
+  return findings.flatMap((finding: unknown) => {
+    const { row, sentence } = (finding ?? {}) as Record<string, unknown>;
+    return convictingRows.has(row) && typeof sentence === 'string' ? [sentence] : [];
+  });
+}

@@ -1,0 +1,49 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+const examples = join(import.meta.dirname, '../../examples/systems');
+const timeLimitMs = 300_000;
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'ballotproof-check-test-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+describe.skipIf(isDockerAbsent)('checking a definition', () => {
+  test(
+    'finds no problems in the example',
+    async () => {
+      const { status, stdout } = await startBallotproof('systems', 'check', join(examples, 'my-kv.yaml')).ended;
+      expect([status, stdout]).toEqual([0, expect.stringContaining('the write arrived once')]);
+    },
+    timeLimitMs,
+  );
+
+  test(
+    'detects a client that retries and a node that loses data',
+    async () => {
+      // The client performs each operation a second time when it does not know the outcome of the first.
+      const client = readFileSync(join(examples, 'client.py'), 'utf8');
+      const again = client.replace(
+        '        result = {"type": "info", "error": repr(error)}',
+        '        result = perform(operation["f"], operation.get("key"), operation["value"])',
+      );
+      expect(again).not.toBe(client);
+      writeFileSync(join(folder, 'client.py'), again);
+      const definition = readFileSync(join(examples, 'my-kv-client.yaml'), 'utf8')
+        .replace('./my-kv', join(examples, 'my-kv'))
+        .replace('command: exec', 'command: rm -f /data.log; exec');
+      writeFileSync(join(folder, 'my-kv.yaml'), definition);
+      const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'my-kv.yaml')).ended;
+      // The logs are kept if there were problems.
+      rmSync(/are in (\S+)/.exec(stdout)?.[1] ?? folder, { recursive: true });
+      expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  answers: they contradict each other')]);
+      expect(stdout).toContain('PROBLEM  cut connection: the write arrived 2 times');
+    },
+    timeLimitMs,
+  );
+});

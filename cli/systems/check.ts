@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { shellQuoted, UsageError } from '#foundation';
+import { workloadOfRun } from '#harness/run';
+import { environmentNamed } from '#harness/runner';
+import type { CheckFinding } from '#harness/trial';
+import { checkSystem } from '#harness/trial';
+import { canRunInContainers, loadDefinition } from '#systems';
+import { Interrupts } from '../interrupts.ts';
+import { planRuns } from '../run.ts';
+
+/** The options of `systems check` as parsed by commander. */
+export type CheckSystemOptions = Readonly<{ workload?: string; set?: readonly string[] }>;
+
+/** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
+export async function checkSystemCommand(
+  source: string,
+  { workload: named, set }: CheckSystemOptions,
+): Promise<number> {
+  const { definition } = await loadDefinition(source);
+  const name = canRunInContainers(definition) ? 'docker' : 'process';
+  const workload = named ?? Object.keys(definition.workloads)[0] ?? 'register';
+  const [test] = await planRuns(undefined, {
+    system: source,
+    workload,
+    ...(set !== undefined && { set }),
+    nemesis: 'none',
+    environment: name,
+    store: '',
+    testCount: '1',
+  });
+  if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
+  const { plan, profile } = test;
+  const environment = await environmentNamed(name, ['kill']);
+  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
+  using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
+  process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
+  let problems = 0;
+  const tell = ({ kind, text }: CheckFinding): void => {
+    if (kind === 'problem') problems += 1;
+    process.stdout.write(`  ${(kind === 'problem' ? 'PROBLEM' : kind).padEnd(7)}  ${text}\n`);
+  };
+  await checkSystem(
+    {
+      test,
+      workload: await workloadOfRun(plan, profile),
+      environment,
+      directory,
+      runId: basename(directory),
+      tell,
+    },
+    interrupts.stop,
+  );
+  if (problems > 0) {
+    process.stdout.write(
+      `${problems === 1 ? 'One problem' : `${problems} problems`}. The logs of the nodes are in ${directory}\n`,
+    );
+    return 1;
+  }
+  rmSync(directory, { recursive: true, force: true });
+  const next = [
+    'npx ballotproof run',
+    plan.workload,
+    '--system',
+    shellQuoted(source),
+    ...(set ?? []).map((one) => `--set ${shellQuoted(one)}`),
+  ];
+  process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
+  return 0;
+}
+
+function say(line: string): void {
+  process.stderr.write(`${line}\n`);
+}

@@ -1,0 +1,43 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { paxosSimulation, paxosTest } from '#systems';
+import type { Judgement } from '../../harness/judge/judge-run.ts';
+import type { Finding } from '../../harness/judge/verdict-table.ts';
+import { type RunFiles, runFiles } from '../../harness/run/run-store.ts';
+import { environmentNamed, faultsOfPlan } from '../../harness/runner/environment-named.ts';
+import { executeRun } from '../../harness/runner/execute-run.ts';
+import { type AskedPaxosRun, preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+
+const never = new AbortController().signal;
+/** Findings about the machine that runs the simulator, not about the simulated system. */
+const rowsOfTheMachine = ['recorder lag past its bound', "the host's clock moved"];
+
+/** Executes a scenario in the simulator, with seed 1 by default. The files are removed after the test. */
+export async function simulatedRun(
+  scenario: string,
+  options: Partial<AskedPaxosRun>,
+): Promise<Readonly<{ judgement: Judgement; files: RunFiles }>> {
+  const store = mkdtempSync(join(tmpdir(), 'simulated-run-'));
+  onTestFinished(() => rmSync(store, { recursive: true }));
+  const plan = preparePaxosRun(scenario, { environment: 'sim', seed: '1', ...options });
+  let directory = '';
+  const judgement = await executeRun({
+    ...paxosTest(plan),
+    environment: await environmentNamed(plan.environment, faultsOfPlan(plan), paxosSimulation),
+    storeDirectory: store,
+    startedAt: 'test',
+    stop: never,
+    abandon: never,
+    observe: (event) => {
+      if (event.kind === 'opened') directory = event.directory;
+    },
+  });
+  return { judgement, files: runFiles(directory) };
+}
+
+/** The findings that show a violation, or make the run unusable as evidence. */
+export function objections({ findings }: Judgement): readonly Finding[] {
+  return findings.filter(({ verdict, row }) => verdict !== 'valid' && !rowsOfTheMachine.includes(row));
+}

@@ -1,0 +1,33 @@
+export { adminPortsOf } from './admin-ports.ts';
+export type { ClockedNode, ClockSetting } from './clock/index.ts';
+export { ClockFault, readClocks } from './clock/index.ts';
+export { composeRemedy, findCompose, foreignNodeNames } from './compose/index.ts';
+export { DockerEnvironment } from './docker/docker-environment.ts';
+export type { Engine } from './docker/index.ts';
+export {
+  ensureNodeImage,
+  findEngine,
+  isEngine,
+  missingTunnels,
+  reachContainers,
+  workingPacketFilter,
+} from './docker/index.ts';
+export type { PreparedFault } from './faults/begun-faults.ts';
+export { BegunFaults } from './faults/begun-faults.ts';
+export type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
+export type { NodeObservation } from './faults/node-fault.ts';
+export { combineObservations } from './faults/node-fault.ts';
+export { QuorumChangeFault } from './faults/quorum-change-fault.ts';
+export { QuorumChanger } from './faults/quorum-changer.ts';
+export { RestartFault } from './faults/restart-fault.ts';
+export { StarveFault } from './faults/starve-fault.ts';
+export { supportedFaults } from './faults/supported-faults.ts';
+export { waitOnClock } from './faults/wait-on-clock.ts';
+export { installedHere } from './installation.ts';
+export { hasProc } from './left-overs/index.ts';
+export { BadLinks } from './links/bad-links.ts';
+export type { CuttableLinks, LinkObservation } from './links/cuttable-links.ts';
+export { LinkFault } from './links/link-fault.ts';
+export { MessageGate } from './links/message-gate.ts';
+export { PartitionFault } from './links/partition-fault.ts';
+export { NodeFiles } from './node-files.ts';

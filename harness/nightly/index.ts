@@ -1,0 +1,13 @@
+export { summarizeNight } from './classify.ts';
+export { runCommand, runForJson } from './commands/adapters/run-command.ts';
+export { commandWords } from './commands/command-words.ts';
+export { compareNights } from './compare-nights.ts';
+export type { NightRecord, Shard } from './night.ts';
+export { nightVerdicts } from './night.ts';
+export { NightFiles, readNight } from './night-files.ts';
+export { summaryForLog } from './night-reports.ts';
+export { performNight } from './perform-night.ts';
+export { parseShard, readShards, testsOfShard } from './shards.ts';
+export { shrinkFinding, shrunkCommands } from './shrink-finding.ts';
+export type { Suite, SuiteTest } from './suite.ts';
+export { readSuite } from './suite.ts';

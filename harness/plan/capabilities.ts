@@ -1,0 +1,55 @@
+import { UsageError } from '#foundation';
+import type { Capability } from '#ports';
+
+/** What a system lacks without each capability, and how its definition supplies it. Null: no key of a definition does. */
+const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: string | null]>> = {
+  process: [
+    'cannot run as processes',
+    'Add "process" to its definition, without "processes" and "start: first-alone", or use --environment docker',
+  ],
+  container: [
+    'cannot run in containers',
+    'Add "dockerfile", "image" or "packages" to its definition, or use --environment process',
+  ],
+  simulation: ['cannot be simulated', null],
+  leader: ['does not report its leader', 'Add "leader" to its definition'],
+  quorums: ['declares no quorums', null],
+  'quorum-change': ['cannot change its quorums while it runs', null],
+  clock: ['does not report its clocks', null],
+  deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
+  data: ['does not list its data directories', 'Add "data" to its definition'],
+  disks: [
+    'has no disks of its own here',
+    'Use --environment docker, with "dockerfile", "image" or "packages" in its definition',
+  ],
+  shell: [
+    'has no containers here',
+    'Use --environment docker, with "dockerfile", "image" or "compose" in its definition',
+  ],
+  'bad-links': [
+    'has no links here whose packets can be relayed',
+    'Use --environment docker, with "dockerfile", "image" or "packages" in its definition',
+  ],
+  'link-delay': [
+    'has networks that are defined elsewhere',
+    'Use "dockerfile", "image", "packages" or "process" in its definition',
+  ],
+};
+
+/** A system and what it offers in the environment of a run. */
+export type CapableSystem = Readonly<{ name: string; can: ReadonlySet<Capability> }>;
+
+/** Every refusal of a feature to a system comes from here. `what`: the option as the user wrote it. @throws UsageError */
+export function requireCapabilities({ name, can }: CapableSystem, needed: readonly Capability[], what: string): void {
+  const missing = needed.find((capability) => !can.has(capability));
+  if (missing === undefined) return;
+  const [lack, remedy] = capabilities[missing];
+  throw new UsageError(`${what}: ${name} ${lack}. ${remedy ?? 'No key of a definition supplies that; leave it out'}.`);
+}
+
+/** The capability that each environment needs. */
+export const environmentNeeds: Readonly<Record<'docker' | 'process' | 'sim', Capability>> = {
+  docker: 'container',
+  process: 'process',
+  sim: 'simulation',
+};

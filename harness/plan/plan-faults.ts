@@ -1,0 +1,54 @@
+import { seededRng, UsageError } from '#foundation';
+import { clockModeFor, type FaultNames, FaultPlanError, parseFaultSpecs, partsOf, planSchedule } from '#nemesis';
+import type { Capability, ClockMode, FaultKind } from '#ports';
+import { requireCapabilities } from './capabilities.ts';
+import type { RunPlan } from './run-plan.ts';
+import type { SystemPlan } from './tested-system.ts';
+
+export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs'> &
+  Readonly<{ zones: NonNullable<FaultNames['zones']>; askedClock: ClockMode | null }>;
+
+const needs: Readonly<Partial<Record<FaultKind, readonly Capability[]>>> = {
+  clock: ['clock'],
+  quorum: ['quorums', 'leader'],
+  quorums: ['quorum-change'],
+  link: ['bad-links'],
+  power: ['disks', 'data'],
+  disk: ['disks', 'data'],
+  own: ['shell'],
+};
+
+/** Draws the schedule of the faults that `--nemesis` names. @throws UsageError */
+export function planFaults(
+  text: string,
+  system: SystemPlan<unknown>,
+  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed }: FaultRequest,
+): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule'> {
+  const { nodes, quorums, can, ownFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
+  try {
+    const specs = parseFaultSpecs(text, nodes, { ownFaults: Object.keys(ownFaults), zones });
+    for (const spec of specs.flatMap(partsOf)) {
+      const ofTarget: readonly Capability[] = /[@:]leader$/.test(spec.text) ? ['leader'] : [];
+      requireCapabilities(system, [...(needs[spec.kind] ?? []), ...ofTarget], `--nemesis ${spec.text}`);
+      const objection = spec.kind === 'own' ? (ownFaults[spec.name] ?? null) : null;
+      if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
+    }
+    const clock = clockModeFor(specs.flatMap(partsOf), askedClock);
+    const schedule = planSchedule({
+      nodes,
+      quorums,
+      changeable: changeableQuorums,
+      isolatesFirst: seeksStaleReads,
+      hasLeader: can.has('leader'),
+      timeLimitMs,
+      specs,
+      intervalMs,
+      clockMode: clock,
+      rng: seededRng(seed).fork('schedule'),
+    });
+    return { clock, faultKinds: [...new Set(specs.map(({ kind }) => kind))], schedule };
+  } catch (error) {
+    if (error instanceof FaultPlanError) throw new UsageError(`--nemesis: ${error.message}`); // contains the cause
+    throw error;
+  }
+}

@@ -1,0 +1,295 @@
+import { decimalNumber, durationMs, oneOf, paddedBytesMin, sizeBytes, UsageError, wholeNumber } from '#foundation';
+import { type FaultStep, zonesOfRun } from '#nemesis';
+import type { ClockMode, FaultKind, GivenOption } from '#ports';
+import { delaysBetween } from '#quorums/report';
+import type { AppendOptions, RegisterOptions } from '#workloads';
+import { environmentNeeds, requireCapabilities } from './capabilities.ts';
+import { readDelayTable } from './delay-table-file.ts';
+import { environmentNames } from './environment-names.ts';
+import { planFaults } from './plan-faults.ts';
+import { consistencyOf, requireRegisters, workloadNamed } from './plan-workload.ts';
+import { appendDefaults, type RunPlan } from './run-plan.ts';
+import type { OptionHelp, SystemPlan } from './tested-system.ts';
+
+/** The fields that each option adds to a plan. A new option gets a line here and an entry in `runOptions`. */
+export type OptionFields = Readonly<{
+  environment: { environment: string };
+  /** A bundled workload, several with commas, or one that the definition of the system adds. */
+  workload: { workload: string; append: AppendOptions };
+  values: { register: RegisterOptions };
+  keys: object;
+  /** The size of the values of registers. Absent: they are numbers. */
+  valueSize: { valueBytes?: number };
+  /** The consistency model that transactions have to satisfy. Absent: strict-serializable. */
+  consistency: { consistency?: string };
+  /** The share of operations that are sent more than once, 0 to 1. */
+  resend: { resendFraction: number };
+  /** `clock`: the mode of clock faults; null if there are none. */
+  nemesis: {
+    nemesis: string;
+    clock: ClockMode | null;
+    faultKinds: readonly FaultKind[];
+    schedule: readonly FaultStep[];
+  };
+  nemesisInterval: { nemesisIntervalMs: number };
+  clock: object;
+  /** The zones that faults can hit, by their names. Absent: none. */
+  zones: { zones?: Readonly<Record<string, readonly string[]>> };
+  /** The additional delay of each message between nodes, or of each link from the node of the row to the node of the column. */
+  linkDelay: { linkDelayMs: number; linkDelaysMs?: readonly (readonly number[])[] };
+  /** Total of all clients. `max`: each client issues its next operation as soon as the last one has ended. */
+  rate: { ratePerSecond: number | 'max' };
+  /** The number of operations that all clients may have open at the same time. */
+  concurrency: { concurrency: number };
+  /** The number of them that each client may have open. Absent: 1. */
+  pipeline: { pipeline?: number };
+  opTimeout: { opTimeoutMs: number };
+  timeLimit: { timeLimitMs: number };
+  seed: { seed: number };
+}>;
+
+export type OptionName = keyof OptionFields;
+
+/** Options of `run` for all systems, as unchecked text. */
+export type RunRequest = Readonly<Partial<Record<OptionName, string>>>;
+
+/** What an option may use while it is parsed. `read` parses another option. */
+export type OptionContext = Readonly<{
+  system: SystemPlan<unknown>;
+  request: RunRequest;
+  read<Name extends OptionName>(name: Name): OptionFields[Name];
+}>;
+
+/** One option of `run`. The help, the plan and the `Reproduce:` line come from it. */
+export type RunOption<Fields> = OptionHelp &
+  Readonly<{
+    /** `text` is empty if the option is not given and has no default. @throws UsageError */
+    parse(text: string, context: OptionContext): Fields;
+    /** The value that gives the same plan again; null: the option is left out. */
+    print(plan: RunPlan): GivenOption[1];
+  }>;
+
+/** Clients per register: enough for overlapping operations, but few enough to keep the checker's search small. */
+const clientsPerKey = 3;
+const opsPerKey = 300;
+/** A node sends up to 512 values to another in one frame of at most 16 MB. */
+const valueBytesMax = 16_384;
+
+/** In the order of the `Reproduce:` line. The defaults are the same as in Jepsen, where it has the option. */
+export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields[Name]> } = {
+  environment: {
+    group: 'Cluster',
+    flag: '--environment <name>',
+    help: `${environmentNames.join(', ')} (sim: simulated nodes in virtual time) (default: docker if a Docker engine answers, else process)`,
+    parse: (text, { system }) => {
+      const environment = oneOf('--environment', text, environmentNames);
+      requireCapabilities(system, [environmentNeeds[environment]], `--environment ${environment}`);
+      const { nodes, nodesMax = nodes.length } = system;
+      if (nodes.length <= nodesMax) return { environment };
+      throw new UsageError(
+        `--environment ${environment} takes at most ${nodesMax} nodes, not ${nodes.length}; use --environment process.`,
+      );
+    },
+    print: ({ environment }) => environment,
+  },
+  workload: {
+    group: 'Clients',
+    flag: '--workload <name>',
+    help: 'one of "ballotproof list", or several with commas, such as register,bank',
+    default: 'register',
+    parse: (text, { system }) => ({ workload: workloadNamed(text, system), append: system.append ?? appendDefaults }),
+    print: ({ workload }) => workload,
+  },
+  values: {
+    group: 'Clients',
+    flag: '--values <kind>',
+    help: 'values written to registers: unique per key, or repeated',
+    default: 'unique',
+    parse: (text, { system, request, read }) => {
+      if (read('workload').workload === 'append' && text !== 'unique') {
+        throw new UsageError('--values applies only to registers; appended values are always unique.');
+      }
+      const register = {
+        keysInUse: Math.max(1, Math.floor(read('concurrency').concurrency / clientsPerKey)),
+        opsPerKey,
+        values: oneOf('--values', text, ['unique', 'repeated']),
+        ...(request.keys === 'skewed' && ({ keys: 'skewed' } as const)),
+        ...(system.without?.includes('cas') === true && { hasCas: false }),
+      };
+      return { register };
+    },
+    print: ({ register }) => register.values,
+  },
+  keys: {
+    group: 'Clients',
+    flag: '--keys <kind>',
+    help: 'distribution of operations over registers: even, or skewed (half go to one, a quarter to the next, ...)',
+    default: 'even',
+    parse: (text, { read }) => {
+      if (oneOf('--keys', text, ['even', 'skewed']) !== 'even') requireRegisters('--keys', read('workload').workload);
+      return {};
+    },
+    print: ({ register }) => register.keys ?? null,
+  },
+  valueSize: {
+    group: 'Clients',
+    flag: '--value-size <size>',
+    help: 'size of the values written to registers, in bytes or such as 1KB (default: a few digits)',
+    parse: (text, { request, read }) => {
+      if (request.valueSize === undefined) return {};
+      requireRegisters('--value-size', read('workload').workload);
+      const range = { bare: 'bytes', minBytes: paddedBytesMin, maxBytes: valueBytesMax } as const;
+      return { valueBytes: sizeBytes('--value-size', text, range) };
+    },
+    print: ({ valueBytes }) => valueBytes ?? null,
+  },
+  consistency: {
+    group: 'Clients',
+    flag: '--consistency <model>',
+    help: 'model that append transactions must satisfy, as in "ballotproof check" (default: what the system promises)',
+    parse: (_text, { system, request, read }) => consistencyOf(read('workload').workload, request.consistency, system),
+    print: ({ consistency }) => consistency ?? null,
+  },
+  resend: {
+    group: 'Clients',
+    flag: '--resend <percent>',
+    help: 'share of operations sent more than once with the same id',
+    default: '10',
+    parse: (text, { system }) => {
+      const percent = decimalNumber('--resend', text.replace(/(?<=.)%$/, ''), { min: 0, max: 100, unit: 'percent' });
+      if (percent > 0) requireCapabilities(system, ['deduplication'], '--resend');
+      return { resendFraction: percent / 100 };
+    },
+    print: ({ resendFraction }) => resendFraction * 100,
+  },
+  nemesis: {
+    group: 'Faults',
+    flag: '--nemesis <faults>',
+    help: 'faults to inject (see below), or "none"',
+    default: 'partition,kill,pause',
+    parse: (nemesis, { system, request, read }) => {
+      const askedClock = request.clock === undefined ? null : oneOf('--clock', request.clock, ['wall', 'rate']);
+      const zones = zonesOfRun(request.zones, system.nodes, system.zones);
+      const timing = { ...read('seed'), ...read('timeLimit'), ...read('nemesisInterval') };
+      return { nemesis, ...planFaults(nemesis, system, { ...timing, zones, askedClock }) };
+    },
+    print: ({ nemesis }) => nemesis,
+  },
+  nemesisInterval: {
+    group: 'Faults',
+    flag: '--nemesis-interval <time>',
+    help: 'length of a fault window, in seconds or such as 1m: the fault is active in the first half and healed in the second; 6 if all faults are quorum faults',
+    default: '10',
+    parse: (text) => ({ nemesisIntervalMs: wholeMs('--nemesis-interval', text) }),
+    print: ({ nemesisIntervalMs }) => nemesisIntervalMs / 1000,
+  },
+  clock: {
+    group: 'Faults',
+    flag: '--clock <mode>',
+    help: 'what clock faults change: the wall clock, or the rate of all clocks (default: derived from --nemesis, else wall)',
+    parse: () => ({}),
+    print: ({ clock }) => clock,
+  },
+  zones: {
+    group: 'Cluster',
+    flag: '--zones <zones>',
+    help: 'groups of nodes that faults can hit: a=n1,n2;b=n3, or their sizes: 2,1',
+    parse: (_text, { system, request }) => {
+      const zones = zonesOfRun(request.zones, system.nodes, system.zones);
+      return zones.length === 0 ? {} : { zones: Object.fromEntries(zones.map(({ name, nodes }) => [name, nodes])) };
+    },
+    print: ({ zones }) =>
+      zones === undefined
+        ? null
+        : Object.entries(zones)
+            .map(([name, nodes]) => `${name}=${nodes.join(',')}`)
+            .join(';'),
+  },
+  linkDelay: {
+    group: 'Cluster',
+    flag: '--link-delay <time or file>',
+    help: 'additional delay of each message between nodes, in milliseconds or such as 20ms, or a file with the delay of each link, as for "quorum check --latency"',
+    default: '0',
+    parse: (text, { system, request }) => {
+      const option = '--link-delay';
+      // A dot before a digit is a decimal point.
+      const isTable = /[/{]|\.(?!\d)|^\p{L}.*\./u.test(text);
+      const linkDelayMs = isTable ? 0 : durationMs(option, text, { bare: 'milliseconds', minMs: 0, maxMs: 10_000 });
+      if (isTable || linkDelayMs > 0) requireCapabilities(system, ['link-delay'], option);
+      if (!isTable) return { linkDelayMs };
+      const table = readDelayTable(text, zonesOfRun(request.zones, system.nodes, system.zones), option);
+      return { linkDelayMs, linkDelaysMs: delaysBetween(system.nodes, table, option) };
+    },
+    print: ({ nodes, linkDelayMs, linkDelaysMs: ms }) =>
+      ms === undefined ? linkDelayMs || null : JSON.stringify({ nodes, ms }),
+  },
+  rate: {
+    group: 'Clients',
+    flag: '--rate <per second>',
+    help: 'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended; 50 if all faults are quorum faults',
+    default: '200',
+    parse: (text) => {
+      const range = { min: 0, max: 100_000, unit: 'operations per second', word: 'max' };
+      return { ratePerSecond: text === 'max' ? text : decimalNumber('--rate', text.replace(/(?<=.)\/s$/, ''), range) };
+    },
+    print: ({ ratePerSecond }) => ratePerSecond,
+  },
+  concurrency: {
+    group: 'Clients',
+    flag: '--concurrency <n>',
+    help: 'number of clients; 2n means twice the number of nodes',
+    default: '2n',
+    parse: (text, { system, read }) => {
+      const perNode = /^(\d+)n$/.exec(text)?.[1];
+      const count = perNode === undefined ? text : String(Number(perNode) * system.nodes.length);
+      const concurrency = (read('pipeline').pipeline ?? 1) * wholeNumber('--concurrency', count, 1, 10_000);
+      const workloads = read('workload').workload.split(',').length;
+      if (concurrency >= workloads) return { concurrency };
+      throw new UsageError(`--concurrency ${concurrency}: each of the ${workloads} workloads needs its own client.`);
+    },
+    print: ({ concurrency, pipeline = 1 }) => concurrency / pipeline,
+  },
+  pipeline: {
+    group: 'Clients',
+    flag: '--pipeline <n>',
+    help: 'number of operations that a client sends without waiting for earlier answers',
+    default: '1',
+    parse: (text, { system, read }) => {
+      const pipeline = wholeNumber('--pipeline', text, 1, 100);
+      if (pipeline === 1) return {};
+      requireCapabilities(system, ['deduplication'], '--pipeline');
+      if (!read('workload').workload.split(',').includes('lock')) return { pipeline };
+      throw new UsageError(
+        '--pipeline does not work with the workload lock: the holder of a lock waits for each answer.',
+      );
+    },
+    print: ({ pipeline }) => pipeline ?? null,
+  },
+  opTimeout: {
+    group: 'Clients',
+    flag: '--op-timeout <time>',
+    help: 'timeout of an operation, in seconds or such as 500ms; its outcome then counts as unknown',
+    default: '5',
+    parse: (text) => ({ opTimeoutMs: wholeMs('--op-timeout', text) }),
+    print: ({ opTimeoutMs }) => opTimeoutMs / 1000,
+  },
+  timeLimit: {
+    group: 'Clients',
+    flag: '--time-limit <time>',
+    help: 'duration of the workload, in seconds or such as 2m',
+    default: '60',
+    parse: (text) => ({ timeLimitMs: wholeMs('--time-limit', text) }),
+    print: ({ timeLimitMs }) => timeLimitMs / 1000,
+  },
+  seed: {
+    group: 'Repetition and output',
+    flag: '--seed <n>',
+    help: 'seed; the same seed repeats the plan, and in the simulator the whole run (default: random)',
+    parse: (text) => ({ seed: wholeNumber('--seed', text, 0, Number.MAX_SAFE_INTEGER) }),
+    print: ({ seed }) => seed,
+  },
+};
+
+function wholeMs(option: string, text: string): number {
+  return Math.round(durationMs(option, text, { bare: 'seconds' }));
+}

@@ -1,0 +1,62 @@
+import type { FaultNames } from '#nemesis';
+import type { Capability, QuorumFamily, QuorumSystem, System, SystemProfile } from '#ports';
+import type { AppendOptions } from '#workloads';
+import type { Preset } from './presets.ts';
+import type { RunRequest } from './run-options.ts';
+import type { RunPlan } from './run-plan.ts';
+
+/** The options of a run as they were given: those of `runOptions`, and those of its system. */
+export type AskedRun = RunRequest & Readonly<{ seed: string }>;
+
+/** An option of `run` as its help shows it. `default`: only shown. `isRepeated`: its value is a list. */
+export type OptionHelp = Readonly<{ group: string; flag: string; help: string; default?: string; isRepeated?: true }>;
+
+/** A system that can be tested: the built-in node, a bundled definition or a file. `Own`: the fields that it adds to a plan. */
+export type TestedSystem<Asked = object, Own extends object = object> = Readonly<{
+  name: string;
+  /** The options of `run` that only this kind of system takes, by their names in camel case. */
+  options: Readonly<Record<string, OptionHelp>>;
+  /** Presets that it adds to the bundled ones. */
+  presets: readonly Preset[];
+  /** Whether it has a way to run in `environment`. */
+  runsIn(environment: string): boolean;
+  /** Its part of a plan. Starts nothing. @throws UsageError for an invalid option */
+  plan(given: RunRequest & Partial<Asked> & Readonly<{ environment: string }>, preset: string): SystemPlan<Own>;
+  /** Its nodes and clients for one run. @throws UsageError */
+  open(plan: RunPlan & Own): PlannedTest;
+}>;
+
+/** A plan, and the system that it tests. */
+export type PlannedTest = Readonly<{ plan: RunPlan; system: System; profile: SystemProfile }>;
+
+/** The system's part of a plan. */
+export type SystemPlan<Own> = Readonly<{
+  name: string;
+  nodes: readonly string[];
+  /** What it offers in the environment of the run. */
+  can: ReadonlySet<Capability>;
+  quorums: QuorumFamily;
+  /** The quorums as data, with the capability `quorum-change`. */
+  changeableQuorums?: QuorumSystem;
+  own: Own;
+  /** Defaults that replace those of `run`. */
+  defaults?: RunRequest;
+  /** Options of the workload `append` that replace `appendDefaults`. */
+  append?: AppendOptions;
+  /** The consistency model that the system promises for transactions; absent: strict-serializable. */
+  consistency?: string;
+  /** The most nodes that the environment can run; absent: no limit of its own. */
+  nodesMax?: number;
+  /** Its zones, or their names and sizes as in `--zones`. */
+  zones?: FaultNames['zones'] | string;
+  /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */
+  ownFaults?: Readonly<Record<string, string | null>>;
+  /** Whether the run seeks stale reads: its first partition isolates nodes, and some clients give up early (default: false). */
+  seeksStaleReads?: boolean;
+  /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */
+  triesClients?: boolean;
+  /** The workloads for which there are clients. */
+  workloads: readonly string[];
+  /** Unsupported operations, such as `cas` (default: none). */
+  without?: readonly string[];
+}>;

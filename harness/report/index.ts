@@ -1,0 +1,6 @@
+export { compareRuns } from './compare-runs.ts';
+export { htmlPage } from './page/html-page.ts';
+export { RunProgress } from './run-progress.ts';
+export { verdictSentence } from './summary.ts';
+export type { RunResults } from './write-report.ts';
+export { writeReport } from './write-report.ts';

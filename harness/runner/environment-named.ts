@@ -1,0 +1,58 @@
+import { OperatingError, UsageError } from '#foundation';
+import { plannedWords } from '#nemesis';
+import type { Capabilities, Environment, SystemProfile } from '#ports';
+import { DockerEnvironment, findEngine, isEngine } from '../environments/docker/index.ts';
+import { ProcessEnvironment } from '../environments/process/index.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+
+const docker = new DockerEnvironment({ announce: (line) => void process.stderr.write(`${line}\n`) });
+
+/** The environments with real nodes. A system that can be simulated brings its own `sim`. */
+export const environments: readonly Environment[] = [docker, new ProcessEnvironment()];
+
+/** The default for `--environment`, with the reason: `docker` if a container engine can be used, else `process`. */
+export async function defaultEnvironment(): Promise<Readonly<{ name: string; reason: string }>> {
+  const found = await findEngine();
+  if (!isEngine(found)) return { name: 'process', reason: found.reason };
+  try {
+    await docker.prepare();
+    return { name: 'docker', reason: `Docker ${found.version} answers` };
+  } catch (error) {
+    if (!(error instanceof OperatingError)) throw error;
+    return { name: 'process', reason: `Docker ${found.version} answers, but ${error.message}` };
+  }
+}
+
+/**
+ * The environment with this name. `faults`: the faults that it must support, as `kind` or `kind:variant`.
+ * @throws UsageError when it cannot run here, or cannot inject one of them
+ */
+export async function environmentNamed(
+  name: string,
+  faults: readonly string[] = [],
+  { simulation }: Pick<SystemProfile, 'simulation'> = {},
+): Promise<Environment> {
+  const environment = name === 'sim' ? await simulation?.() : environments.find((candidate) => candidate.name === name);
+  if (environment === undefined) throw new UsageError(`this version has no environment "${name}".`);
+  refuseMissingFaults(name, await environment.capabilities(), faults);
+  return environment;
+}
+
+/** Checks the capabilities of an environment. @throws UsageError with the remedy when it cannot inject one of `faults` */
+export function refuseMissingFaults(
+  name: string,
+  { available, remedies, missing }: Capabilities,
+  faults: readonly string[],
+): void {
+  if (!available) throw new UsageError(`environment "${name}" cannot be used here: ${remedies.join(' ')}`);
+  for (const fault of faults) {
+    const reason = missing[fault] ?? missing[fault.split(':')[0] ?? ''];
+    if (reason !== undefined)
+      throw new UsageError(`environment "${name}" does not support "${fault}" faults on this machine: ${reason}.`);
+  }
+}
+
+/** The faults that the run's environment must support. */
+export function faultsOfPlan({ schedule }: Pick<RunPlan, 'schedule'>): readonly string[] {
+  return [...new Set(schedule.flatMap(({ plan }) => plannedWords(plan)))];
+}

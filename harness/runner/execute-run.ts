@@ -1,0 +1,155 @@
+import { OperatingError, UsageError } from '#foundation';
+import type { Cluster, Environment } from '#ports';
+import { startWatchdog } from '../environments/watchdog/watchdog.ts';
+import { withNodeLog } from '../environments/with-node-log.ts';
+import { type Judgement, judgeRun } from '../judge/judge-run.ts';
+import type { PlannedTest } from '../plan/tested-system.ts';
+import { readAllKeys } from '../run/final-reads.ts';
+import { HostClockGuard } from '../run/host-clock-guard.ts';
+import { HostLoad } from '../run/host-load.ts';
+import type { RunObserver } from '../run/run-event.ts';
+import { type RunObservations, relativeTo } from '../run/run-observations.ts';
+import { RunStage } from '../run/run-stage.ts';
+import { openRun, type StoredRun, writeJson } from '../run/run-store.ts';
+import { runWorkload } from '../run/run-workload.ts';
+import { waitForDigests } from '../run/wait-for-digests.ts';
+import { waitUntilReady } from '../run/wait-until-ready.ts';
+import { ClusterWatch } from '../run/watch-cluster.ts';
+import { whileWatching } from '../run/while-watching.ts';
+import { workloadOfRun } from '../run/workloads.ts';
+import { faultsOfPlan } from './environment-named.ts';
+
+export type RunExecution = PlannedTest &
+  Readonly<{
+    environment: Environment;
+    storeDirectory: string;
+    /** Part of the directory name, for example `20261122T014915`. */
+    startedAt: string;
+    /** Ends the workload early; the run is still healed, collected and judged. */
+    stop: AbortSignal;
+    /** Aborts the run immediately; nothing is left running. */
+    abandon: AbortSignal;
+    observe: RunObserver;
+  }>;
+
+/** Time limits for the end of a run. An interrupted run ends within half a minute. */
+const timeouts = {
+  whole: { readyMs: 20_000, finalReadsMs: 30_000, digestsMs: 15_000, judgeMs: 120_000 },
+  interrupted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 8000 },
+  /** After a played scenario some nodes may have stopped on purpose, and the others may never agree. */
+  steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
+} as const;
+
+/**
+ * Executes a plan and judges the run: steps 3 to 9 of "A run in ten steps" in docs/architecture.md. The cluster is always
+ * removed, and the files are always kept.
+ * @throws UsageError when the definition of the system is broken; OperatingError RUN_FAILED with the run directory, when the
+ * harness itself failed
+ */
+export async function executeRun(execution: RunExecution): Promise<Judgement> {
+  const { plan, profile, storeDirectory, startedAt, abandon, observe } = execution;
+  const run = openRun({ storeDirectory, plan, source: profile.source, startedAt });
+  const { directory } = run.files;
+  observe({ kind: 'opened', directory });
+  try {
+    await testCluster(run, execution);
+    observe({ kind: 'phase', phase: 'judge' });
+    return await judgeRun(
+      { files: run.files, plan, profile },
+      { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon },
+    );
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {
+      cause: error,
+    });
+  }
+}
+
+/** Steps 4 to 8: everything that needs a cluster. Writes the history and the observations of the run. */
+async function testCluster(run: StoredRun, execution: RunExecution): Promise<void> {
+  const { plan, system, profile, stop, abandon, observe } = execution;
+  const stopOrAbandon = AbortSignal.any([stop, abandon]);
+  const { script } = profile;
+
+  const workload = await workloadOfRun(plan, profile);
+
+  observe({ kind: 'phase', phase: 'start' });
+  await using _watchdog = plan.environment === 'sim' ? null : startWatchdog(run.files.directory);
+  await using cluster = await startCluster(run, execution, stopOrAbandon);
+  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums: system.quorums, observe });
+  const watch = new ClusterWatch(cluster, observe);
+  const guard = new HostClockGuard(cluster.clock);
+  const load = new HostLoad(cluster.clock);
+
+  observe({ kind: 'phase', phase: 'workload' });
+  const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
+  const perform = (): Promise<readonly number[]> =>
+    whileWatching([watch, guard, load], abandon, () =>
+      runWorkload(stage, { firstProcess: script?.operations ?? 0, signal: stopOrAbandon }),
+    );
+  const processes = await (profile.receipts === undefined
+    ? perform()
+    : withNodeLog(cluster, perform, { system, signal: abandon }));
+  abandon.throwIfAborted();
+
+  observe({ kind: 'phase', phase: 'heal' });
+  const { readyMs, finalReadsMs, digestsMs } = timeoutsOf(execution);
+  const notReady = await waitUntilReady(cluster, readyMs, abandon);
+
+  observe({ kind: 'phase', phase: 'final reads' });
+  const final = await readAllKeys(stage, { processes, timeLimitMs: finalReadsMs, signal: abandon });
+  const digests = system.digest === undefined ? null : await waitForDigests(cluster, digestsMs, abandon);
+  await watch.look();
+  guard.look();
+
+  observe({ kind: 'phase', phase: 'collect' });
+  const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
+  const mishaps = cluster.mishaps?.() ?? [];
+  const observations: RunObservations = {
+    version: 1,
+    isInterrupted: stop.aborted,
+    steps,
+    final,
+    notReady,
+    digests,
+    alarms: watch.alarms(),
+    leaders: watch.leaders.all,
+    unexpectedExits: cluster.unexpectedExits(),
+    ...(stage.receipts !== null && { receipts: stage.receipts.all }),
+    ...(mishaps.length > 0 && { mishaps }),
+    // A delay of this process does not matter in virtual time.
+    recorderLagP99Ms: plan.environment === 'sim' ? 0 : stage.recorder.lagP99Ms(),
+    hostClockMovedMs: guard.movedMs,
+    ...(plan.environment !== 'sim' && { hostLoad: load.perProcessor }),
+    collected,
+  };
+  writeJson(run.files.observations, observations);
+}
+
+function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
+  const { plan, environment, system, profile } = execution;
+  const { seed, clock: clockMode, linkDelayMs, linkDelaysMs } = plan;
+  const faults = faultsOfPlan(plan);
+  const place = {
+    runId: run.id,
+    directory: run.files.directory,
+    seed,
+    clockMode,
+    linkDelayMs,
+    ...(linkDelaysMs !== undefined && { linkDelaysMs }),
+    steered: profile.script !== undefined,
+    hasOwnDisks: faults.some((fault) => fault === 'power' || fault.startsWith('disk:')),
+    hasBadLinks: faults.some((fault) => fault.startsWith('link:')),
+  };
+  return environment.start(system, place, signal);
+}
+
+function timeoutsOf(execution: RunExecution): Readonly<Record<keyof typeof timeouts.whole, number>> {
+  if (execution.stop.aborted) return timeouts.interrupted;
+  if (execution.profile.script !== undefined) return timeouts.steered;
+  // A system that is slow to start may be equally slow to recover, unless it promises otherwise.
+  const { container, process: local } = execution.system;
+  const startMs = execution.profile.promisesRecovery ? 0 : ((container ?? local)?.readyTimeoutMs ?? 0);
+  return { ...timeouts.whole, readyMs: Math.max(timeouts.whole.readyMs, startMs) };
+}

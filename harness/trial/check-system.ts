@@ -1,0 +1,136 @@
+import type { Op } from '#checker';
+import { seededRng } from '#foundation';
+import type { Cluster, Environment, Generator, Recorder } from '#ports';
+import { stagger, until } from '#workloads';
+import type { PlannedTest } from '../plan/tested-system.ts';
+import { Clients } from '../run/clients.ts';
+import { interpret } from '../run/interpret.ts';
+import { judgeHistory } from '../run/judge-history.ts';
+import { together } from '../run/together.ts';
+import { WarmUp } from '../run/warm-up.ts';
+import type { RunWorkload } from '../run/workloads.ts';
+import { type CheckFinding, cutFinding, operationFindings } from './check-findings.ts';
+import { cutRequest } from './cut-request.ts';
+
+export type SystemCheck = Readonly<{
+  test: PlannedTest;
+  workload: RunWorkload;
+  environment: Environment;
+  directory: string;
+  runId: string;
+  tell(finding: CheckFinding): void;
+}>;
+
+/** The workload runs for `min`. It continues up to `max` if there are too few operations, for example because clients start slowly. */
+const workloadMs = { min: 3_000, max: 20_000 } as const;
+const opsWanted = 80;
+const readsMs = 15_000;
+const ratePerSecond = 50;
+const judgeMs = 30_000;
+
+/** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError */
+export async function checkSystem(check: SystemCheck, signal: AbortSignal): Promise<void> {
+  const { test, workload, environment, directory, runId, tell } = check;
+  const { plan, system, profile } = test;
+  await using cluster = await environment.start(system, { runId, directory, seed: plan.seed }, signal);
+  tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
+  const ops: Op[] = [];
+  const warmUp = new WarmUp({ ...plan, concurrency: plan.nodes.length }, workload, profile);
+  const perform = performer(check, cluster, (op) => {
+    const stamped = { ...op, index: ops.length, timeNs: cluster.clock.nowNs() };
+    ops.push(stamped);
+    warmUp.take(stamped);
+    return stamped;
+  });
+  let isWarm = false;
+  // Each operation has two entries.
+  const timeLimitMs = (): number => (isWarm && ops.length >= 2 * opsWanted ? workloadMs.min : workloadMs.max);
+  await together(signal, [
+    (either) => perform(workload.ops(plan), timeLimitMs, either),
+    async (either) => {
+      await warmUp.wait(cluster, either);
+      isWarm = true;
+    },
+  ]);
+  operationFindings(ops).forEach(tell);
+
+  if (!(await killEach(check, cluster, signal))) return;
+  const countBefore = ops.length;
+  const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
+  await perform(workload.finalReads(keys, plan.nodes), () => readsMs, signal);
+  const reads = ops.slice(countBefore);
+  const silent = plan.nodes.filter((node) => {
+    const ofNode = reads.filter((op) => op.node === node);
+    return ofNode.length > 0 && !ofNode.some(({ type }) => type === 'ok');
+  });
+  if (silent.length > 0) {
+    const error = reads.findLast((op) => op.error !== undefined)?.error ?? 'no answer';
+    const text = `reads: none succeeded through ${silent.join(', ')} within ${readsMs / 1000} s after the kills. The last error was: ${error}`;
+    tell({ kind: 'problem', text });
+  }
+  const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal, explain: true });
+  if (verdict.kind === 'invalid') {
+    const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
+    tell({ kind: 'problem', text });
+  } else {
+    tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
+  }
+  const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workload: plan.workload }));
+  if (cut !== null) tell(cut);
+}
+
+/** Kills and restarts each node in sequence. Returns false if one does not start again. */
+async function killEach(
+  { test: { plan }, tell }: SystemCheck,
+  cluster: Cluster,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { clock } = cluster;
+  let longestNs = 0;
+  for (const node of plan.nodes) {
+    const startNs = clock.nowNs();
+    const fault = await cluster.faults.inject({ kind: 'kill', nodes: [node] }, signal);
+    try {
+      await fault.heal(signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      const why = error instanceof Error ? error.message : String(error);
+      const text = `kill: ${node} did not restart. The command must also work with the files from the previous start. ${why}`;
+      tell({ kind: 'problem', text });
+      return false;
+    }
+    longestNs = Math.max(longestNs, clock.nowNs() - startNs);
+  }
+  tell({
+    kind: 'ok',
+    text: `kill: the nodes were killed one at a time, and each was ready again within ${seconds(longestNs)}`,
+  });
+  return true;
+}
+
+/** Performs operations for a limited time, and records them. */
+function performer({ test: { plan } }: SystemCheck, cluster: Cluster, record: Recorder['record']) {
+  const { clock } = cluster;
+  let processes: readonly number[] = plan.nodes.map((_, index) => index);
+  let round = 0;
+  return async (generator: Generator, timeLimitMs: () => number, signal: AbortSignal): Promise<void> => {
+    round += 1;
+    const rng = seededRng(plan.seed).fork(`check ${round}`);
+    const { opTimeoutMs } = plan;
+    const startNs = clock.nowNs();
+    await using clients = new Clients({ runId: `check-${round}`, cluster, rng, resendFraction: 0, opTimeoutMs });
+    processes = await interpret({
+      generator: until(() => startNs + timeLimitMs() * 1e6, stagger(ratePerSecond, generator)),
+      clients,
+      recorder: { record },
+      clock,
+      rng,
+      processes,
+      signal,
+    });
+  };
+}
+
+function seconds(ns: number): string {
+  return `${(ns / 1e9).toFixed(1)} s`;
+}

@@ -1,0 +1,43 @@
+import { type TestContext, test } from 'vitest';
+import { runCommand } from '#harness/nightly';
+
+export type TortureOptions = Readonly<{
+  /** After this time the run is interrupted, and the test fails. Default: 15 minutes. */
+  timeLimitMs?: number;
+}>;
+
+const timeLimitUsualMs = 15 * 60_000;
+/** An interrupted run still heals, judges and removes what it created. */
+const endMs = 90_000;
+
+/**
+ * A test that passes if a run is `valid`. `run`: the arguments after `npx ballotproof run`.
+ *
+ * ```ts
+ * import { torture } from 'ballotproof/vitest';
+ *
+ * torture('the store keeps its writes', 'register --system my-kv.yaml --nemesis partition,kill');
+ * ```
+ */
+export function torture(name: string, run: string, { timeLimitMs = timeLimitUsualMs }: TortureOptions = {}): void {
+  // Before Vitest 3.2, a test has no signal.
+  test(`${name}`, { timeout: timeLimitMs + endMs }, ({ signal }: Partial<TestContext>) =>
+    expectValid(run, { timeLimitMs, signal: signal ?? new AbortController().signal }),
+  );
+}
+
+/** @throws Error with the problem, the path of the run's page, and the command that repeats it */
+export async function expectValid(
+  run: string,
+  { timeLimitMs, signal }: Readonly<{ timeLimitMs: number; signal: AbortSignal }>,
+): Promise<void> {
+  const { verdict, sentence, directory, reproduce } = await runCommand({ command: `run ${run}`, timeLimitMs, signal });
+  if (verdict === 'valid') return;
+  throw new Error(
+    [
+      `${verdict.toUpperCase()}: ${sentence}`,
+      ...(directory === null ? [] : [`Page: ${directory}/report.html`]),
+      `Reproduce: ${reproduce}`,
+    ].join('\n'),
+  );
+}

@@ -1,0 +1,18 @@
+/**
+ * Something that a system offers in an environment, and that a fault or an option may need. `harness/plan/capabilities.ts` says for each
+ * how a definition supplies it.
+ */
+export type Capability =
+  | 'process'
+  | 'container'
+  | 'simulation'
+  | 'leader'
+  | 'quorums'
+  | 'quorum-change'
+  | 'clock'
+  | 'deduplication'
+  | 'data'
+  | 'disks'
+  | 'shell'
+  | 'bad-links'
+  | 'link-delay';

@@ -1,0 +1,58 @@
+import type { Op } from '#checker';
+import type { BrokenInstance, HarnessRecord, SystemAudit, SystemDrawing } from './audit.ts';
+import type { Cluster, CollectedNode } from './cluster.ts';
+import type { Environment } from './environment.ts';
+import type { Recorder } from './recorder.ts';
+import type { WorkloadDefinition } from './workload-definition.ts';
+
+/** An option of a command line. Null: it is left out; `true`: it has no value. Without a name it is an argument. */
+export type GivenOption = readonly [name: string, value: string | number | true | null];
+
+/** What a system has to know about a run to draw it. `faults`: the actions of the nemesis, in words. */
+export type DrawnRun = Readonly<{
+  ops: readonly Op[];
+  faults: readonly Readonly<{ atMs: number; nodes: readonly string[]; words: string }>[];
+  directory: string;
+}>;
+
+/** The cluster on which a script is played, and the recorder for its operations and faults. */
+export type PlayStage = Readonly<{ cluster: Cluster; recorder: Recorder; opTimeoutMs: number; signal: AbortSignal }>;
+
+/** The result of one step of a script. `missing`: the parts of it that did not happen. */
+export type StepOutcome = Readonly<{ step: string; missing: readonly string[] }>;
+
+/** What the harness knows about the system of a plan. It follows from the plan alone, so a stored run is judged without starting anything. */
+export type SystemProfile = Readonly<{
+  name: string;
+  /** The system and its setting in a few words. */
+  title: string;
+  /** The value of `--system`. If it names a file, the run keeps a copy. */
+  source: string;
+  /** The options of `run` that choose this system and its setting. */
+  options: readonly GivenOption[];
+  /** Another command than `run` that repeats the run; absent: there is none. */
+  command?: Readonly<{ name: readonly string[]; given: readonly GivenOption[] }>;
+  /**
+   * Present if the clients come from a definition, and give receipts: the HTTP statuses that it lists in `fail`. Absent: the nodes record
+   * the commands that they get, and `audit` compares the history with that.
+   */
+  receipts?: Readonly<{ failStatuses: readonly number[] }>;
+  /** Whether its sets, queues and locks have keys, order and tokens. */
+  hasKeyedObjects: boolean;
+  /** Loads the custom workloads of its definition; absent: the run uses none. */
+  customWorkloads?(): Promise<Readonly<Record<string, WorkloadDefinition>>>;
+  /** Whether it promises to serve clients again within 20 seconds after all faults have been healed. */
+  promisesRecovery: boolean;
+  /** The system's own check of the nodes' files, which may also compare them with the record of the harness. */
+  audit(files: readonly CollectedNode[], record: HarnessRecord): Promise<SystemAudit>;
+  /** A diagram of a violation that `audit` found; absent or null: there is none. */
+  draw?(
+    files: readonly CollectedNode[],
+    violation: Pick<BrokenInstance, 'instance' | 'sentence'>,
+    run: DrawnRun,
+  ): SystemDrawing | null;
+  /** A script that is played to steered nodes before the workload, with its number of operations; absent: there is none. */
+  script?: Readonly<{ operations: number; perform(stage: PlayStage): Promise<readonly StepOutcome[]> }>;
+  /** The environment `sim`; absent: the system cannot be simulated. */
+  simulation?(): Promise<Environment>;
+}>;

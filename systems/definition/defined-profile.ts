@@ -1,0 +1,30 @@
+import type { GivenOption, SystemProfile } from '#ports';
+import { auditDefined, definedTitle } from './audit-defined.ts';
+import type { PlannedDefinition } from './planned-definition.ts';
+
+/** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
+export function definedProfile(
+  { system, nodes }: Readonly<{ system: PlannedDefinition; nodes: readonly string[] }>,
+  customWorkloads: NonNullable<SystemProfile['customWorkloads']>,
+): SystemProfile {
+  const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
+  return {
+    name,
+    title: definedTitle(system, nodes.length),
+    source,
+    options: [
+      ['system', source],
+      ['nodes', isForeign ? null : nodes.length],
+      ...Object.entries(set).map(([key, value]): GivenOption => ['set', `${key}=${value}`]),
+      ['image', image],
+    ],
+    receipts: { failStatuses },
+    hasKeyedObjects: false,
+    ...(system.hasOwnWorkload === true && { customWorkloads }),
+    promisesRecovery,
+    audit: async (files, record) => {
+      const audit = await auditDefined(system, nodes, files);
+      return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
+    },
+  };
+}

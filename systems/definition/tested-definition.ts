@@ -1,0 +1,172 @@
+import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import type { AskedRun, OptionHelp, RunPlan, SystemPlan, TestedSystem } from '#harness/plan';
+import { clientsSender } from '#nemesis';
+import type { Capability } from '#ports';
+import { definedProfile } from './defined-profile.ts';
+import { canRunInContainers, definedSystem, foreignNodes } from './defined-system.ts';
+import type { SystemDefinition } from './definition.ts';
+import type { LoadedDefinition } from './load-definition.ts';
+import { neededQuorums } from './needed-nodes.ts';
+import { ownFaultsOf } from './own-faults.ts';
+import type { PlannedDefinition } from './planned-definition.ts';
+
+/** The options of `run` that only definitions take. `set`: `key=value` each. */
+export type DefinitionOptions = Readonly<{ nodes: string; set: readonly string[]; image: string }>;
+
+/** `nodes`: the names of nodes that are defined elsewhere. */
+export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null }>;
+
+type DefinedFields = Readonly<{ system: PlannedDefinition }>;
+type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
+
+export type DefinedRunPlan = RunPlan & DefinedFields;
+
+export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionHelp>> = {
+  image: { group: 'System', flag: '--image <name>', help: 'image of the nodes, instead of the one in the definition' },
+  set: {
+    group: 'System',
+    flag: '--set <key=value>',
+    help: 'a setting of the system, as its definition names it; can be given several times',
+    isRepeated: true,
+  },
+  nodes: { group: 'Cluster', flag: '--nodes <n>', help: 'number of nodes, 1 to 31' },
+};
+
+const nodesMax = 31;
+
+/** A definition as the harness plans and runs it. */
+export function testedDefinition(loaded: DefinitionToRun): TestedSystem<DefinitionOptions, DefinedFields> {
+  const { name, definition } = loaded;
+  const custom = definition.ownWorkloads ?? {};
+  return {
+    name,
+    options: definitionOptions,
+    presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
+    runsIn: (environment) =>
+      capabilitiesOf(definition, environment).has(environment === 'docker' ? 'container' : 'process'),
+    plan: (given) => planned(given, loaded),
+    open: (plan) => {
+      const { system, nodes, workload } = plan;
+      const settings = { ...definition.settings, ...system.set };
+      return {
+        plan,
+        system: definedSystem({ name, definition, settings, nodes, workload, image: system.image }),
+        profile: definedProfile(plan, async () => custom),
+      };
+    },
+  };
+}
+
+/** What a definition offers in an environment. */
+export function capabilitiesOf(definition: SystemDefinition, environment: string): ReadonlySet<Capability> {
+  const { process, start, processes, leader, data = [] } = definition;
+  const isInContainers = environment === 'docker' && canRunInContainers(definition);
+  const isOwn = foreignNodes(definition) === null;
+  const offers: Readonly<Partial<Record<Capability, boolean>>> = {
+    process: process !== undefined && start !== 'first-alone' && processes === undefined,
+    container: canRunInContainers(definition),
+    leader: leader !== undefined,
+    data: data.length > 0,
+    disks: isInContainers && isOwn,
+    shell: isInContainers,
+    'bad-links': isInContainers && isOwn,
+    'link-delay': isOwn,
+  };
+  return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
+}
+
+function planned(
+  given: Given,
+  { name, source, definition, nodes: foreign = null }: DefinitionToRun,
+): SystemPlan<DefinedFields> {
+  const nodes = foreign === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : asDefined(foreign, given);
+  const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
+  const { lists, ...pace } = load;
+  const set = chosenSettings(given.set ?? [], definition, name);
+  const settings = { ...definition.settings, ...set };
+  refuseOldData(given.workload, { name, definition });
+  const system: PlannedDefinition = {
+    name,
+    source,
+    set,
+    image: given.image ?? null,
+    ...(foreign !== null && { isForeign: true }),
+    needs: needs ?? null,
+    alarms,
+    hasLeader: leader !== undefined,
+    promisesRecovery: definition.promisesRecovery === true,
+    hasOwnWorkload: Object.hasOwn(definition.ownWorkloads ?? {}, given.workload ?? ''),
+    ...(failStatuses !== undefined && { failStatuses }),
+  };
+  const faults = Object.entries(ownFaultsOf(definition));
+  return {
+    name,
+    nodes,
+    can: capabilitiesOf(definition, given.environment),
+    quorums: neededQuorums(nodes.length, needs),
+    own: { system },
+    defaults: { ...pace, resend: '0' },
+    ...(lists !== undefined && { append: lists }),
+    ...(promises !== undefined && { consistency: promises(settings) }),
+    ownFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
+    seeksStaleReads: true,
+    triesClients: true,
+    ...(zones !== undefined && { zones }),
+    workloads: Object.keys(workloads),
+    without,
+  };
+}
+
+function numberedNodes(count: string): readonly string[] {
+  return Array.from({ length: wholeNumber('--nodes', count, 1, nodesMax) }, (_, index) => `n${index + 1}`);
+}
+
+/** Registers get new keys in each run. Other workloads would find data from earlier runs in the same containers. */
+function refuseOldData(
+  workload: string = 'register',
+  { name, definition }: Pick<LoadedDefinition, 'name' | 'definition'>,
+): void {
+  if (definition.containers === undefined || definition.prepare !== undefined || workload === 'register') return;
+  throw new UsageError(
+    `--workload ${workload}: the containers of ${name} may contain data from earlier runs; remove it in "prepare" of the definition.`,
+  );
+}
+
+function asDefined(nodes: readonly string[], given: Given): readonly string[] {
+  for (const option of ['nodes', 'image'] as const) {
+    if (given[option] === undefined) continue;
+    throw new UsageError(
+      `--${option} does not work here: the nodes are ${nodes.join(', ')}, which are defined elsewhere.`,
+    );
+  }
+  if (nodes.length > nodesMax) throw new UsageError(`a cluster has at most ${nodesMax} nodes, not ${nodes.length}.`);
+  if (!nodes.includes(clientsSender)) return nodes;
+  throw new UsageError(
+    `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
+  );
+}
+
+function chosenSettings(
+  given: readonly string[],
+  { settings = {}, choices = {} }: LoadedDefinition['definition'],
+  system: string,
+): Readonly<Record<string, string>> {
+  const known = Object.keys(settings);
+  return Object.fromEntries(
+    given.map((text) => {
+      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+      if (key === '') throw new UsageError(`--set takes key=value, not "${text}".`);
+      if (known.includes(key)) return [key, chosenValue(key, value, choices[key])];
+      throw new UsageError(
+        known.length === 0
+          ? `--set ${key}: ${system} has no settings.`
+          : `--set ${key}: ${system} has no such setting; ${suggestion(key, known)}`,
+      );
+    }),
+  );
+}
+
+function chosenValue(key: string, value: string, choices: readonly string[] | 'number' | undefined): string {
+  if (choices === 'number') return String(wholeNumber(`--set ${key}`, value, 0, Number.MAX_SAFE_INTEGER));
+  return choices === undefined ? value : oneOf(`--set ${key}`, value, choices);
+}

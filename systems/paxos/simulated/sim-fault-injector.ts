@@ -1,0 +1,147 @@
+import { assertNever, InvariantViolation } from '#foundation';
+import type { BadLinks, CuttableLinks, FaultyNode } from '#harness/environments';
+import {
+  BegunFaults,
+  type ClockedNode,
+  ClockFault,
+  type ClockSetting,
+  combineObservations,
+  LinkFault,
+  type NodeObservation,
+  PartitionFault,
+  type PreparedFault,
+  QuorumChangeFault,
+  QuorumChanger,
+  RestartFault,
+  readClocks,
+  StarveFault,
+} from '#harness/environments';
+import type { Clock, Fault, ProbeResult, QuorumNode } from '#ports';
+import type { SimNode } from '#simulator';
+import { SimFaultyNode } from './sim-faulty-node.ts';
+
+/** The parts of a simulated cluster that faults change. */
+export interface SimFaultTarget {
+  readonly clock: Clock;
+  readonly nodes: readonly string[];
+  readonly links: CuttableLinks;
+  readonly nodeNamed: (name: string) => SimNode;
+  readonly quorumNodes: readonly QuorumNode[];
+  readonly badLinks: BadLinks;
+  /**
+   * Applies a change that the oracles check: a crash may leave a complete record on disk, and a resumed node acts
+   * immediately.
+   */
+  readonly guarded: (act: () => void) => void;
+}
+
+const observeMs = 50;
+const readyTimeoutMs = 20_000;
+
+/** Injects faults into simulated nodes and links. A probe observes them for some virtual time. */
+export class SimFaultInjector extends BegunFaults {
+  constructor(target: SimFaultTarget) {
+    const changer = new QuorumChanger(target.quorumNodes, target.clock);
+    super((fault) => prepareFault(fault, target, changer));
+  }
+}
+
+function prepareFault(fault: Fault, target: SimFaultTarget, changer: QuorumChanger): PreparedFault {
+  switch (fault.kind) {
+    case 'partition':
+      return new PartitionFault(fault, target.links);
+    case 'kill':
+    case 'pause':
+      return new SimNodeFault(fault, target);
+    case 'link':
+      return new LinkFault({ fault, links: target.badLinks, clock: target.clock });
+    case 'restart':
+      return new RestartFault({ fault, ...nodesOf(fault.nodes, target), startTimeoutMs: readyTimeoutMs });
+    case 'starve':
+      return new StarveFault({ fault, ...nodesOf(fault.nodes, target), readyTimeoutMs });
+    case 'power':
+    case 'disk':
+    case 'own':
+      throw new InvariantViolation('the simulator is asked only for faults that it supports', { kind: fault.kind });
+    case 'clock':
+      return new ClockFault({ fault, nodes: target.nodes.map((name) => clocked(name, target)), clock: target.clock });
+    case 'quorums': {
+      const prepare = (during: Fault): PreparedFault => prepareFault(during, target, changer);
+      return new QuorumChangeFault({ fault, changer, clock: target.clock, prepare });
+    }
+    default:
+      return assertNever(fault);
+  }
+}
+
+function nodesOf(
+  names: readonly string[],
+  target: SimFaultTarget,
+): Readonly<{ nodes: readonly FaultyNode[]; clock: Clock }> {
+  return { nodes: names.map((name) => new SimFaultyNode(target.nodeNamed(name), target)), clock: target.clock };
+}
+
+/** Kills or pauses nodes. The proof is the number of steps that they take. */
+class SimNodeFault implements PreparedFault {
+  readonly fault: Extract<Fault, { kind: 'kill' | 'pause' }>;
+  readonly #nodes: readonly Readonly<{ name: string; node: SimNode }>[];
+  readonly #clock: Clock;
+  readonly #guarded: SimFaultTarget['guarded'];
+
+  constructor(fault: Extract<Fault, { kind: 'kill' | 'pause' }>, { clock, nodeNamed, guarded }: SimFaultTarget) {
+    this.fault = fault;
+    this.#nodes = fault.nodes.map((name) => ({ name, node: nodeNamed(name) }));
+    this.#clock = clock;
+    this.#guarded = guarded;
+  }
+
+  async begin(): Promise<void> {
+    for (const { node } of this.#nodes) {
+      if (this.fault.kind === 'kill') this.#guarded(() => node.crash());
+      else node.pause();
+    }
+  }
+
+  async probe(): Promise<ProbeResult> {
+    const stepsBefore = this.#nodes.map(({ node }) => node.steps);
+    await this.#clock.sleep(observeMs);
+    return combineObservations(
+      this.#nodes.map(({ name, node }, index): NodeObservation => {
+        const steps = node.steps - (stepsBefore[index] ?? 0);
+        const inForce = this.fault.kind === 'kill' ? !node.isRunning : node.isRunning && steps === 0;
+        return {
+          inForce,
+          healed: node.isRunning && steps > 0,
+          evidence: `${name} ${node.isRunning ? 'runs' : 'is down'} and took ${steps} steps in ${observeMs} ms`,
+        };
+      }),
+    );
+  }
+
+  async heal(): Promise<void> {
+    for (const { node } of this.#nodes) {
+      if (this.fault.kind === 'pause') this.#guarded(() => node.resume());
+      else if (!node.isRunning) node.start();
+    }
+  }
+}
+
+function clocked(name: string, { clock, nodeNamed }: SimFaultTarget): ClockedNode {
+  const node = (): SimNode => nodeNamed(name);
+  return {
+    node: name,
+    turnClock: (setting) => turn(node(), setting),
+    readClocks: () => readClocks(clock, async () => statusOf(node())),
+  };
+}
+
+function turn({ clock }: SimNode, setting: ClockSetting): void {
+  if (setting.kind === 'rate') clock.runAt(setting.rate);
+  else clock.setWallOffset(setting.offsetMs);
+}
+
+/** The clocks of a node; null when it is down or paused. */
+function statusOf({ replicaClocks: clock, status, isPaused }: SimNode): unknown {
+  if (status === null || isPaused) return null;
+  return { wallMs: clock.wallMs, monotonicNs: clock.monotonicMs * 1e6, leaseReads: status.leaseReads };
+}

@@ -1,0 +1,51 @@
+import { OperatingError } from '#foundation';
+import type { FaultyNode, NodeLife } from '#harness/environments';
+import { waitOnClock } from '#harness/environments';
+import type { Clock } from '#ports';
+import type { SimNode } from '#simulator';
+
+/** A simulated node for faults that kill, start and stop nodes repeatedly. */
+export class SimFaultyNode implements FaultyNode {
+  readonly node: string;
+  readonly #simulated: SimNode;
+  readonly #clock: Clock;
+  readonly #guarded: (act: () => void) => void;
+
+  /** `guarded` applies a change and lets the oracles check it. */
+  constructor(simulated: SimNode, { clock, guarded }: Readonly<{ clock: Clock; guarded: (act: () => void) => void }>) {
+    this.node = simulated.name;
+    this.#simulated = simulated;
+    this.#clock = clock;
+    this.#guarded = guarded;
+  }
+
+  async life(): Promise<NodeLife | null> {
+    const { isRunning, isPaused, incarnation } = this.#simulated;
+    if (!isRunning) return null;
+    return { key: String(incarnation), process: `incarnation ${incarnation}`, state: isPaused ? 'T' : 'S' };
+  }
+
+  signal(name: NodeJS.Signals): void {
+    if (!this.#simulated.isRunning) return;
+    if (name === 'SIGSTOP') this.#simulated.pause();
+    if (name === 'SIGCONT') this.#guarded(() => this.#simulated.resume());
+  }
+
+  async kill(): Promise<void> {
+    this.#guarded(() => this.#simulated.crash());
+  }
+
+  async start(timeoutMs: number): Promise<void> {
+    if (!this.#simulated.isRunning) this.#simulated.start();
+    await this.ready(timeoutMs);
+  }
+
+  async ready(timeoutMs: number): Promise<void> {
+    if (await waitOnClock(this.#clock, () => this.#simulated.isReady, { timeoutMs })) return;
+    throw new OperatingError('NODE_NOT_READY', `${this.node} was not ready within ${timeoutMs} ms.`);
+  }
+
+  async isHealthy(): Promise<boolean> {
+    return this.#simulated.isReady && !this.#simulated.isPaused;
+  }
+}
