@@ -5,7 +5,7 @@ import type { Shell } from './testing/shell.ts';
 import { shrinkRun } from './testing/shrink-run.ts';
 
 /**
- * Bugs 8, 16, 18, 20 and 7 of docs/protocol-bugs.md, each with its quorums. Bug 2 is left out, because a kill does not undo writes
+ * Bugs 8, 16, 18, 20 and 7 of docs/paxos/protocol-bugs.md, each with its quorums. Bug 2 is left out, because a kill does not undo writes
  * that reached the operating system.
  */
 const broken = [

@@ -5,7 +5,7 @@ import { expectConvictions, TortureThreads } from './testing/torture-threads.ts'
 import type { SeedRangeResult } from './testing/torture-worker.ts';
 
 const pickCases: readonly Situation[] = ['pick K1', 'pick K2a', 'pick K2b', 'pick K2c'];
-/** The rows of docs/protocol-bugs.md that an in-memory run has to find. */
+/** The rows of docs/paxos/protocol-bugs.md that an in-memory run has to find. */
 const mutantRows = [2, 4, 8, 10, 16, 18, 20, 25];
 
 test('the in-memory cluster passes on all its seeds, and its oracles detect broken rules', async ({ shell }) => {

@@ -3,7 +3,7 @@ import { longTest, test } from './testing/acceptance-test.ts';
 import { expectResults, runRegister } from './testing/ballotproof.ts';
 import { expectConvictions, TortureThreads } from './testing/torture-threads.ts';
 
-/** Rows of docs/protocol-bugs.md: a lease without margin or on the wall clock, and one forgotten by a restart. */
+/** Rows of docs/paxos/protocol-bugs.md: a lease without margin or on the wall clock, and one forgotten by a restart. */
 const leaseRows = [46, 47];
 
 test('broken leases are detected', async ({ shell }) => {

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { test } from './testing/acceptance-test.ts';
 import { shrinkRun } from './testing/shrink-run.ts';
 
-/** Bugs 2, 8, 16, 18 and 20 of docs/protocol-bugs.md. */
+/** Bugs 2, 8, 16, 18 and 20 of docs/paxos/protocol-bugs.md. */
 const typical = [
   'unsynced-vote',
   'highest-round-without-o4',

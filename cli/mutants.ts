@@ -56,7 +56,7 @@ export function addMutants(command: Command, end: (status: number) => void): voi
 }
 
 const help = `
-Mutants, in the order of their bugs in docs/protocol-bugs.md:
+Mutants, in the order of their bugs in docs/paxos/protocol-bugs.md:
 ${inLines([...mutants.keys()])}
 
 Some scenarios cannot be played on real nodes; the report names them.
@@ -129,8 +129,8 @@ export function wantedMutants(only: string | undefined): readonly Mutant[] {
     throw new UsageError(
       isNumber
         ? isBug(Number(word))
-          ? `--only ${word}: bug ${word} has no mutant; docs/protocol-bugs.md explains why.`
-          : `--only ${word}: there is no bug ${word}; docs/protocol-bugs.md lists ${bugs.length}.`
+          ? `--only ${word}: bug ${word} has no mutant; docs/paxos/protocol-bugs.md explains why.`
+          : `--only ${word}: there is no bug ${word}; docs/paxos/protocol-bugs.md lists ${bugs.length}.`
         : `--only "${word}" is unknown; ${suggestion(word, [...mutants.keys()])}`,
     );
   }

@@ -19,7 +19,7 @@ const folders = [
   'workloads',
 ];
 
-/** Every place in the code that cites docs/protocol.md, with the section numbers that it names. */
+/** Every place in the code that cites docs/paxos/protocol.md, with the section numbers that it names. */
 const citations = folders
   .flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
@@ -35,12 +35,12 @@ const citations = folders
   });
 
 const headings = new Set(
-  readFileSync(join(root, 'docs/protocol.md'), 'utf8')
+  readFileSync(join(root, 'docs/paxos/protocol.md'), 'utf8')
     .split('\n')
     .flatMap((line) => /^#+ (\d+(?:\.\d+)?)\.? /.exec(line)?.[1] ?? []),
 );
 
-test('every section of docs/protocol.md cited in a comment exists', () => {
+test('every section of docs/paxos/protocol.md cited in a comment exists', () => {
   const missing = citations.flatMap(({ file, sections }) =>
     sections.filter((section) => !headings.has(section)).map((section) => `${file}: ${section}`),
   );

@@ -41,7 +41,7 @@ export class TortureThreads implements AsyncDisposable {
   }
 }
 
-/** Checks that every mutant in these rows of docs/protocol-bugs.md is caught. */
+/** Checks that every mutant in these rows of docs/paxos/protocol-bugs.md is caught. */
 export async function expectConvictions(threads: TortureThreads, rows: readonly number[]): Promise<void> {
   const wanted = [...mutants.values()].filter(({ number }) => rows.includes(number));
   expect.soft(new Set(wanted.map(({ number }) => number)), 'rows with a mutant').toEqual(new Set(rows));

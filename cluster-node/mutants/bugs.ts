@@ -4,7 +4,7 @@
  */
 export type Anomaly = 'AG' | 'LW' | 'SR' | 'DUP' | 'DIV' | 'FA';
 
-/** A possible bug of the protocol. Its number is its name in docs/protocol-bugs.md. */
+/** A possible bug of the protocol. Its number is its name in docs/paxos/protocol-bugs.md. */
 export type Bug = Readonly<{
   number: number;
   name: string;

@@ -3,7 +3,7 @@ import type { ReadMode } from '../protocol/configuration.ts';
 import { paxosRules, type Rules } from '../protocol/rules.ts';
 
 /**
- * A protocol with one deliberate bug, to test that the checkers detect it. `number`: its row in the table of docs/protocol-bugs.md.
+ * A protocol with one deliberate bug, to test that the checkers detect it. `number`: its row in the table of docs/paxos/protocol-bugs.md.
  * `system`: the smallest quorum system in which no other rule masks the bug.
  */
 export type Mutant = Readonly<{

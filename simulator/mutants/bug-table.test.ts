@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bugTable } from './bug-table.ts';
 
-test('docs/protocol-bugs.md contains the current table of bugs', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../docs/protocol-bugs.md'), 'utf8');
+test('docs/paxos/protocol-bugs.md contains the current table of bugs', () => {
+  const page = readFileSync(join(import.meta.dirname, '../../docs/paxos/protocol-bugs.md'), 'utf8');
   // To update the page, paste the expected text.
   expect(page).toContain(`\n\n${bugTable()}\n\n`);
 });

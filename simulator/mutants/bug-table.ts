@@ -1,7 +1,7 @@
 import { type Bug, bugs, type Mutant, mutants } from '#cluster-node';
 import { systemText } from '#quorums';
 
-/** The table in docs/protocol-bugs.md: every bug with its mutants and their settings, or the reason why it has none. */
+/** The table in docs/paxos/protocol-bugs.md: every bug with its mutants and their settings, or the reason why it has none. */
 export function bugTable(): string {
   const head = ['| bug | name | what is wrong | breaks | mutant |', '| --- | --- | --- | --- | --- |'];
   return [...head, ...bugs.map(row)].join('\n');
