@@ -3,7 +3,7 @@ import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
-import { environmentFor, planTests, removeAllLeftOvers, type TestRequest } from '#harness/runner';
+import { planTests, prepareTests, type TestRequest } from '#harness/runner';
 import { loadSystem } from '#systems';
 import { Interrupts } from './interrupts.ts';
 import { runWithProgress } from './run-with-progress.ts';
@@ -15,16 +15,7 @@ export type RunCommandOptions = Omit<TestRequest, 'preset'> &
 /** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. */
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
   const { system: source, store, json, ...request } = options;
-  const system = await loadSystem(source);
-  // Wrong options are refused before the slow search for an engine.
-  const likely = system.runsIn('docker') ? 'docker' : 'process';
-  let tests = planTests(system, { environment: likely, ...request, preset });
-  await removeAllLeftOvers({ store, environment: request.environment, say });
-  if (request.environment === undefined) {
-    const { name, reason } = await environmentFor(system);
-    say(`environment ${name}: ${reason}; choose another with --environment`);
-    if (name !== likely) tests = planTests(system, { ...request, environment: name, preset });
-  }
+  const tests = await prepareTests(await loadSystem(source), { ...request, preset }, { store, say });
 
   using interrupts = new Interrupts(say);
   const outcomes: RunOutcome[] = [];
@@ -40,8 +31,7 @@ export async function planRuns(
   preset: string | undefined,
   { system: source, store: _store, json: _json, ...request }: RunCommandOptions,
 ): Promise<readonly PlannedTest[]> {
-  const system = await loadSystem(source);
-  return planTests(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...request, preset });
+  return planTests(await loadSystem(source), { ...request, preset });
 }
 
 type Output = Readonly<{ store: string; isJson: boolean; interrupts: Interrupts }>;

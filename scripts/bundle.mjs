@@ -14,6 +14,7 @@ const recordFile = join(dist, 'sources.json');
 const library = [
   'checker/index.ts',
   'checker/testing/index.ts',
+  'library/run/index.ts',
   'library/vitest/index.ts',
   'quorums/index.ts',
   'systems/definition/index.ts',

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { forbiddenImports, importsOf } from './import-directions.ts';
+import { forbiddenImports, harnessLayers, importsOf } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '..');
 
@@ -40,11 +40,16 @@ test.each([
   ['harness/judge/judge-run.ts', `import { pairOps } from '../../checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { pairOps } from '#checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { generateRegisters } from '#checker/testing';`],
-  ...['plan', 'run', 'environments', 'judge', 'report'].flatMap((part) =>
-    ['#cluster-node', '#quorums', '#simulator'].map((face): [string, string] => [
-      `harness/${part}/a.ts`,
-      `import type { A } from '${face}';`,
-    ]),
+  ['harness/run/a.ts', `export { paxos } from '../../systems/paxos/paxos.ts';`],
+  ['harness/run/a.ts', `import { judgeRun } from '../judge/judge-run.ts';`],
+  ['harness/run/a.ts', `import { judgeRun } from '#harness/judge';`],
+  ['harness/new/a.ts', `import { presets } from '../plan/presets.ts';`],
+  ['ports/a.ts', `export type { SystemDefinition } from '#systems';`],
+  ['workloads/a.ts', `export { paxosTest } from '#systems';`],
+  ...harnessLayers.flatMap((part) =>
+    ['#cluster-node', '#simulator', '#systems', '#systems/definition', '#cli', '#library/run'].map(
+      (face): [string, string] => [`harness/${part}/a.ts`, `import type { A } from '${face}';`],
+    ),
   ),
   ['systems/etcd/etcd.ts', `import { Replica } from '#cluster-node';`],
   ['checker/check-history.ts', `import { generateRegisters } from './testing/generate-registers.ts';`],

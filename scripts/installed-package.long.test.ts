@@ -30,6 +30,14 @@ test(
     await run('npm', ['install', tarball], project);
     expect(readdirSync(join(project, 'node_modules/.bin'))).toEqual(['ballotproof']);
     await expectMainJob('npx', [], project);
+    const system = JSON.stringify(join(projectRoot, 'examples/systems/my-kv-process.yaml'));
+    writeFileSync(
+      join(project, 'own.mjs'),
+      `import { runTest } from 'ballotproof/run';
+       const { verdict } = await runTest({ system: ${system}, nemesis: 'kill', nemesisInterval: 4, timeLimit: 4 });
+       console.log(verdict);`,
+    );
+    expect(await run('node', ['own.mjs'], project)).toBe('valid');
   },
   installMs,
 );

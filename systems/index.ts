@@ -7,6 +7,7 @@ export {
 } from './definition/defined-system.ts';
 export type { SystemDefinition } from './definition/definition.ts';
 export { type LoadedDefinition, loadDefinition } from './definition/load-definition.ts';
+export { checkedDefinition } from './definition/module-definition.ts';
 export { neededQuorums } from './definition/needed-nodes.ts';
 export { ownFaultsOf } from './definition/own-faults.ts';
 export type { PlannedDefinition } from './definition/planned-definition.ts';

@@ -1,6 +1,6 @@
 export { defaultEnvironment, environmentNamed, environments, faultsOfPlan } from './environment-named.ts';
 export { findLeftOvers } from './find-left-overs.ts';
-export { environmentFor, planTests, type TestRequest } from './plan-tests.ts';
+export { planTests, prepareTests, type TestRequest } from './plan-tests.ts';
 export { removeAllLeftOvers } from './remove-all-left-overs.ts';
 export { type ReportedRun, type RunOptions, runAndReport, timeStamp } from './run-and-report.ts';
 export { sourceCommit } from './source-commit.ts';

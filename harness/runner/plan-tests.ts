@@ -4,31 +4,42 @@ import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import { defaultEnvironment } from './environment-named.ts';
+import { type CleanUpOptions, removeAllLeftOvers } from './remove-all-left-overs.ts';
 
-/** The options of `run`, with those of the system. `count`: the number of runs, with consecutive seeds (default: 1). */
+/** The options of `run`, with those of the system. `testCount`: the number of runs, with consecutive seeds (default: 1). */
 export type TestRequest = RunRequest & Readonly<{ preset?: string | undefined; testCount?: string }>;
 
 const testCountMax = 1_000_000;
 
-/** Plans runs of a system. Starts nothing. Without a seed, it draws one. @throws UsageError */
+/** Plans runs of a system. Starts nothing. Without a seed it draws one, and without an environment it prefers Docker. @throws UsageError */
 export function planTests(
   system: TestedSystem,
   { preset, testCount = '1', ...request }: TestRequest,
 ): readonly PlannedTest[] {
   const seedMax = Number.MAX_SAFE_INTEGER - testCountMax;
   const first = request.seed === undefined ? randomInt(2 ** 31) : wholeNumber('--seed', request.seed, 0, seedMax);
+  const environment = request.environment ?? (system.runsIn('docker') ? 'docker' : 'process');
   return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) =>
-    system.open(prepareRun(preset, { ...request, seed: String(first + run) }, system)),
+    system.open(prepareRun(preset, { ...request, environment, seed: String(first + run) }, system)),
   );
 }
 
-/** The environment of a system without `--environment`, and the reason. @throws UsageError when this machine cannot run it */
-export async function environmentFor({
-  name,
-  runsIn,
-}: TestedSystem): Promise<Readonly<{ name: string; reason: string }>> {
-  if (!runsIn('docker')) return { name: 'process', reason: `the definition of ${name} specifies no image` };
-  const found = await defaultEnvironment();
-  if (runsIn(found.name)) return found;
-  throw new UsageError(`${name} runs in containers only, and ${found.reason}`);
+/**
+ * Plans runs for this machine: removes what killed runs have left, and chooses the environment if the request names none.
+ * @throws UsageError
+ */
+export async function prepareTests(
+  system: TestedSystem,
+  request: TestRequest,
+  { store, say }: Omit<CleanUpOptions, 'environment'>,
+): Promise<readonly PlannedTest[]> {
+  const tests = planTests(system, request); // wrong options are refused before the slow search for an engine
+  await removeAllLeftOvers({ store, environment: request.environment, say });
+  if (request.environment !== undefined) return tests;
+  const { name, reason } = system.runsIn('docker')
+    ? await defaultEnvironment()
+    : { name: 'process', reason: `the definition of ${system.name} specifies no image` };
+  if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+  say(`environment ${name}: ${reason}; choose another with --environment`);
+  return name === tests[0]?.plan.environment ? tests : planTests(system, { ...request, environment: name });
 }

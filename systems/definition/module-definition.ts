@@ -8,25 +8,34 @@ import { inFolder } from './in-folder.ts';
 import { processNameObjection } from './process-name.ts';
 import { textOf } from './session-endpoint.ts';
 
-const own = 'ballotproof/system';
+/** A definition may import these, even if the package is not installed beside it. */
+const ownModules: ReadonlyMap<string, `${string}.ts`> = new Map([
+  ['ballotproof/system', 'systems/definition/index.ts'],
+  ['ballotproof/run', 'library/run/index.ts'],
+] as const);
 
 /**
- * The definition that a TypeScript or JavaScript module exports. It may import `ballotproof/system` even if the package is not installed.
+ * The definition that a TypeScript or JavaScript module exports.
  * @throws UsageError that names the file, and the line if it is known
  */
 export async function moduleDefinition(path: string): Promise<SystemDefinition> {
   const file = resolve(path);
   const { definition } = await imported(path, file);
+  return checkedDefinition(definition, path, dirname(file));
+}
+
+/** A definition with absolute paths. `folder`: where they begin. @throws UsageError with `name` */
+export function checkedDefinition(definition: unknown, name: string, folder: string): SystemDefinition {
   const objection = objectionTo(definition);
-  if (objection !== null) throw new UsageError(`${path}: ${objection}`);
+  if (objection !== null) throw new UsageError(`${name}: ${objection}`);
   const { dockerfile, compose, process, ...others } = definition as SystemDefinition;
-  const beside = (name: string): string => resolve(dirname(file), name);
+  const beside = (path: string): string => resolve(folder, path);
   return {
     ...others,
     ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
     ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
     ...(process !== undefined && {
-      process: (at, settings, occasion) => inFolder(dirname(file), process(at, settings, occasion)),
+      process: (at, settings, occasion) => inFolder(resolve(folder), process(at, settings, occasion)),
     }),
   };
 }
@@ -34,10 +43,10 @@ export async function moduleDefinition(path: string): Promise<SystemDefinition> 
 async function imported(path: string, file: string): Promise<Readonly<{ definition: unknown }>> {
   // Node 20 has no such hooks. There the package has to be installed.
   const hooks = (module as Partial<typeof module>).registerHooks?.({
-    resolve: (specifier, context, next) =>
-      specifier === own
-        ? { url: moduleUrl('systems/definition/index.ts').href, shortCircuit: true }
-        : next(specifier, context),
+    resolve: (specifier, context, next) => {
+      const own = ownModules.get(specifier);
+      return own === undefined ? next(specifier, context) : { url: moduleUrl(own).href, shortCircuit: true };
+    },
   });
   try {
     const { default: definition } = (await import(pathToFileURL(file).href)) as Readonly<{ default?: unknown }>;

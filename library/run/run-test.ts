@@ -1,0 +1,52 @@
+import { UsageError } from '#foundation';
+import type { RunRequest } from '#harness/plan';
+import type { RunResults } from '#harness/report';
+import type { RunEvent } from '#harness/run';
+import { prepareTests, runAndReport } from '#harness/runner';
+import { checkedDefinition, loadSystem } from '#systems';
+import type { SystemDefinition } from '#systems/definition';
+
+/** The options of `ballotproof run`, in camel case: `timeLimit: '2m'` or `timeLimit: 120`. Those of a system, such as `reads`, work too. */
+export type TestOptions = Readonly<
+  Partial<Record<keyof RunRequest | 'nodes', string | number>> & {
+    /** A bundled system, the path of a definition, or a definition (default: the built-in node). */
+    system?: string | SystemDefinition;
+    /** The name of a definition that is given as an object, for reports (default: `system`). */
+    name?: string;
+    /** One of `ballotproof list` (default: that of `workload`). */
+    preset?: string;
+    /** Settings of the definition. */
+    set?: Readonly<Record<string, string | number>>;
+    /** The directory for the files of runs (default: `store`). */
+    store?: string;
+    /** Ends the workload early. The run is still healed, checked and removed. */
+    signal?: AbortSignal;
+    /** Gets the phases of the run and every line of its history. */
+    onEvent?: (event: RunEvent) => void;
+    [optionOfSystem: string]: unknown;
+  }
+>;
+
+/**
+ * Starts a cluster, injects faults while clients work, and returns the verdict with its evidence: the content of `results.json`. A violation
+ * is a result, not an error. Only a slow first step, such as building an image, is announced on standard error.
+ * @throws UsageError for a wrong option or definition; OperatingError if Ballotproof itself fails
+ */
+export async function runTest(options: TestOptions = {}): Promise<RunResults> {
+  const { system, name = 'system', preset, set, store = 'store', signal, onEvent, ...others } = options;
+  const tested = await loadSystem(
+    typeof system === 'object' ? { name, source: name, definition: checkedDefinition(system, name, '.') } : system,
+  );
+  const given = Object.entries(others).filter(([, value]) => value !== undefined && value !== false);
+  const request = {
+    ...Object.fromEntries(given.map(([option, value]) => [option, value === true ? value : String(value)])),
+    ...(set !== undefined && { set: Object.entries(set).map(([key, value]) => `${key}=${value}`) }),
+    preset,
+  };
+  const [test, ...more] = await prepareTests(tested, request, { store, say: () => undefined });
+  if (test === undefined || more.length > 0)
+    throw new UsageError('runTest runs one test; call it again instead of "testCount".');
+  const never = new AbortController().signal;
+  const observing = onEvent === undefined ? {} : { observe: onEvent };
+  return (await runAndReport(test, { store, stop: signal ?? never, abandon: never, ...observing })).results;
+}
