@@ -1,3 +1,20 @@
+/** What the harness has to know about one kind of operation. Its name says nothing. */
+export type OperationRules = Readonly<{
+  /** A `read` has no effect, so every error is a definite failure. A `transaction` reads, writes or both, as its micro-operations say. */
+  access: 'read' | 'write' | 'transaction';
+  /** The value of its `ok` line in the history. */
+  records: 'request' | 'response';
+  /** Whether a client program may answer without a value, although the response is recorded (default: false). */
+  isValueOptional?: boolean;
+  /**
+   * The reason for a refusal. `node`: the node does not serve clients, so a client may try another one. `value`: the object has another
+   * value than the expected one. Absent: unknown.
+   */
+  refusedBy?: 'node' | 'value';
+  /** Whether `--value-size` applies to its numbers (default: false). */
+  takesValueSize?: boolean;
+}>;
+
 /** One attempt of an operation, as an endpoint gets it. `client` and `sequence` identify the operation. */
 export type Attempt = Readonly<{
   client: string;
@@ -9,15 +26,17 @@ export type Attempt = Readonly<{
   key?: string;
   /** `write`: the new value; `cas`: `[from, to]`; `read`: null; `txn`: micro-operations. */
   value: unknown;
-  /** Whether a custom workload named the operation, so that `f` says nothing about it (default: false). */
-  isCustom?: boolean;
+  /** The workload whose client performs it (default: the first one of the run). */
+  workload?: string;
+  /** Whether it has no effect, whatever its outcome (default: false). */
+  isReadOnly?: boolean;
 }>;
 
 /**
  * What happened to an attempt at the node, noted apart from its outcome so that the two can be compared.
  *
  * - `node`: the first node that answered, or whose address the client was given; null: none.
- * - `isPassedOn`: the client went there because its own node had said that it does not lead.
+ * - `isPassedOn`: the client went there because its own node had said that it does not lead, or to send the operation again.
  * - `answers`: one for each request that could have an effect. For HTTP its status, with ` false` if the body said so; for other clients
  *   `ok` or `fail`. `none`: there was no answer, or an error.
  */

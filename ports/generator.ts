@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import type { OperationRules } from './client.ts';
 import type { Rng } from './rng.ts';
 
 /** The state of the run, as a generator sees it. `free`: processes without an outstanding operation. */
@@ -15,8 +16,10 @@ export type PlannedOp = Readonly<{
   /** The node that gets this operation (default: the home node of the process). */
   node?: string;
   final?: boolean;
-  /** Whether a custom workload named the operation, so that `f` says nothing about it (default: false). */
-  isCustom?: boolean;
+  /** The name of its workload. The harness adds it, together with the rules. */
+  workload?: string;
+  /** Absent: it may have an effect, and records the response, or the request if the client returned nothing. */
+  rules?: OperationRules | undefined;
 }>;
 
 /** `op`: issue it; `pending`: ask again at `untilNs` or after a completion; `done`: there are no more operations. */

@@ -10,7 +10,7 @@ export type {
   SystemWitness,
 } from './audit.ts';
 export type { Capability } from './capability.ts';
-export type { Attempt, Completion, Endpoint, Receipt } from './client.ts';
+export type { Attempt, Completion, Endpoint, OperationRules, Receipt } from './client.ts';
 export type { Clock } from './clock.ts';
 export type { Cluster, CollectedNode, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
 export type { Capabilities, Environment, RunPlace } from './environment.ts';

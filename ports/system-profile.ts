@@ -37,8 +37,8 @@ export type SystemProfile = Readonly<{
    * the commands that they get, and `audit` compares the history with that.
    */
   receipts?: Readonly<{ failStatuses: readonly number[] }>;
-  /** Whether its sets, queues and locks have keys, order and tokens. */
-  hasKeyedObjects: boolean;
+  /** The workloads that short names such as `set` stand for. */
+  workloadAliases: Readonly<Record<string, string>>;
   /** Loads the custom workloads of its definition; absent: the run uses none. */
   customWorkloads?(): Promise<Readonly<Record<string, WorkloadDefinition>>>;
   /** Whether it promises to serve clients again within 20 seconds after all faults have been healed. */

@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import type { OperationRules } from './client.ts';
 import type { Rng } from './rng.ts';
 
 /** An operation of a client. `key` is for operations on one of several objects. */
@@ -11,6 +12,8 @@ export type HistoryJudge = (history: readonly Op[]) => readonly string[] | Promi
 export type WorkloadDefinition = Readonly<{
   /** The next operation; `number` counts from 0. Everything random comes from `random`, so that a seed repeats the operations. */
   next: (number: number, random: Rng) => Operation;
+  /** The rules of its operations, by name, as bundled workloads have them (default: those of the data model, or none). */
+  operations?: Readonly<Record<string, OperationRules>>;
   /** Operations after all faults have been healed. Each is sent to every node, until it succeeds. */
   final?: readonly Operation[];
   /** A data model of `check --model`, or a function. */

@@ -3,6 +3,7 @@ import { type RunFiles, readPlan } from '#harness/run';
 import { definedProfile } from './definition/defined-profile.ts';
 import { loadDefinition } from './definition/load-definition.ts';
 import type { DefinedRunPlan } from './definition/tested-definition.ts';
+import { customWorkloadsOf } from './definition/workload-definition.ts';
 import { paxosProfile } from './paxos/paxos-profile.ts';
 import { withCurrentFields } from './paxos/plan/with-current-fields.ts';
 
@@ -14,6 +15,6 @@ export function readRun(files: RunFiles): JudgedRun {
     return { files, plan, profile: paxosProfile(plan) };
   }
   const plan = stored as DefinedRunPlan;
-  const custom = async () => (await loadDefinition(plan.system.source)).definition.ownWorkloads ?? {};
+  const custom = async () => customWorkloadsOf((await loadDefinition(plan.system.source)).definition);
   return { files, plan, profile: definedProfile(plan, custom) };
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#ports';
-import { type AppendOptions, appendFinalReads, appendOps, keysOfTransaction } from './append.ts';
+import { type AppendOptions, append, appendOps, keysOfTransaction } from './append.ts';
+import { finalReadsOf } from './final-reads.ts';
 import { drive } from './generator/drive.ts';
 
 const options: AppendOptions = { keysInUse: 10, appendsPerKey: 50, microsMax: 4 };
@@ -72,7 +73,7 @@ test('the ops do not depend on which processes are free', () => {
 });
 
 test('the final reads reach every list through every node', () => {
-  const reads = drive(appendFinalReads(['a0', 'a1'], ['n1', 'n2']), {
+  const reads = drive(finalReadsOf(append, ['a0', 'a1'], ['n1', 'n2']), {
     processes: 2,
     rng: seededRng(1),
     opTimeNs: 1,

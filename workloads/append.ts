@@ -1,8 +1,28 @@
+import { plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
 import type { Generator, Rng } from '#ports';
 import { type Intent, opFor } from './generator/each.ts';
-import { onNodes } from './generator/on-nodes.ts';
 import { skewed } from './generator/skewed.ts';
-import { untilOk } from './generator/until-ok.ts';
+import { txn } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
+
+export const append: Workload = {
+  name: 'append',
+  description: 'strict-serializable transactions (list appends and reads) under the same faults',
+  operations: { txn },
+  generator: (options) => appendOps(options.append),
+  hasReads: true,
+  finalReads: readEachInTransaction,
+  check: { model: 'list-append', consistency: 'strict-serializable' },
+  checker: 'transactions',
+  plantings: {
+    'stale read of a list': plantStaleListRead,
+    'lost append': plantLostAppend,
+    'swap of two appends': plantSwappedAppends,
+  },
+  realTimePlantings: ['stale read of a list', 'lost append'],
+  writeOf: (value) => ({ f: 'txn', value: [['append', 'cut', value]] }),
+  countsAppends: true,
+};
 
 export type AppendOptions = Readonly<{
   /** Number of lists in use at the same time. */
@@ -27,15 +47,9 @@ export function appendOps(options: AppendOptions): Generator {
   return transactionsOn({ prefix: 'a', write: 'append' }, options);
 }
 
-/** The same transactions over registers, which they write instead of appending. No value is written to a register twice. */
-export function registerTransactionOps(options: AppendOptions): Generator {
-  return transactionsOn({ prefix: 'x', write: 'w' }, options);
-}
-
-/** A read of every list through every node, repeated until it succeeds. The caller limits the time. */
-export function appendFinalReads(keys: readonly string[], nodes: readonly string[]): Generator {
-  const reads = keys.map((key): Intent => ({ f: 'txn', value: [['r', key, null]], final: true }));
-  return untilOk(finalAttemptsMax, onNodes(nodes, reads));
+/** One transaction for each key, which reads it. */
+export function readEachInTransaction(keys: readonly string[]): readonly Intent[] {
+  return keys.map((key) => ({ f: 'txn', value: [['r', key, null]] }));
 }
 
 /** The lists that a transaction uses. */
@@ -43,8 +57,6 @@ export function keysOfTransaction(value: unknown): readonly string[] {
   if (!Array.isArray(value)) return [];
   return value.flatMap((micro: unknown) => (Array.isArray(micro) && typeof micro[1] === 'string' ? [micro[1]] : []));
 }
-
-const finalAttemptsMax = 1000;
 
 type List = Readonly<{ key: string; appends: number }>;
 
@@ -60,7 +72,8 @@ type State = Readonly<{
 
 type Micro = readonly ['append' | 'w', string, number] | readonly ['r', string, null];
 
-function transactionsOn(objects: Objects, options: AppendOptions): Generator {
+/** Transactions over lists or registers. The generator never ends. */
+export function transactionsOn(objects: Objects, options: AppendOptions): Generator {
   const lists = Array.from({ length: options.keysInUse }, (_, number) => newList(objects, number));
   return appendOpsWith({ objects, options, lists, listsBegun: options.keysInUse, opsIssued: 0 });
 }

@@ -1,18 +1,28 @@
+import { plantWrongTotal } from '#checker';
 import type { Generator } from '#ports';
-import { type Intent } from './generator/each.ts';
-import { onNodes } from './generator/on-nodes.ts';
 import { onObjects } from './generator/on-objects.ts';
 import { skewed } from './generator/skewed.ts';
-import { untilOk } from './generator/until-ok.ts';
+import { read, updateAndReturn } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
 
 /** The accounts of every bank. */
 export const bankAccounts: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
-/** The balance of an account before its first transfer. The node stores the difference, so that no account has to be opened. */
+/** The balance of an account before its first transfer. No operation opens an account: a client gives this balance to one that does not exist yet. */
 export const openingBalance = 10;
 
 const amountMax = 5;
-const finalAttemptsMax = 1000;
+
+export const bank: Workload = {
+  name: 'bank',
+  description: 'transfers between accounts; the total never changes, and no account goes below zero',
+  operations: { transfer: { ...updateAndReturn, isValueOptional: true }, read },
+  generator: bankOps,
+  hasReads: true,
+  finalReads: (keys) => keys.map((key) => ({ f: 'read', key, value: bankAccounts })),
+  check: { model: 'bank', initial: Object.fromEntries(bankAccounts.map((account) => [account, openingBalance])) },
+  plantings: { 'wrong total': plantWrongTotal },
+};
 
 /** Jepsen's bank: transfers between two accounts, and reads of all accounts. The generator never ends. */
 export function bankOps(): Generator {
@@ -23,10 +33,4 @@ export function bankOps(): Generator {
     const [from, to] = rng.shuffled([bankAccounts[place], bankAccounts[other]]);
     return { f: 'transfer', value: { from, to, amount: rng.int(1, amountMax) } };
   });
-}
-
-/** A read of every bank through every node, repeated until it succeeds. The caller limits the time. */
-export function bankFinalReads(keys: readonly string[], nodes: readonly string[]): Generator {
-  const reads = keys.map((key): Intent => ({ f: 'read', key, value: bankAccounts, final: true }));
-  return untilOk(finalAttemptsMax, onNodes(nodes, reads));
 }

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#ports';
+import { finalReadsOf } from './final-reads.ts';
 import { drive } from './generator/drive.ts';
-import { type RegisterOptions, registerFinalReads, registerOps } from './register.ts';
+import { type RegisterOptions, registerOps, registers } from './register.ts';
 
 const options: RegisterOptions = { keysInUse: 4, opsPerKey: 100, values: 'unique' };
 
@@ -68,7 +69,7 @@ test('the ops do not depend on which processes are free', () => {
 });
 
 test('the final reads reach every key through every node', () => {
-  const reads = drive(registerFinalReads(['r0', 'r1'], ['n1', 'n2', 'n3']), {
+  const reads = drive(finalReadsOf(registers, ['r0', 'r1'], ['n1', 'n2', 'n3']), {
     processes: 2,
     rng: seededRng(1),
     opTimeNs: 1,

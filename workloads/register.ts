@@ -1,9 +1,27 @@
-import type { Op } from '#checker';
+import { type Op, plantLostWrite, plantStaleRead } from '#checker';
 import type { Generator, Rng } from '#ports';
+import { readEach } from './final-reads.ts';
 import { type Intent, opFor } from './generator/each.ts';
-import { onNodes } from './generator/on-nodes.ts';
 import { skewed } from './generator/skewed.ts';
-import { untilOk } from './generator/until-ok.ts';
+import { cas, read, write } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
+
+export const registers: Workload = {
+  name: 'register',
+  description: 'linearizable registers (read, write, cas) under partitions, kills and pauses',
+  operations: {
+    read: { ...read, takesValueSize: true },
+    write: { ...write, takesValueSize: true },
+    cas: { ...cas, takesValueSize: true },
+  },
+  generator: (options) => registerOps(options.register),
+  hasReads: true,
+  finalReads: readEach,
+  check: { model: 'register' },
+  checker: 'linearizability',
+  plantings: { 'stale read': plantStaleRead, 'lost write': plantLostWrite },
+  writeOf: (value) => ({ f: 'write', key: 'cut', value }),
+};
 
 export type RegisterOptions = Readonly<{
   /** Number of registers in use at the same time. */
@@ -26,14 +44,6 @@ export function registerOps(options: RegisterOptions): Generator {
   const keys = Array.from({ length: options.keysInUse }, (_, number) => newRegister(number));
   return registerOpsWith({ options, keys, keysBegun: options.keysInUse, opsIssued: 0 });
 }
-
-/** A read of every key through every node, repeated until it succeeds. The caller limits the time. */
-export function registerFinalReads(keys: readonly string[], nodes: readonly string[]): Generator {
-  const reads = keys.map((key): Intent => ({ f: 'read', key, value: null, final: true }));
-  return untilOk(finalAttemptsMax, onNodes(nodes, reads));
-}
-
-const finalAttemptsMax = 1000;
 
 type Register = Readonly<{
   key: string;

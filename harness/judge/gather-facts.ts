@@ -1,5 +1,4 @@
 import {
-  type Availability,
   measureAvailability,
   type Op,
   type Operation,
@@ -10,6 +9,7 @@ import {
 } from '#checker';
 import { predictWindow } from '#nemesis';
 import type { QuorumFamily, SystemAudit } from '#ports';
+import { accessOf } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunObservations } from '../run/run-observations.ts';
 import type { RunWorkload } from '../run/workloads.ts';
@@ -22,9 +22,7 @@ import type { RunFacts, SelfTestFacts, Successes, WindowFacts } from './run-fact
 
 export type GatheredRun = Readonly<{
   plan: RunPlan;
-  /** Whether the workload is a custom one. */
-  isCustom: boolean;
-  workload: Pick<RunWorkload, 'hasReads'>;
+  workload: RunWorkload;
   ops: readonly Op[];
   observations: RunObservations | null;
   audit: SystemAudit;
@@ -37,15 +35,14 @@ export type Gathered = Readonly<{ facts: RunFacts; summary: OperationSummary }>;
 
 /** Derives the facts of a run from its files. Pure. */
 export function gatherFacts(run: GatheredRun): Gathered {
-  const { plan, isCustom, workload, ops, observations, audit, verdicts, selfTests, contradictions, areAlarmsEvidence } =
-    run;
+  const { plan, workload, ops, observations, audit, verdicts, selfTests, contradictions, areAlarmsEvidence } = run;
   const alarms = uniqueAlarms(audit.alarms);
   const operations = pairOps(ops);
   const summary = summarizeOperations(operations);
   // No observations: the controller was killed in the middle of the run.
   const { isInterrupted, final, notReady } = observations ?? { isInterrupted: true, final: null, notReady: null };
   const { title, quorumText, findings, evidence, table, violation, promisesRecovery, hasDigests, notJudged } = audit;
-  const windows = windowFacts(plan, { ops, operations, quorums: audit.quorums, isInterrupted, isCustom });
+  const windows = windowFacts(plan, { ops, operations, quorums: audit.quorums, isInterrupted, workload });
   const facts: RunFacts = {
     ...audit.facts,
     system: {
@@ -77,7 +74,7 @@ export function gatherFacts(run: GatheredRun): Gathered {
     hostClockMovedMs: observations?.hostClockMovedMs ?? null,
     hostLoad: observations?.hostLoad ?? null,
     clocks: clockFacts(faultWindows(ops), { countsLeaseReads: audit.countsLeaseReads }),
-    lists: plan.workload === 'append' && !isCustom ? listFacts(operations) : null,
+    lists: workload.parts.every(({ countsAppends }) => countsAppends) ? listFacts(operations) : null,
     verdicts,
     selfTests,
     contradictions,
@@ -104,23 +101,19 @@ type WindowSources = Readonly<{
   operations: readonly Operation[];
   quorums: QuorumFamily;
   isInterrupted: boolean;
-  isCustom: boolean;
+  workload: RunWorkload;
 }>;
 
 function windowFacts(
   plan: RunPlan,
-  { ops, operations, quorums, isInterrupted, isCustom }: WindowSources,
+  { ops, operations, quorums, isInterrupted, workload }: WindowSources,
 ): readonly WindowFacts[] {
   const endNs = ops.at(-1)?.timeNs ?? 0;
   const windows = faultWindows(ops);
   const during = measureAvailability(operations, windows.map(duringWindow));
-  const after = measureAvailability(
-    operations,
-    windows.map((window, place) => afterWindow(window, windows[place + 1], endNs)),
-  );
-  // The names of custom operations do not say whether they write.
-  const successes = (seen: Availability | undefined): Successes =>
-    isCustom ? { reads: 0, writes: seen?.counts.ok ?? 0 } : { reads: seen?.okReads ?? 0, writes: seen?.okWrites ?? 0 };
+  const successesDuring = successesIn(windows.map(duringWindow), operations, workload);
+  const afterWindows = windows.map((window, place) => afterWindow(window, windows[place + 1], endNs));
+  const successesAfter = successesIn(afterWindows, operations, workload);
   const facts = windows.map((window, place): WindowFacts => {
     const { number, kind, text, outcome, evidence, startNs, endNs: untilNs, fault } = window;
     return {
@@ -133,14 +126,35 @@ function windowFacts(
       startMs: startNs / 1e6,
       endMs: untilNs / 1e6,
       prediction: fault === null ? 'may' : predictWindow(fault, plan.nodes, quorums),
-      during: successes(during[place]),
+      during: successesDuring[place] ?? none,
       counts: during[place]?.counts ?? { ok: 0, fail: 0, info: 0 },
-      afterHeal: successes(after[place]),
+      afterHeal: successesAfter[place] ?? none,
     };
   });
   // An interrupt between an injection and its probe cuts the window off, which then proves nothing.
   const isCutOff = isInterrupted && windows.at(-1)?.evidence === neverProbed;
   return isCutOff ? facts.slice(0, -1) : facts;
+}
+
+const none: Successes = { reads: 0, writes: 0 };
+
+/** The successful reads and writes in each window. Without reads in its workload, every operation but the final reads counts as a write. */
+function successesIn(
+  windows: readonly TimeWindow[],
+  operations: readonly Operation[],
+  { partOf }: RunWorkload,
+): readonly Successes[] {
+  const access = ({ process, f, input, final }: Operation): ReturnType<typeof accessOf> => {
+    const part = partOf(Number(process));
+    return accessOf({ rules: part.hasReads || final ? part.operations[f] : undefined, value: input });
+  };
+  const [reads = [], writes = []] = (['reads', 'writes'] as const).map((kind) =>
+    measureAvailability(
+      operations.filter((operation) => access(operation)[kind]),
+      windows,
+    ).map(({ counts }) => counts.ok),
+  );
+  return windows.map((_, place) => ({ reads: reads[place] ?? 0, writes: writes[place] ?? 0 }));
 }
 
 function duringWindow({ number, kind, startNs, endNs }: FaultWindow): TimeWindow {

@@ -6,7 +6,7 @@ import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
-import { workloadOfRun } from '../run/workloads.ts';
+import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { believed } from './believed.ts';
 import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
@@ -57,7 +57,6 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   });
   const { facts, summary } = gatherFacts({
     plan,
-    isCustom: profile.customWorkloads !== undefined,
     workload,
     ops,
     observations,
@@ -71,11 +70,19 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     verdict,
     exitStatus: exitStatus[verdict],
     findings: found,
-    evidence: evidenceOf(facts, summary),
+    evidence: [...evidenceOf(facts, summary), ...kindsOfWorkloads(plan, workload)],
     plan,
     facts,
     summary,
   };
+}
+
+/** Says which workload each short name of the plan stood for. */
+function kindsOfWorkloads(plan: RunPlan, { parts }: RunWorkload): readonly string[] {
+  const names = plan.workload.split(',');
+  return parts.flatMap(({ name, description }, place) =>
+    name === names[place] ? [] : [`The workload ${names[place]} was ${name}: ${description}.`],
+  );
 }
 
 /** The cost varies between checks, but judgements must be reproducible. */

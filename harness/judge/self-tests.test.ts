@@ -24,7 +24,7 @@ test('a checker that skips some keys misses the planted violations', async () =>
   const workload = workloadOf({ workload: 'register' });
   const ops = history(['r0', 'r1', 'r2', 'r3', 'r4']);
   const outcomes = async (judged: (key: Op['key'], keys: readonly Op['key'][]) => boolean): Promise<Set<string>> => {
-    const question: typeof workload.question = (given) => {
+    const check: typeof workload.check = (given) => {
       const keys = [...new Set(given.map(({ key }) => key))];
       return checkInWorker(
         given.filter(({ key }) => judged(key, keys)),
@@ -32,7 +32,7 @@ test('a checker that skips some keys misses the planted violations', async () =>
       );
     };
     const rng = seededRng(1);
-    const facts = await runSelfTests(ops, { workload: { ...workload, question }, rng, limits });
+    const facts = await runSelfTests(ops, { workload: { ...workload, check }, rng, limits });
     return new Set(facts.map(({ outcome }) => outcome));
   };
   expect(await outcomes(() => true)).toEqual(new Set(['convicted']));

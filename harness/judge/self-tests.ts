@@ -5,7 +5,7 @@ import type { RunWorkload } from '../run/workloads.ts';
 import type { SelfTestFacts } from './run-facts.ts';
 
 export type SelfTesting = Readonly<{
-  workload: Pick<RunWorkload, 'plantings' | 'question'>;
+  workload: Pick<RunWorkload, 'plantings' | 'check'>;
   rng: Rng;
   limits: Limits;
 }>;
@@ -21,14 +21,14 @@ export async function runSelfTests(
   for (const [violation, plant] of Object.entries(workload.plantings)) {
     const own = rng.fork(violation);
     const planting = plant(ops, (count) => own.int(0, count - 1));
-    facts.push({ violation, ...(await convict(planting, workload.question, limits)) });
+    facts.push({ violation, ...(await convict(planting, workload.check, limits)) });
   }
   return facts;
 }
 
 async function convict(
   planting: Planting,
-  question: RunWorkload['question'],
+  check: RunWorkload['check'],
   limits: Limits,
 ): Promise<Omit<SelfTestFacts, 'violation'>> {
   if (planting.kind === 'no-place') return { outcome: 'skipped', reason: planting.reason };
@@ -37,7 +37,7 @@ async function convict(
   const ofKeys = planting.ops.filter(
     ({ process, key }) => process !== 'nemesis' && (key === undefined || judged.has(key)),
   );
-  const verdict = await judgeHistory(ofKeys, { question }, limits);
+  const verdict = await judgeHistory(ofKeys, { check }, limits);
   switch (verdict.kind) {
     case 'invalid':
       return { outcome: 'convicted', reason: planting.sentence };

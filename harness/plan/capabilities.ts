@@ -47,6 +47,18 @@ export function requireCapabilities({ name, can }: CapableSystem, needed: readon
   throw new UsageError(`${what}: ${name} ${lack}. ${remedy ?? 'No key of a definition supplies that; leave it out'}.`);
 }
 
+/** The refusal of a workload. `workloads`: those for which the system has clients. @throws UsageError unless `hasClient` */
+export function requireClient(
+  { name, workloads }: Readonly<{ name: string; workloads: readonly string[] }>,
+  workload: string,
+  hasClient: boolean,
+): void {
+  if (hasClient) return;
+  throw new UsageError(
+    `--workload ${workload}: ${name} has clients only for ${workloads.join(', ')}. Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`,
+  );
+}
+
 /** The capability that each environment needs. */
 export const environmentNeeds: Readonly<Record<'docker' | 'process' | 'sim', Capability>> = {
   docker: 'container',

@@ -1,8 +1,9 @@
 export { environmentNeeds, requireCapabilities } from './capabilities.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export { environmentNames } from './environment-names.ts';
+export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
 export { type RunRequest, runOptions } from './run-options.ts';
-export { type RunPlan, workloadNames } from './run-plan.ts';
+export type { RunPlan } from './run-plan.ts';
 export type { AskedRun, OptionHelp, PlannedTest, SystemPlan, TestedSystem } from './tested-system.ts';

@@ -1,13 +1,30 @@
 import { consistencyModel, ModelError } from '#checker';
-import { oneOf, UsageError } from '#foundation';
-import { type RunPlan, workloadNames } from './run-plan.ts';
+import { oneOf, suggestion, UsageError } from '#foundation';
+import { bundledWorkload, bundledWorkloads, usualAliases } from '#workloads';
+import { requireClient } from './capabilities.ts';
+import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
-/** The value of `--workload`. @throws UsageError unless the system has clients for it */
-export function workloadNamed(name: string, { workloads: offered }: SystemPlan<unknown>): RunPlan['workload'] {
-  const workload = oneOf('--workload', name, [...new Set([...workloadNames, ...offered])]);
-  if (offered.includes(workload)) return workload;
-  throw new UsageError(`--workload ${workload}: this system has clients only for ${offered.join(', ')}.`);
+/** The value of `--workload`: one name, or several with commas. @throws UsageError unless the system has a client for each */
+export function workloadNamed(text: string, system: SystemPlan<unknown>): RunPlan['workload'] {
+  const { workloads: offered, workloadAliases: aliases } = system;
+  const known = [...new Set([...bundledWorkloads.map(({ name }) => name), ...Object.keys(usualAliases), ...offered])];
+  const names = text.includes(',') ? text.split(',') : [oneOf('--workload', text, known)];
+  const fullName = (name: string): string => aliases[name] ?? name;
+  for (const [place, name] of names.entries()) {
+    if (!known.includes(name))
+      throw new UsageError(`--workload ${text}: "${name}" is unknown; ${suggestion(name, known)}`);
+    if (names.map(fullName).indexOf(fullName(name)) < place)
+      throw new UsageError(`--workload ${text} names ${name} twice.`);
+    requireClient(system, name, offered.map(fullName).includes(fullName(name)));
+  }
+  return text;
+}
+
+/** @throws UsageError if a client of `workload` holds locks, which `option` would break for the reason `why` */
+export function refuseWithLocks(option: string, workload: string, why: string): void {
+  const name = workload.split(',').find((part) => bundledWorkload(part)?.holdsLocks === true);
+  if (name !== undefined) throw new UsageError(`${option} does not work with the workload ${name}: ${why}.`);
 }
 
 /** The consistency model for transactions: the requested one, or else the one that the system promises. @throws UsageError */
@@ -16,7 +33,7 @@ export function consistencyOf(
   asked: string | undefined,
   { consistency: promised }: SystemPlan<unknown>,
 ): Pick<RunPlan, 'consistency'> {
-  if (workload !== 'append' && workload !== 'rw-register') {
+  if (!workload.split(',').some((name) => bundledWorkload(name)?.realTimePlantings !== undefined)) {
     if (asked === undefined) return {};
     throw new UsageError(
       `--consistency applies only to transactions, not to the workload ${workload}; use "run append" or "run rw-register".`,

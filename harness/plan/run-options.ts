@@ -7,7 +7,7 @@ import { environmentNeeds, requireCapabilities } from './capabilities.ts';
 import { readDelayTable } from './delay-table-file.ts';
 import { environmentNames } from './environment-names.ts';
 import { planFaults } from './plan-faults.ts';
-import { consistencyOf, requireRegisters, workloadNamed } from './plan-workload.ts';
+import { consistencyOf, refuseWithLocks, requireRegisters, workloadNamed } from './plan-workload.ts';
 import { appendDefaults, type RunPlan } from './run-plan.ts';
 import type { OptionHelp, SystemPlan } from './tested-system.ts';
 
@@ -258,10 +258,8 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       const pipeline = wholeNumber('--pipeline', text, 1, 100);
       if (pipeline === 1) return {};
       requireCapabilities(system, ['deduplication'], '--pipeline');
-      if (!read('workload').workload.split(',').includes('lock')) return { pipeline };
-      throw new UsageError(
-        '--pipeline does not work with the workload lock: the holder of a lock waits for each answer.',
-      );
+      refuseWithLocks('--pipeline', read('workload').workload, 'the holder of a lock waits for each answer');
+      return { pipeline };
     },
     print: ({ pipeline }) => pipeline ?? null,
   },

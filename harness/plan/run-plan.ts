@@ -1,22 +1,6 @@
 import type { AppendOptions } from '#workloads';
 import type { OptionFields } from './run-options.ts';
 
-/** The values of `--workload`. `harness/run/workloads.ts` has the workload for each name. */
-export const workloadNames = [
-  'register',
-  'append',
-  'rw-register',
-  'counter',
-  'bank',
-  'set',
-  'queue',
-  'lock',
-  'unique-ids',
-  'monotonic',
-] as const;
-
-export type WorkloadName = (typeof workloadNames)[number];
-
 /** With ten lists of up to 128 elements, clients compete for the same lists, and responses stay within a few hundred bytes. */
 export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128, microsMax: 4 };
 

@@ -57,6 +57,7 @@ export type SystemPlan<Own> = Readonly<{
   triesClients?: boolean;
   /** The workloads for which there are clients. */
   workloads: readonly string[];
+  workloadAliases: SystemProfile['workloadAliases'];
   /** Unsupported operations, such as `cas` (default: none). */
   without?: readonly string[];
 }>;

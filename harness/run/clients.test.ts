@@ -3,8 +3,10 @@ import { seededRng } from '#foundation';
 import type { Completion, PlannedOp } from '#ports';
 import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { Clients } from './clients.ts';
+import { workloadOf } from './workloads.ts';
 
-const op: PlannedOp = { process: 0, f: 'write', key: 'r0', value: 1, atNs: 0 };
+const { operations } = workloadOf({ workload: 'register' }).partOf(0);
+const op: PlannedOp = { process: 0, f: 'write', key: 'r0', value: 1, atNs: 0, rules: operations['write'] };
 const ok: Completion = { kind: 'ok', value: 1 };
 const refused: Completion = { kind: 'indefinite', error: 'connection-refused', sent: false };
 
@@ -61,7 +63,7 @@ test('a client with failover sends the same operation to the next node, and stay
 test('a client leaves a node that rejects plain writes, but not one that rejects a cas', async () => {
   const refusal: Completion = { kind: 'rejected', error: 'no' };
   const { clients } = clientsOf({ findsOtherNodes: true, down: new Set(['n1']), refusal });
-  expect(await clients.perform({ ...op, f: 'cas', value: [1, 2] })).toEqual(refusal);
+  expect(await clients.perform({ ...op, f: 'cas', value: [1, 2], rules: operations['cas'] })).toEqual(refusal);
   expect(clients.home(op)).toBe('n1');
   expect(await clients.perform(op)).toEqual(refusal);
   expect(clients.home(op)).toBe('n2');

@@ -1,6 +1,6 @@
 import type { Clock, Cluster, Completion, PlannedOp, Rng } from '#ports';
 import { planAttempts } from '#workloads';
-import { isOnRegister, withoutPadding, withPadding } from './padded-values.ts';
+import { withoutPadding, withPadding } from './padded-values.ts';
 import { ProcessClient } from './process-client.ts';
 
 export type ClientsOptions = Readonly<{
@@ -46,7 +46,7 @@ export class Clients implements AsyncDisposable {
   /** Performs one operation of an idle process. An operation that names a node is sent once, to that node. */
   perform(op: PlannedOp): Promise<Completion> {
     const { valueBytes } = this.#options;
-    if (valueBytes === undefined || op.isCustom === true || !isOnRegister(op)) return this.#send(op);
+    if (valueBytes === undefined || op.rules?.takesValueSize !== true) return this.#send(op);
     return this.#send(withPadding(op, valueBytes)).then((completion) => withoutPadding(completion, op));
   }
 
@@ -63,9 +63,7 @@ export class Clients implements AsyncDisposable {
     if (!findsOtherNodes || op.node !== undefined) return client.perform(op, attempts, timeoutMs);
     const nextNode = (failed: string): string => this.#nodeInstead(op, failed);
     return client.perform(op, attempts, timeoutMs, nextNode).then((completion) => {
-      // Reads and writes have no condition that could fail, so a rejection means that the node does not serve clients.
-      const isUnconditional = op.isCustom !== true && (op.f === 'read' || op.f === 'write');
-      if (completion.kind === 'rejected' && isUnconditional) nextNode(home);
+      if (completion.kind === 'rejected' && op.rules?.refusedBy === 'node') nextNode(home);
       return completion;
     });
   }

@@ -13,7 +13,7 @@ export default {
   process: () => 'exec sleep 60',
   ready: async () => true,
   workloads: { set: () => ({ perform: async (f) => { count += 1; if (count === 3) throw new Error('lost'); return count; } }) },
-  ownWorkloads: { set: {
+  customWorkloads: { set: {
     next: (number) => ({ f: number === 2 ? 'read' : 'add', value: 0 }),
     final: [{ f: 'drain' }],
     check: (history) => (history.some(({ value }) => value === -1) ? ['planted'] : []),

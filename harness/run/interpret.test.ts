@@ -94,7 +94,7 @@ test('a transaction is recorded without a key, and completes with the returned m
 test('a read carries the value that was read, a write the one that was written', async () => {
   const intents: Intent[] = [
     { f: 'read', key: 'r0', value: null },
-    { f: 'write', key: 'r0', value: 7 },
+    { f: 'write', key: 'r0', value: 7, rules: { access: 'write', records: 'request' } },
   ];
   const { ops } = await run(each(intents), ok, [0]);
   expect(told(ops)).toEqual(['0 invoke null', '0 ok read-value', '0 invoke 7', '0 ok 7']);

@@ -162,13 +162,9 @@ function newWake(): PromiseWithResolvers<void> {
   return wake;
 }
 
-/** Operations that record the request, because their response adds no information. */
-const echoed: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'enqueue', 'release']);
-
-/** An operation of a custom workload records the response, or its request if the client returned nothing. */
-function recordedValue({ f, value: request, isCustom }: PlannedOp, response: unknown): unknown {
-  if (isCustom === true) return response === undefined ? request : response;
-  return echoed.has(f) ? request : (response ?? null);
+function recordedValue({ value: request, rules }: PlannedOp, response: unknown): unknown {
+  if (rules === undefined) return response === undefined ? request : response;
+  return rules.records === 'request' ? request : (response ?? null);
 }
 
 /** `fail` only if the operation certainly had no effect: the response says so, or no byte was sent. */

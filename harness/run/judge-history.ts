@@ -1,16 +1,14 @@
 import { checkInWorker, type HistoryVerdict, type Op } from '#checker';
-import type { RunWorkload } from './workloads.ts';
-
-export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;
+import type { HistoryLimits, Workload } from '#workloads';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
 export function judgeHistory(
   ops: readonly Op[],
-  { question }: Pick<RunWorkload, 'question'>,
+  { check }: Pick<Workload, 'check'>,
   limits: HistoryLimits,
 ): Promise<HistoryVerdict> {
   // Clients answer null only if an object does not exist.
-  return typeof question === 'function'
-    ? question(ops, limits)
-    : checkInWorker(ops, { nilReads: 'value', ...question, ...limits });
+  return typeof check === 'function'
+    ? check(ops, limits)
+    : checkInWorker(ops, { nilReads: 'value', ...check, ...limits });
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { paddedNumber } from '#foundation';
 import type { PlannedOp } from '#ports';
-import { isOnRegister, withoutPadding, withPadding } from './padded-values.ts';
+import { withoutPadding, withPadding } from './padded-values.ts';
 
 const op: PlannedOp = { process: 0, f: 'write', key: 'r0', value: 7, atNs: 0 };
-const read = { ...op, f: 'read', value: null };
+const read: PlannedOp = { ...op, f: 'read', value: null, rules: { access: 'read', records: 'response' } };
 const text = paddedNumber(7, 100);
 
 test('the system receives padded strings instead of numbers', () => {
@@ -24,10 +24,4 @@ test.each([7, Number.NaN])('a client that converts strings to numbers causes no 
     kind: 'rejected',
     error: `the client returned the number ${value} instead of the text that was written`,
   });
-});
-
-test('only register values are padded', () => {
-  expect([op, read, { f: 'write', key: 'lock0' }, { f: 'read', key: 'bank0' }, { f: 'txn' }].map(isOnRegister)).toEqual(
-    [true, true, false, false, false],
-  );
 });

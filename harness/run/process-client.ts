@@ -1,5 +1,5 @@
 import type { Attempt, Clock, Completion, Endpoint, PlannedOp } from '#ports';
-import type { PlannedAttempt } from '#workloads';
+import { accessOf, type PlannedAttempt } from '#workloads';
 
 export type ProcessClientOptions = Readonly<{
   /** The client's name in the system; unique. */
@@ -31,7 +31,8 @@ export class ProcessClient implements AsyncDisposable {
 
   /**
    * Makes the planned attempts and returns the first definite answer. No attempt begins after it. Without a definite answer
-   * the operation is indefinite, and `sent` if any attempt was sent. `nextNode`: the node to try after a failed one, while
+   * the operation is indefinite, and `sent` if any attempt was sent. A rejection with a receipt only says that its own attempt had no
+   * effect, so it counts when no other attempt can have one. `nextNode`: the node to try after a failed one, while
    * no node accepts the operation (default: none).
    */
   perform(
@@ -47,7 +48,7 @@ export class ProcessClient implements AsyncDisposable {
       f: op.f,
       ...(op.key !== undefined && { key: op.key }),
       value: op.value,
-      ...(op.isCustom === true && { isCustom: true }),
+      ...(op.workload !== undefined && { workload: op.workload, isReadOnly: !accessOf(op).writes }),
     };
     this.#open.add(request.sequence);
     const end = (): void => void this.#open.delete(request.sequence);
@@ -88,13 +89,16 @@ export class ProcessClient implements AsyncDisposable {
   ): Promise<Completion> {
     const answer = Promise.withResolvers<Completion>();
     const answered = new AbortController();
-    const indefinite: Completion[] = [];
+    const undecided: Completion[] = [];
     for (const planned of attempts) {
       this.#send(request, planned, timeoutMs, answered.signal)
-        .then((completion) => {
-          if (completion.kind === 'indefinite') indefinite.push(completion);
-          else answer.resolve(completion);
-          if (indefinite.length === attempts.length) answer.resolve(combined(indefinite));
+        .then((given) => {
+          const completion = planned.node === attempts[0]?.node ? given : passedOn(given);
+          const { kind, receipt } = completion;
+          if (kind === 'ok' || (kind === 'rejected' && receipt === undefined)) answer.resolve(completion);
+          else undecided.push(completion);
+          if (kind === 'rejected' && receipt !== undefined) answered.abort();
+          if (undecided.length === attempts.length) answer.resolve(combined(undecided));
         })
         .catch(answer.reject);
     }
@@ -131,8 +135,15 @@ export class ProcessClient implements AsyncDisposable {
   }
 }
 
-/** Combines several unanswered attempts: returns one that was sent, if there is any. */
+/** The completion of an attempt that went to another node than the client's own, on purpose. */
+function passedOn(completion: Completion): Completion {
+  const { receipt } = completion;
+  return receipt === undefined ? completion : { ...completion, receipt: { ...receipt, isPassedOn: true } };
+}
+
+/** Combines attempts that did not succeed: returns one that may have had an effect, else one that was rejected, if there is any. */
 function combined(completions: readonly Completion[]): Completion {
   const sent = completions.find((completion) => completion.kind === 'indefinite' && completion.sent);
-  return sent ?? completions[0] ?? { kind: 'indefinite', error: 'never sent', sent: false };
+  const rejected = completions.find(({ kind }) => kind === 'rejected');
+  return sent ?? rejected ?? completions[0] ?? { kind: 'indefinite', error: 'never sent', sent: false };
 }

@@ -1,9 +1,10 @@
-import { type Op, readsAndWrites } from '#checker';
+import type { Op } from '#checker';
 import type { PlannedOp, Receipt } from '#ports';
+import { accessOf } from '#workloads';
 
 /**
- * Operations that have the same line in the history and the same receipt. `first`: the index of the first one. `kind` is `write` for all
- * operations of a custom workload. Receipt null: there was none.
+ * Operations that have the same line in the history and the same receipt. `first`: the index of the first one. `kind` is `cas` for all
+ * operations that expect a value. Receipt null: there was none.
  */
 export type ReceiptCount = Readonly<{
   node: string;
@@ -23,9 +24,9 @@ export class Receipts {
   }
 
   /** `recorded`: the line that ended `op`. */
-  add({ f, value, isCustom }: PlannedOp, { node = '', type, index }: Op, receipt: Receipt | null): void {
-    const named = f === 'cas' ? f : readsAndWrites({ f, input: value }).writes ? 'write' : 'read';
-    const row = { node, kind: isCustom === true ? 'write' : named, type, receipt } as const;
+  add(op: PlannedOp, { node = '', type, index }: Op, receipt: Receipt | null): void {
+    const kind = op.rules?.refusedBy === 'value' ? 'cas' : accessOf(op).writes ? 'write' : 'read';
+    const row = { node, kind, type, receipt } as const;
     const key = JSON.stringify(row);
     const { first = index, count = 0 } = this.#counts.get(key) ?? {};
     this.#counts.set(key, { ...row, first, count: count + 1 });

@@ -45,7 +45,7 @@ export class RunStage implements AsyncDisposable {
     this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     this.recorder = new FileRecorder(run.files.history, cluster.clock, (op) => {
-      if (op.process !== 'nemesis') for (const key of this.workload.keysOf(op)) this.#keys.add(key);
+      for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.warmUp?.take(op);
       observe({ kind: 'op', op });
     });

@@ -22,7 +22,7 @@ export async function runWorkload(
   // Clients continue for the full recovery time even if the last heal is late on a busy machine.
   const endNs = (): number =>
     Math.max((startNs ?? clock.nowNs()) + plan.timeLimitMs * 1e6, (healedNs ?? clock.nowNs()) + recoveryMs(plan) * 1e6);
-  const ops = workload.ops(plan);
+  const ops = workload.generator(plan);
   const generator = until(endNs, plan.ratePerSecond === 'max' ? ops : stagger(plan.ratePerSecond, ops));
   let processes: readonly number[] = Array.from({ length: plan.concurrency }, (_, index) => firstProcess + index);
   await together(signal, [

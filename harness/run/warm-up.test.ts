@@ -5,6 +5,7 @@ import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
 import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import { WarmUp } from './warm-up.ts';
+import { workloadOf } from './workloads.ts';
 
 const definition = {
   nodes: 3,
@@ -21,7 +22,7 @@ const plan = prepareRun(
 /** The length of a warm-up in seconds. Each node is asked for a read and a write every 100 ms. */
 async function seconds(succeeds: (node: string, f: string, atMs: number) => boolean): Promise<number> {
   const clock = standaloneClock();
-  const warmUp = new WarmUp(plan, { hasReads: true }, { name: 'kv', receipts: { failStatuses: [] } });
+  const warmUp = new WarmUp(plan, workloadOf(plan), { name: 'kv', receipts: { failStatuses: [] } });
   const over = new AbortController();
   const clients = (async () => {
     while (!over.signal.aborted) {

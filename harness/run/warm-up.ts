@@ -1,11 +1,14 @@
-import { type Op, readsAndWrites } from '#checker';
+import type { Op } from '#checker';
 import { UsageError } from '#foundation';
 import type { Cluster, SystemProfile } from '#ports';
+import { accessOf, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { clientOfProcess } from './client-of-process.ts';
 import type { RunWorkload } from './workloads.ts';
 
-type Kind = 'read' | 'write';
 type Tally = { isServed: boolean; errors: number; lastError: string };
+/** The operations of one workload, by the nodes at which it has clients. */
+type Tallies = Map<string, Readonly<{ read: Tally; write: Tally }>>;
 
 const timeLimitMs = 20_000;
 const everyMs = 50;
@@ -18,29 +21,34 @@ const refusing = { afterMs: 3000, errors: 5 } as const;
  */
 export class WarmUp {
   readonly #plan: RunPlan;
-  readonly #hasReads: boolean;
+  readonly #partOf: RunWorkload['partOf'];
   readonly #profile: Pick<SystemProfile, 'name' | 'receipts'>;
-  readonly #tallies: ReadonlyMap<string, Readonly<Record<Kind, Tally>>>;
+  readonly #tallies = new Map<Workload, Tallies>();
   #isOver = false;
 
   constructor(
     plan: RunPlan,
-    { hasReads }: Pick<RunWorkload, 'hasReads'>,
+    { partOf }: Pick<RunWorkload, 'partOf'>,
     profile: Pick<SystemProfile, 'name' | 'receipts'>,
   ) {
     this.#profile = profile;
     this.#plan = plan;
-    this.#hasReads = hasReads;
+    this.#partOf = partOf;
     const tally = (): Tally => ({ isServed: false, errors: 0, lastError: '' });
-    const homes = plan.nodes.slice(0, plan.concurrency / (plan.pipeline ?? 1));
-    this.#tallies = new Map(homes.map((node) => [node, { read: tally(), write: tally() }]));
+    for (let process = 0; process < plan.concurrency; process++) {
+      const home = plan.nodes[clientOfProcess(process, plan) % plan.nodes.length] ?? '';
+      const tallies: Tallies = this.#tallies.get(partOf(process)) ?? new Map();
+      this.#tallies.set(partOf(process), tallies.set(home, { read: tally(), write: tally() }));
+    }
   }
 
   /** Takes a line of the history. */
-  take({ type, f, value, node = '', error = '' }: Op): void {
-    const tallies = this.#isOver || type === 'invoke' ? undefined : this.#tallies.get(node);
+  take({ process, type, f, value, node = '', error = '' }: Op): void {
+    if (this.#isOver || type === 'invoke' || process === 'nemesis') return;
+    const part = this.#partOf(process);
+    const tallies = this.#tallies.get(part)?.get(node);
     if (tallies === undefined) return;
-    const { reads, writes } = this.#hasReads ? readsAndWrites({ f, input: value }) : { reads: false, writes: true };
+    const { reads, writes } = accessOf({ rules: part.hasReads ? part.operations[f] : undefined, value });
     for (const tally of [...(reads ? [tallies.read] : []), ...(writes ? [tallies.write] : [])]) {
       if (type === 'ok') tally.isServed = true;
       else Object.assign(tally, { errors: tally.errors + 1, lastError: error });
@@ -57,9 +65,10 @@ export class WarmUp {
     const startNs = clock.nowNs();
     const elapsedMs = (): number => (clock.nowNs() - startNs) / 1e6;
     const isPointless = (): boolean => signal.aborted || ratePerSecond === 0 || cluster.unexpectedExits().length > 0;
-    while (!isPointless() && (elapsedMs() < warmUpMs || !this.#isWarm(elapsedMs()))) {
+    const isWarm = (): boolean => [...this.#tallies].every(([part, tallies]) => hasServed(part, tallies, elapsedMs()));
+    while (!isPointless() && (elapsedMs() < warmUpMs || !isWarm())) {
       if (elapsedMs() >= timeLimitMs) {
-        this.#refuseFailingClients();
+        for (const [part, tallies] of this.#tallies) this.#refuseFailingClients(part, tallies);
         break;
       }
       await clock.sleep(everyMs);
@@ -67,29 +76,29 @@ export class WarmUp {
     this.#isOver = true;
   }
 
-  #isWarm(elapsedMs: number): boolean {
-    const tallies = [...this.#tallies.values()];
-    // Without reads, a node may serve nothing: its clients may all wait for a lock.
-    const isRefusing = ({ errors }: Tally): boolean =>
-      elapsedMs >= refusing.afterMs && (!this.#hasReads || errors >= refusing.errors);
-    return (
-      tallies.some(({ write }) => write.isServed) &&
-      tallies.every(({ read, write }) => (read.isServed || !this.#hasReads) && (write.isServed || isRefusing(write)))
-    );
-  }
-
-  #refuseFailingClients(): void {
-    const [{ name, receipts }, { workload }] = [this.#profile, this.#plan];
-    const tallies = [...this.#tallies];
+  #refuseFailingClients({ name: workload, hasReads }: Workload, byNode: Tallies): void {
+    const { name, receipts } = this.#profile;
+    const tallies = [...byNode];
     const [node, unread] = tallies.find(([, { read }]) => !read.isServed && read.errors > 0) ?? [];
     const writes = tallies.map(([, { write }]) => write);
     const failed =
       unread?.read ?? (writes.some(({ isServed }) => isServed) ? undefined : writes.find(({ errors }) => errors > 0));
     if (receipts === undefined || failed === undefined) return;
-    const what = node === undefined ? `no ${this.#hasReads ? 'write' : 'operation'}` : `no read through ${node}`;
+    const what = node === undefined ? `no ${hasReads ? 'write' : 'operation'}` : `no read through ${node}`;
     throw new UsageError(
       `${name}: ${what} succeeded within ${timeLimitMs / 1000} s, although the node is ready. ` +
         `The last error was: ${failed.lastError}. Correct the client of the workload ${workload} in the definition.`,
     );
   }
+}
+
+function hasServed({ hasReads }: Workload, byNode: Tallies, elapsedMs: number): boolean {
+  const tallies = [...byNode.values()];
+  // Without reads, a node may serve nothing: its clients may all wait for a lock.
+  const isRefusing = ({ errors }: Tally): boolean =>
+    elapsedMs >= refusing.afterMs && (!hasReads || errors >= refusing.errors);
+  return (
+    tallies.some(({ write }) => write.isServed) &&
+    tallies.every(({ read, write }) => (read.isServed || !hasReads) && (write.isServed || isRefusing(write)))
+  );
 }

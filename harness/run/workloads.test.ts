@@ -42,7 +42,7 @@ test.each([
 
 test('in a very long run the final reads skip some keys, but never the last one', () => {
   const workload = workloadOf({ workload: 'register' });
-  const keys = (count: number): string[] => Array.from({ length: count }, (_, number) => `r${number}`);
+  const keys = (count: number): string[] => Array.from({ length: count }, (_, number) => `register/r${number}`);
   const nodes = ['n1', 'n2'];
   expect(workload.finalReadCount(keys(6000), nodes)).toBe(12_000);
   expect(workload.finalReadCount(keys(6001), nodes)).toBe(6002);

@@ -1,197 +1,157 @@
-import {
-  anomaliesForbiddenBy,
-  type Choice,
-  type HistoryQuestion,
-  type HistoryVerdict,
-  type Op,
-  type Planting,
-  plantLostAppend,
-  plantLostElement,
-  plantLostMessage,
-  plantLostWrite,
-  plantSecondHolder,
-  plantStaleListRead,
-  plantStaleRead,
-  plantSwappedAppends,
-} from '#checker';
+import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#ports';
 import {
-  appendFinalReads,
-  appendOps,
-  each,
+  bundledWorkload,
+  customWorkload,
+  finalReadsOf,
+  type HistoryLimits,
   keysOfTransaction,
-  lockOps,
-  queueFinalDrains,
-  queueOps,
-  registerFinalReads,
-  registerOps,
-  setFinalReads,
-  setOps,
+  reserve,
+  type Workload,
 } from '#workloads';
-import { type RunPlan, type WorkloadName, workloadNames } from '../plan/run-plan.ts';
-import { combinedWorkload } from './combined-workload.ts';
-import type { HistoryLimits } from './judge-history.ts';
-import { keyedWorkloads } from './keyed-workloads.ts';
-import { ownWorkload } from './own-workload.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { judgeHistory } from './judge-history.ts';
 
-/** The operations of the clients, and how their history is checked. */
-export type RunWorkload = Readonly<{
-  /** Endless: the run limits the time. */
-  ops: (plan: RunPlan) => Generator;
-  /** The final reads of everything through each node, and their number. */
-  finalReads: (keys: readonly string[], nodes: readonly string[]) => Generator;
-  finalReadCount: (keys: readonly string[], nodes: readonly string[]) => number;
-  /** Whether clients read while faults are in force. All of them write. */
-  hasReads: boolean;
-  /** The keys that an operation uses. */
-  keysOf: (op: Pick<Op, 'process' | 'key' | 'value'>) => readonly string[];
-  /** The checker's name in the summary, and the question that it answers. */
-  checker: string;
-  question: HistoryQuestion | ((ops: readonly Op[], limits: HistoryLimits) => Promise<HistoryVerdict>);
-  /** Functions that plant a violation which the checker must find, by name. */
-  plantings: Readonly<Record<string, (ops: readonly Op[], choose: Choice) => Planting>>;
-}>;
+/** The workloads of a run. The clients are divided among them, and each is judged by its own check on the operations of its clients. */
+export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings'> &
+  Readonly<{
+    parts: readonly Workload[];
+    /** A process that replaces another belongs to the same workload. */
+    partOf(process: number): Workload;
+    /** The keys that an operation uses, each after the name of its workload: `register/r0`. */
+    keysOf(op: Pick<Op, 'process' | 'f' | 'key' | 'value'>): readonly string[];
+    /** The final reads of everything through each node, and their number. */
+    finalReads(keys: readonly string[], nodes: readonly string[]): Generator;
+    finalReadCount(keys: readonly string[], nodes: readonly string[]): number;
+    /** The name of the check in the summary. */
+    checker: string;
+  }>;
 
-const nothing: Generator = each([]);
-
-/** All workloads of the built-in node, by their `--workload` name. */
-const workloads: Readonly<Record<WorkloadName, RunWorkload>> = {
-  register: {
-    ops: ({ register }) => registerOps(register),
-    finalReads: registerFinalReads,
-    finalReadCount: ofEveryKey,
-    hasReads: true,
-    keysOf: ({ key }) => (key === undefined ? [] : [String(key)]),
-    checker: 'linearizability',
-    question: { model: 'register' },
-    plantings: { 'stale read': plantStaleRead, 'lost write': plantLostWrite },
-  },
-  append: {
-    ops: ({ append }) => appendOps(append),
-    finalReads: appendFinalReads,
-    finalReadCount: ofEveryKey,
-    hasReads: true,
-    keysOf: ({ value }) => keysOfTransaction(value),
-    checker: 'transactions',
-    question: { model: 'list-append', consistency: 'strict-serializable' },
-    plantings: {
-      'stale read of a list': plantStaleListRead,
-      'lost append': plantLostAppend,
-      'swap of two appends': plantSwappedAppends,
-    },
-  },
-  ...keyedWorkloads,
-};
-
-/** Other systems have one set, queue and lock each, without a key. */
-const workloadsOfOthers: Readonly<Record<string, RunWorkload>> = {
-  ...workloads,
-  set: {
-    ops: setOps,
-    finalReads: (_keys, nodes) => setFinalReads(nodes),
-    finalReadCount: (_keys, nodes) => nodes.length,
-    hasReads: false,
-    keysOf: () => [],
-    checker: 'set',
-    question: { model: 'set-full' },
-    plantings: { 'lost element': plantLostElement },
-  },
-  queue: {
-    ops: queueOps,
-    finalReads: (_keys, nodes) => queueFinalDrains(nodes),
-    finalReadCount: (_keys, nodes) => nodes.length,
-    hasReads: false,
-    keysOf: () => [],
-    checker: 'queue',
-    question: { model: 'total-queue' },
-    plantings: { 'lost element': plantLostMessage },
-  },
-  lock: {
-    ops: lockOps,
-    finalReads: () => nothing,
-    finalReadCount: () => 0,
-    hasReads: false,
-    keysOf: () => [],
-    checker: 'lock',
-    question: { model: 'mutex' },
-    plantings: { 'second holder': plantSecondHolder },
-  },
-};
+/** The part of a plan and of its system that determines the workload. */
+export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
+  Partial<Pick<RunPlan, 'concurrency'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** Enough reads to use most of the time for final reads. */
 const finalReadsMax = 12_000;
 
-/** Planted violations that only models with real-time order forbid. */
-const violatesRealTime: readonly string[] = ['stale read of a list', 'lost append', 'stale read of a register'];
-
-/** The part of a plan that determines the workload. */
-export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
-  Partial<Pick<RunPlan, 'concurrency'> & Pick<SystemProfile, 'hasKeyedObjects'>>;
-
 /** The workload of a plan, as its system offers it. */
 export async function workloadOfRun(
   plan: RunPlan,
-  { hasKeyedObjects, customWorkloads }: SystemProfile,
+  { workloadAliases, customWorkloads }: SystemProfile,
 ): Promise<RunWorkload> {
-  return workloadOf({ ...plan, hasKeyedObjects }, await customWorkloads?.());
+  return workloadOf({ ...plan, workloadAliases }, await customWorkloads?.());
 }
 
-/**
- * The workload of a run. Its transactions are checked against the consistency model of the plan. Comma-separated names give one combined
- * workload. `own`: the workloads that the definition of the system adds.
- */
-export function workloadOf(plan: PlannedWorkload, own: Readonly<Record<string, WorkloadDefinition>> = {}): RunWorkload {
-  const { workload: name, consistency, hasKeyedObjects = true, concurrency = 1 } = plan;
-  if (name.includes(',')) {
-    const parts = name.split(',').map((part) => [part, workloadOf({ ...plan, workload: part }, own)] as const);
-    return combinedWorkload(new Map(parts), concurrency);
-  }
-  const known = workloadNames.find((candidate) => candidate === name);
-  const defined = own[name];
-  if (defined !== undefined) return ownWorkload(name, defined, plantingsOf(defined));
-  const workload = known === undefined ? undefined : (hasKeyedObjects ? workloads : workloadsOfOthers)[known];
+/** The workloads that a plan names, with commas between them. `custom`: those that the definition of the system adds. */
+export function workloadOf(
+  plan: PlannedWorkload,
+  custom: Readonly<Record<string, WorkloadDefinition>> = {},
+): RunWorkload {
+  const names = plan.workload.split(',');
+  const parts = names.map((name) => partNamed(name, plan, custom[name]));
+  const { concurrency = parts.length } = plan;
+  const placeOf = (process: number): number => (process % concurrency) % parts.length;
+  const partOf = (process: number): Workload => parts[placeOf(process)] as Workload;
+  const only = parts.length === 1 ? parts[0] : undefined;
+  const together = (generatorOf: (part: Workload) => Generator): Generator =>
+    withRules(only === undefined ? reserve(parts.map(generatorOf), placeOf) : generatorOf(only), partOf);
+  const opsOf = (ops: readonly Op[], part: Workload): readonly Op[] =>
+    ops.filter(({ process }) => process !== 'nemesis' && partOf(process) === part);
+  return {
+    parts,
+    partOf,
+    generator: (options) => together((part) => part.generator(options)),
+    hasReads: parts.some(({ hasReads }) => hasReads),
+    keysOf: ({ process, f, key, value }) => {
+      if (process === 'nemesis') return [];
+      const { name, operations } = partOf(process);
+      const keys = operations[f]?.access === 'transaction' ? keysOfTransaction(value) : [key ?? []].flat();
+      return keys.map((each) => `${name}/${each}`);
+    },
+    finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes)),
+    finalReadCount: (keys, nodes) =>
+      parts.flatMap((part) => part.finalReads?.(keysToRead(part, keys, nodes)) ?? []).length * nodes.length,
+    checker: only === undefined ? 'workloads' : (only.checker ?? only.name),
+    check:
+      only?.check ??
+      (async (ops, limits) => {
+        const verdicts: [name: string, verdict: HistoryVerdict][] = [];
+        for (const [place, part] of parts.entries()) {
+          verdicts.push([names[place] ?? '', await verdictOf(part, opsOf(ops, part), limits)]);
+        }
+        return combinedVerdict(verdicts);
+      }),
+    plantings:
+      only?.plantings ??
+      Object.fromEntries(
+        parts.flatMap((part, place) =>
+          Object.entries(part.plantings).map(([violation, plant]) => [
+            `${violation} (${names[place]})`,
+            (ops, choose) => plant(opsOf(ops, part), choose),
+          ]),
+        ),
+      ),
+  };
+}
+
+/** Its transactions are checked against the consistency model of the plan. */
+function partNamed(
+  name: string,
+  { consistency, workloadAliases }: PlannedWorkload,
+  custom: WorkloadDefinition | undefined,
+): Workload {
+  const workload = custom === undefined ? bundledWorkload(name, workloadAliases) : customWorkload(name, custom);
   if (workload === undefined) throw new UsageError(`the workload ${name} is not defined.`);
-  return withinTime(consistency === undefined ? workload : heldTo(consistency, workload));
+  const { check, plantings, realTimePlantings } = workload;
+  if (consistency === undefined || realTimePlantings === undefined || typeof check === 'function') return workload;
+  const hasRealTime = anomaliesForbiddenBy([consistency]).has('G-single-realtime');
+  const forbidden = Object.entries(plantings).filter(
+    ([violation]) => hasRealTime || !realTimePlantings.includes(violation),
+  );
+  return { ...workload, check: { ...check, consistency }, plantings: Object.fromEntries(forbidden) };
 }
 
-/** The transactions of `workload`, checked against another consistency model. */
-function heldTo(consistency: string, workload: RunWorkload): RunWorkload {
-  const hasRealTime = anomaliesForbiddenBy([consistency]).has('G-single-realtime');
-  const plantings = Object.entries(workload.plantings).filter(
-    ([violation]) => hasRealTime || !violatesRealTime.includes(violation),
-  );
+/** Gives each operation the name of its workload and its rules. */
+function withRules(source: Generator, partOf: RunWorkload['partOf']): Generator {
   return {
-    ...workload,
-    question: typeof workload.question === 'function' ? workload.question : { ...workload.question, consistency },
-    plantings: Object.fromEntries(plantings),
+    next(context) {
+      const next = source.next(context);
+      if (next.kind === 'done') return next;
+      const generator = withRules(next.generator, partOf);
+      if (next.kind === 'pending') return { ...next, generator };
+      const { name, operations } = partOf(next.op.process);
+      const rules = Object.hasOwn(operations, next.op.f) ? operations[next.op.f] : undefined;
+      return { kind: 'op', op: { ...next.op, workload: name, rules }, generator };
+    },
+    update: (event, context) => withRules(source.update(event, context), partOf),
   };
 }
 
 /**
- * After a run of several hours there are too many keys to read at the end. Some are then skipped, evenly spaced, but never
- * the last one.
+ * The keys of one workload. After a run of several hours there are too many to read at the end. Some are then skipped, evenly spaced, but
+ * never the last one.
  */
-function withinTime(workload: RunWorkload): RunWorkload {
-  const someOf = (keys: readonly string[], nodes: readonly string[]): readonly string[] => {
-    const step = Math.ceil((keys.length * nodes.length) / finalReadsMax);
-    return step <= 1 ? keys : keys.filter((_, place) => (keys.length - 1 - place) % step === 0);
-  };
-  return {
-    ...workload,
-    finalReads: (keys, nodes) => workload.finalReads(someOf(keys, nodes), nodes),
-    finalReadCount: (keys, nodes) => workload.finalReadCount(someOf(keys, nodes), nodes),
-  };
+function keysToRead({ name }: Workload, all: readonly string[], nodes: readonly string[]): readonly string[] {
+  const keys = all.filter((key) => key.startsWith(`${name}/`)).map((key) => key.slice(name.length + 1));
+  const step = Math.ceil((keys.length * nodes.length) / finalReadsMax);
+  return keys.filter((_, place) => (keys.length - 1 - place) % step === 0);
 }
 
-/** Violations of a model can be planted if a built-in workload uses the same model. */
-function plantingsOf({ check }: WorkloadDefinition): RunWorkload['plantings'] {
-  const sameModel = [...Object.values(workloadsOfOthers), ...Object.values(workloads)].find(
-    ({ question }) => typeof question !== 'function' && question.model === check,
+async function verdictOf(part: Workload, ops: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {
+  if (ops.length === 0) return { kind: 'unknown', model: '', reasons: ['its clients performed no operations'] };
+  return judgeHistory(ops, part, limits);
+}
+
+/** The strongest verdict, with the sentences of the workloads that have it. */
+function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: HistoryVerdict])[]): HistoryVerdict {
+  const kind = strongestVerdict(verdicts.map(([, verdict]) => verdict.kind));
+  const having = verdicts.filter(([, verdict]) => verdict.kind === kind);
+  const sentences = having.flatMap(([name, verdict]) =>
+    (verdict.kind === 'unknown' ? verdict.reasons : verdict.evidence).map((sentence) => `${name}: ${sentence}`),
   );
-  return sameModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) };
-}
-
-function ofEveryKey(keys: readonly string[], nodes: readonly string[]): number {
-  return keys.length * nodes.length;
+  const model = verdicts.map(([, verdict]) => verdict.model).join(', ');
+  const explanations = having.flatMap(([, verdict]) => verdict.explanations ?? []);
+  const rest = { model, ...(explanations.length > 0 && { explanations }) };
+  return kind === 'unknown' ? { kind, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
 }

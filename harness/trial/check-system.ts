@@ -35,7 +35,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   await using cluster = await environment.start(system, { runId, directory, seed: plan.seed }, signal);
   tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
   const ops: Op[] = [];
-  const warmUp = new WarmUp({ ...plan, concurrency: plan.nodes.length }, workload, profile);
+  const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile);
   const perform = performer(check, cluster, (op) => {
     const stamped = { ...op, index: ops.length, timeNs: cluster.clock.nowNs() };
     ops.push(stamped);
@@ -46,7 +46,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   // Each operation has two entries.
   const timeLimitMs = (): number => (isWarm && ops.length >= 2 * opsWanted ? workloadMs.min : workloadMs.max);
   await together(signal, [
-    (either) => perform(workload.ops(plan), timeLimitMs, either),
+    (either) => perform(workload.generator(plan), timeLimitMs, either),
     async (either) => {
       await warmUp.wait(cluster, either);
       isWarm = true;
@@ -75,7 +75,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   } else {
     tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
   }
-  const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workload: plan.workload }));
+  const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workloads: workload.parts }));
   if (cut !== null) tell(cut);
 }
 
@@ -109,9 +109,10 @@ async function killEach(
 }
 
 /** Performs operations for a limited time, and records them. */
-function performer({ test: { plan } }: SystemCheck, cluster: Cluster, record: Recorder['record']) {
+function performer(check: SystemCheck, cluster: Cluster, record: Recorder['record']) {
+  const { plan } = check.test;
   const { clock } = cluster;
-  let processes: readonly number[] = plan.nodes.map((_, index) => index);
+  let processes: readonly number[] = Array.from({ length: clientCount(check) }, (_, index) => index);
   let round = 0;
   return async (generator: Generator, timeLimitMs: () => number, signal: AbortSignal): Promise<void> => {
     round += 1;
@@ -129,6 +130,11 @@ function performer({ test: { plan } }: SystemCheck, cluster: Cluster, record: Re
       signal,
     });
   };
+}
+
+/** One client for each node. Several workloads divide the clients of the plan among themselves. */
+function clientCount({ test: { plan }, workload }: SystemCheck): number {
+  return workload.parts.length === 1 ? plan.nodes.length : plan.concurrency;
 }
 
 function seconds(ns: number): string {

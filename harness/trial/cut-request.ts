@@ -1,7 +1,8 @@
 import type { Attempt, Cluster, Completion, System } from '#ports';
+import type { Workload } from '#workloads';
 import { CuttingProxy } from './cutting-proxy.ts';
 
-export type CutRequest = Readonly<{ system: System; cluster: Cluster; node: string; workload: string }>;
+export type CutRequest = Readonly<{ system: System; cluster: Cluster; node: string; workloads: readonly Workload[] }>;
 
 /** The outcome of a request whose connection was cut; `unseen`: the client did not send it through the proxy. */
 export type CutOutcome = Readonly<{ arrivals: number; completion: Completion }> | 'unseen' | 'no-value';
@@ -13,17 +14,11 @@ const timeLimitMs = 6_000;
 /** A driver may wait before it retries. */
 const lateMs = 1_500;
 
-/** Operations that write `value`. */
-const writes: Readonly<Record<string, Pick<Attempt, 'f' | 'key' | 'value'>>> = {
-  register: { f: 'write', key: 'cut', value },
-  append: { f: 'txn', value: [['append', 'cut', value]] },
-  set: { f: 'add', value },
-  queue: { f: 'enqueue', value },
-};
-
 /** Cuts the connection of a client after its request has reached the node, and counts how often the request arrives. */
-export async function cutRequest({ system, cluster, node, workload }: CutRequest): Promise<CutOutcome> {
-  const write = writes[workload];
+export async function cutRequest({ system, cluster, node, workloads }: CutRequest): Promise<CutOutcome> {
+  const [write] = workloads.flatMap((part) =>
+    part.writeOf === undefined ? [] : { ...part.writeOf(value), workload: part.name },
+  );
   const target = await cluster.listening?.(node);
   if (write === undefined || target === undefined) return 'no-value';
   await using proxy = await CuttingProxy.open({ host: proxyHost, target, value });

@@ -1,4 +1,5 @@
 import type { GivenOption, SystemProfile } from '#ports';
+import { usualAliases } from '#workloads';
 import { auditDefined, definedTitle } from './audit-defined.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 
@@ -19,7 +20,7 @@ export function definedProfile(
       ['image', image],
     ],
     receipts: { failStatuses },
-    hasKeyedObjects: false,
+    workloadAliases: usualAliases,
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
     audit: async (files, record) => {

@@ -9,6 +9,7 @@ import type {
   Receipt,
   System,
 } from '#ports';
+import { usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from './definition.ts';
 import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
@@ -33,7 +34,8 @@ const startSecondsDefault = 60;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(parts: DefinedSystemParts): System {
-  const { name, definition, nodes, workload } = parts;
+  const { name, definition, nodes } = parts;
+  const [firstWorkload = ''] = parts.workload.split(',');
   const secrets = readSecrets(name, definition);
   refuseHiddenAlarms(parts, secrets);
   const settings = { ...parts.settings, ...secrets };
@@ -68,10 +70,14 @@ export function definedSystem(parts: DefinedSystemParts): System {
       throw new Error(`${name} has no command of the built-in node`);
     },
     connect: (address) =>
-      new SessionEndpoint(address.node, () => openSession(definition, workload, at(address), settings), {
-        secrets,
-        receiptOf,
-      }),
+      new SessionEndpoint(
+        address.node,
+        (asked = firstWorkload) => openSession(definition, asked, at(address), settings),
+        {
+          secrets,
+          receiptOf,
+        },
+      ),
     isReady: async (address) => {
       try {
         directory.add(at(address));
@@ -111,7 +117,8 @@ async function openSession(
   at: ClusterNode,
   settings: Settings,
 ): Promise<WitnessedSession> {
-  const open = workloads[workload];
+  // The client may be listed under the short name of the workload.
+  const open = workloads[workload] ?? Object.entries(workloads).find(([name]) => usualAliases[name] === workload)?.[1];
   if (open === undefined) throw new Error(`there is no client for ${workload}`);
   return witnessed(await open(at, settings), { host: at.address, port: at.port ?? null });
 }

@@ -21,10 +21,10 @@ export class NotConnected extends DefiniteFailure {
 export interface Session {
   /**
    * Performs an operation, such as `write` with a value and a key, and returns what it read. `key` is absent for operations whose value
-   * names the keys, such as transactions.
+   * names the keys, such as transactions. `request.id` is unique for each operation, and the same when `--resend` sends it again.
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- the client knows the values of its operations
-  perform(f: string, value: any, key?: string): Promise<unknown>;
+  perform(f: string, value: any, key?: string, request?: Readonly<{ id: number }>): Promise<unknown>;
   close?(): unknown;
 }
 
@@ -114,11 +114,18 @@ export type SystemDefinition = Readonly<{
    * `invalid` if this is set, and `unknown` otherwise.
    */
   promisesRecovery?: boolean;
+  /**
+   * Whether the system executes an operation only once, at whichever nodes it arrives with the same request id, and repeats its answer.
+   * `--resend` and `--pipeline` need it.
+   */
+  deduplicates?: boolean;
   /** Log texts which show that a node has detected damage. */
   alarms?: readonly string[];
   /** Custom faults, for `--nemesis NAME`. */
   ownFaults?: Readonly<Record<string, OwnFault>>;
   /** Custom workloads. Their clients are in `workloads`, under the same name. */
+  customWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
+  /** @deprecated The earlier name of `customWorkloads`. */
   ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** For each workload name, a function that opens a client session at a node. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;

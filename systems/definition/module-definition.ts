@@ -107,7 +107,9 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, tru
   promisesRecovery: true,
   alarms: true,
   ownFaults: true,
+  customWorkloads: true,
   ownWorkloads: true,
+  deduplicates: true,
   workloads: true,
 };
 

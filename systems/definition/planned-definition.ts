@@ -15,7 +15,7 @@ export type PlannedDefinition = Readonly<{
   alarms: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;
-  /** Whether the run's workload is a custom workload of the definition. */
+  /** Whether one of the run's workloads is a custom workload of the definition. */
   hasOwnWorkload?: boolean;
   /** The HTTP statuses after which a request certainly had no effect; absent: none. */
   failStatuses?: readonly number[];

@@ -7,7 +7,7 @@ const timeoutMs = 5000;
 const never = (): Promise<never> => new Promise(() => undefined);
 
 function attempt(f: string, value: unknown = null): Attempt {
-  return { client: 'c1', sequence: 1, acknowledged: 0, f, key: 'r0', value };
+  return { client: 'c1', sequence: 1, acknowledged: 0, f, key: 'r0', value, isReadOnly: f === 'read' };
 }
 
 function endpointWith(perform: Session['perform']): SessionEndpoint<Session> {
@@ -43,12 +43,20 @@ test('a write without a response may have taken effect, but a read has no effect
   expect(await silent.attempt(attempt('read'), 10)).toMatchObject({ kind: 'rejected' });
 });
 
-test('a transaction is known to have no effect only if it is read-only', async () => {
-  const broken = endpointWith(() => Promise.reject(new Error('connection reset')));
-  const reads = [['r', 1, null]];
-  expect(await broken.attempt(attempt('txn', reads), timeoutMs)).toMatchObject({ kind: 'rejected' });
-  const mixed = [...reads, ['append', 1, 2]];
-  expect(await broken.attempt(attempt('txn', mixed), timeoutMs)).toMatchObject({ kind: 'indefinite' });
+test('attempts that overlap or belong to different workloads get their own sessions, and all are closed', async () => {
+  const [opened, closed, ids]: [string[], string[], unknown[]] = [[], [], []];
+  const endpoint = new SessionEndpoint<Session>('n1', (workload = '') => {
+    opened.push(workload);
+    return { perform: async (_f, _value, _key, request) => ids.push(request?.id), close: () => closed.push(workload) };
+  });
+  const send = (workload: string, sequence: number): Promise<unknown> =>
+    endpoint.attempt({ ...attempt('write', 1), workload, sequence }, timeoutMs);
+  await Promise.all([send('register', 1), send('register', 1)]);
+  await send('bank', 2);
+  await send('register', 3);
+  await endpoint[Symbol.asyncDispose]();
+  expect([opened, closed]).toEqual([['register', 'register', 'bank'], opened]);
+  expect(ids.map((id) => ids.indexOf(id))).toEqual([0, 0, 2, 3]);
 });
 
 test('a session is replaced after an error, but not after a definite failure', async () => {

@@ -1,10 +1,11 @@
 import { hiddenSecrets, type Secrets } from '#foundation';
 import type { Attempt, Completion, Endpoint, Receipt } from '#ports';
 import type { Session } from './definition.ts';
+import { requestIdOf } from './request-id.ts';
 import { hiddenInValue } from './secrets.ts';
 
-/** Opens the session of a client at its node. */
-export type OpenSession<Opened extends Session> = () => Promise<Opened> | Opened;
+/** Opens the session of a client at its node, for the workload of an attempt. */
+export type OpenSession<Opened extends Session> = (workload?: string) => Promise<Opened> | Opened;
 
 export type EndpointOptions<Opened extends Session> = Readonly<{
   /** They are hidden in every answer and error (default: none). */
@@ -16,13 +17,17 @@ export type EndpointOptions<Opened extends Session> = Readonly<{
 /** The receipt of an attempt that reached no node. */
 const unsent: Receipt = { node: null, isPassedOn: false, answers: [] };
 
-/** Connects the harness with the sessions of a definition. A session that failed or did not answer is replaced. */
+/**
+ * Connects the harness with the sessions of a definition. A session serves one workload and one attempt at a time, so attempts that overlap
+ * open more. A session that failed or did not answer is replaced.
+ */
 export class SessionEndpoint<Opened extends Session> implements Endpoint {
   readonly node: string;
   readonly #open: OpenSession<Opened>;
   readonly #secrets: Secrets;
   readonly #receiptOf: EndpointOptions<Opened>['receiptOf'];
-  #session: Opened | null = null;
+  readonly #sessions = new Map<Opened, Readonly<{ workload: string | undefined; isBusy: boolean }>>();
+  #isClosed = false;
 
   constructor(node: string, open: OpenSession<Opened>, { secrets = {}, receiptOf }: EndpointOptions<Opened> = {}) {
     this.node = node;
@@ -33,30 +38,35 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
 
   async attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
     const untilMs = performance.now() + timeoutMs;
+    const { workload } = attempt;
+    const [idle] = [...this.#sessions].find(([, use]) => use.workload === workload && !use.isBusy) ?? [];
     let session: Opened;
     try {
-      session = this.#session ?? (await within(Promise.resolve().then(this.#open), timeoutMs, closeSession));
-      this.#session = session;
+      session = idle ?? (await within(Promise.resolve(workload).then(this.#open), timeoutMs, closeSession));
     } catch (error) {
       const failed = { kind: 'indefinite', error: `not connected: ${this.#explain(error)}`, sent: false } as const;
       return this.#receiptOf === undefined ? failed : { ...failed, receipt: unsent };
     }
+    this.#sessions.set(session, { workload, isBusy: true });
     const completion = await this.#perform(session, attempt, untilMs);
+    if (this.#isClosed) this.#close(session);
+    else if (this.#sessions.has(session)) this.#sessions.set(session, { workload, isBusy: false });
     return this.#receiptOf === undefined ? completion : { ...completion, receipt: this.#receiptOf(session) };
   }
 
-  async #perform(session: Session, { f, key, value, isCustom }: Attempt, untilMs: number): Promise<Completion> {
+  async #perform(session: Opened, attempt: Attempt, untilMs: number): Promise<Completion> {
+    const { f, key, value, isReadOnly = false } = attempt;
     try {
       // Definitions in JavaScript may return a value instead of a promise.
-      const result = Promise.resolve(session.perform(f, value, key));
+      const result = Promise.resolve(session.perform(f, value, key, { id: requestIdOf(attempt) }));
       const returned = await within(result, Math.max(1, untilMs - performance.now()));
       if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
       return { kind: 'ok', value: hiddenInValue(returned, this.#secrets) };
     } catch (error) {
       if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };
       if (isDefinite(error)) return { kind: 'rejected', error: this.#explain(error) };
-      await this[Symbol.asyncDispose]();
-      return isCustom !== true && isRead(f, value)
+      this.#close(session);
+      return isReadOnly
         ? { kind: 'rejected', error: this.#explain(error) }
         : { kind: 'indefinite', error: this.#explain(error), sent: true };
     }
@@ -67,9 +77,12 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    const session = this.#session;
-    this.#session = null;
-    closeSession(session);
+    this.#isClosed = true;
+    for (const session of this.#sessions.keys()) this.#close(session);
+  }
+
+  #close(session: Opened): void {
+    if (this.#sessions.delete(session)) closeSession(session);
   }
 }
 
@@ -79,18 +92,10 @@ function hasNoNumber(value: unknown): boolean {
 }
 
 /** Does not wait: the server may be cut off. */
-function closeSession(session: Session | null): void {
+function closeSession(session: Session): void {
   Promise.resolve()
-    .then(() => session?.close?.())
+    .then(() => session.close?.())
     .catch(() => undefined);
-}
-
-/** A read has no effect, regardless of its outcome. */
-function isRead(f: string, value: unknown): boolean {
-  if (f === 'read') return true;
-  return (
-    f === 'txn' && Array.isArray(value) && value.every((micro: unknown) => Array.isArray(micro) && micro[0] === 'r')
-  );
 }
 
 /** Compares the name, because definitions may import another copy of the class. */

@@ -1,7 +1,15 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
-import type { AskedRun, OptionHelp, RunPlan, SystemPlan, TestedSystem } from '#harness/plan';
+import {
+  type AskedRun,
+  type OptionHelp,
+  type RunPlan,
+  refuseWithLocks,
+  type SystemPlan,
+  type TestedSystem,
+} from '#harness/plan';
 import { clientsSender } from '#nemesis';
 import type { Capability } from '#ports';
+import { usualAliases } from '#workloads';
 import { definedProfile } from './defined-profile.ts';
 import { canRunInContainers, definedSystem, foreignNodes } from './defined-system.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -9,6 +17,7 @@ import type { LoadedDefinition } from './load-definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { ownFaultsOf } from './own-faults.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
+import { customWorkloadsOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
 export type DefinitionOptions = Readonly<{ nodes: string; set: readonly string[]; image: string }>;
@@ -37,7 +46,7 @@ const nodesMax = 31;
 /** A definition as the harness plans and runs it. */
 export function testedDefinition(loaded: DefinitionToRun): TestedSystem<DefinitionOptions, DefinedFields> {
   const { name, definition } = loaded;
-  const custom = definition.ownWorkloads ?? {};
+  const custom = customWorkloadsOf(definition);
   return {
     name,
     options: definitionOptions,
@@ -66,6 +75,7 @@ export function capabilitiesOf(definition: SystemDefinition, environment: string
     process: process !== undefined && start !== 'first-alone' && processes === undefined,
     container: canRunInContainers(definition),
     leader: leader !== undefined,
+    deduplication: definition.deduplicates === true,
     data: data.length > 0,
     disks: isInContainers && isOwn,
     shell: isInContainers,
@@ -85,6 +95,10 @@ function planned(
   const set = chosenSettings(given.set ?? [], definition, name);
   const settings = { ...definition.settings, ...set };
   refuseOldData(given.workload, { name, definition });
+  if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
+    refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');
+  }
+  const custom = Object.keys(customWorkloadsOf(definition));
   const system: PlannedDefinition = {
     name,
     source,
@@ -95,7 +109,7 @@ function planned(
     alarms,
     hasLeader: leader !== undefined,
     promisesRecovery: definition.promisesRecovery === true,
-    hasOwnWorkload: Object.hasOwn(definition.ownWorkloads ?? {}, given.workload ?? ''),
+    hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,
     ...(failStatuses !== undefined && { failStatuses }),
   };
   const faults = Object.entries(ownFaultsOf(definition));
@@ -113,6 +127,7 @@ function planned(
     triesClients: true,
     ...(zones !== undefined && { zones }),
     workloads: Object.keys(workloads),
+    workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
   };
 }

@@ -22,10 +22,10 @@ export function witnessed(session: Session, given: NonNullable<Exchange['reached
     get exchange() {
       return { reached: given, isPassedOn: false, answers: [answer] };
     },
-    perform: async (f, value, key) => {
+    perform: async (...operation) => {
       answer = 'none';
       try {
-        const result = await session.perform(f, value, key);
+        const result = await session.perform(...operation);
         answer = 'ok';
         return result;
       } catch (error) {

@@ -1,8 +1,14 @@
 import type { WorkloadDefinition } from '#ports';
+import type { SystemDefinition } from './definition.ts';
 
 export type { HistoryJudge, Operation, WorkloadDefinition } from '#ports';
 
 /** Returns the definition unchanged, so that TypeScript checks it and infers its types. */
 export function defineWorkload(definition: WorkloadDefinition): WorkloadDefinition {
   return definition;
+}
+
+/** The custom workloads of a system, under both names of the key. */
+export function customWorkloadsOf(definition: SystemDefinition): Readonly<Record<string, WorkloadDefinition>> {
+  return { ...definition.ownWorkloads, ...definition.customWorkloads };
 }

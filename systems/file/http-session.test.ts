@@ -50,7 +50,10 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     perform: async (f: string, value: unknown = null): Promise<Completion> => {
       seen.length = 0;
       await using client = system.connect(last);
-      return await client.attempt({ client: 'c', sequence: 1, acknowledged: 1, f, key: 'r0', value }, 5000);
+      return await client.attempt(
+        { client: 'c', sequence: 1, acknowledged: 1, f, key: 'r0', value, isReadOnly: f === 'read' },
+        5000,
+      );
     },
   };
 }

@@ -1,6 +1,7 @@
 import type { Secrets } from '#foundation';
 import type { ClusterNode } from '#ports';
 import { DefiniteFailure, type Settings } from '../definition/definition.ts';
+import { newRequestId } from '../definition/request-id.ts';
 import { excerpt } from '../definition/secrets.ts';
 import type { Exchange, WitnessedSession } from '../definition/witnessed-session.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
@@ -68,24 +69,30 @@ export class HttpSession implements WitnessedSession {
     };
   }
 
-  async perform(f: string, value: unknown, key = ''): Promise<unknown> {
+  async perform(
+    f: string,
+    value: unknown,
+    key = '',
+    { id }: Readonly<{ id: number }> = { id: newRequestId() },
+  ): Promise<unknown> {
+    const requestId = String(id);
     const { read, write, cas } = this.#parts.register;
     this.#sender.sent = [];
     this.#saidFalse = false;
-    if (f === 'read') return valueOf(await this.#read(key, 'read'), read);
+    if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
     if (f === 'write') {
-      this.#confirm(await this.#send(write, { key, value: JSON.stringify(value) }, 'write'), write);
+      this.#confirm(await this.#send(write, { key, requestId, value: JSON.stringify(value) }, 'write'), write);
       return value;
     }
     if (f !== 'cas' || cas === null || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
     const [from, to] = value as readonly unknown[];
-    return this.#compareAndSet(cas, { key, from, to });
+    return this.#compareAndSet(cas, { key, requestId, from, to });
   }
 
   /** Rejects unless the node serves clients. */
   async ready(): Promise<void> {
     const { ready } = this.#parts.register;
-    if (ready === null) await this.#read('ready', 'ready');
+    if (ready === null) await this.#read({ key: 'ready' }, 'ready');
     else this.#confirm(await this.#send(ready, {}, 'ready'), ready);
   }
 
@@ -105,10 +112,10 @@ export class HttpSession implements WitnessedSession {
   }
 
   /** Returns an answer without a value if the key does not exist. */
-  async #read(key: string, kind: RequestKind): Promise<HttpAnswer> {
+  async #read(given: Settings, kind: RequestKind): Promise<HttpAnswer> {
     const { register, cluster } = this.#parts;
     const { read, fail, notLeader } = register;
-    const answer = await this.#send(read, { key }, kind);
+    const answer = await this.#send(read, given, kind);
     if (answer.status === 404 && ![...fail, ...notLeader].includes(404)) return { ...answer, body: '' };
     const success = this.#successIn(this.#accepted(answer, read));
     const traits = [...filledFields(answer), `-> ${JSON.stringify(success)}`];
@@ -121,11 +128,11 @@ export class HttpSession implements WitnessedSession {
 
   async #compareAndSet(
     cas: RequestLine,
-    { key, from, to }: Readonly<{ key: string; from: unknown; to: unknown }>,
+    { key, requestId, from, to }: Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>,
   ): Promise<unknown> {
     const { version: versionPart, notLeader, write } = this.#parts.register;
     const version = versionPart === null ? '' : await this.#versionOf(key, from);
-    const values = { key, from: JSON.stringify(from), to: JSON.stringify(to), version };
+    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), version };
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !notLeader.includes(answer.status)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
@@ -141,7 +148,7 @@ export class HttpSession implements WitnessedSession {
 
   /** The version of `expected`. A failure is definite, because nothing was changed yet. */
   async #versionOf(key: string, expected: unknown): Promise<string> {
-    const answer = await this.#read(key, 'read').catch((error: unknown) => {
+    const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
       throw new DefiniteFailure(`not read: ${error instanceof Error ? error.message : String(error)}`);
     });
     const { read, version } = this.#parts.register;
@@ -151,7 +158,7 @@ export class HttpSession implements WitnessedSession {
   }
 
   async #send(line: RequestLine, given: Settings, kind: RequestKind): Promise<HttpAnswer> {
-    const values = { ...this.#values, ...given };
+    const values = { requestId: String(newRequestId()), ...this.#values, ...given };
     const isForm = line.body !== null && contentType(line.body).endsWith('urlencoded');
     const request = {
       method: line.method,

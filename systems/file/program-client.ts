@@ -1,6 +1,7 @@
 import { connect } from 'node:net';
 import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#ports';
+import { accessOf, bundledWorkload, bundledWorkloads, type Intent, usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../definition/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
@@ -11,38 +12,41 @@ import { filled } from './template.ts';
 import { tryRegister } from './try-register.ts';
 
 /** The keys of a definition file that describe clients of any language. */
-export const programKeys = ['client', 'workloads', 'without'] as const;
+export const programKeys = ['client', 'workloads', 'without', 'keys', 'deduplicates'] as const;
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'workloads'>;
-
-const workloadNames = ['register', 'append', 'set', 'queue', 'lock'];
+type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'deduplicates' | 'workloads'>;
 
 /** Parses the client program fields of a definition file. @throws UsageError */
 export function programClient(file: YamlValue, client: YamlValue, fields: Fields, folder: string): ClientPart {
   const port = portIn(file, fields);
-  const template = templateIn(client, ['node', 'address', 'port', ...namesIn(fields)]);
+  const template = templateIn(client, ['node', 'address', 'port', 'workload', ...namesIn(fields)]);
   if (!template.includes('{address}')) {
     throw client.error(
       'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
     );
   }
-  const names = fields.get('workloads')?.textsAmong(workloadNames) ?? ['register'];
+  const known = [...bundledWorkloads.map(({ name }) => name), ...Object.keys(usualAliases)];
+  const names = fields.get('workloads')?.textsAmong(known) ?? ['register'];
   const without = fields.get('without')?.textsAmong(['cas']) ?? [];
   const secretsOf = secretsAmong(secretsIn(fields));
-  const open = (at: ClusterNode, s: Settings): ProgramSession => {
+  const hasNumberKeys = fields.get('keys')?.oneOf(['strings', 'numbers']) === 'numbers';
+  const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => {
     const place = { node: at.name, address: at.address, port: String(clientPort(port, at)) };
     const secrets = secretsOf(s);
-    const command = withSecretVariables(filled(template, { ...s, ...secretMarks(secrets), ...place }), secrets);
-    return new ProgramSession({ command, folder, secrets });
+    const command = withSecretVariables(
+      filled(template, { workload, ...s, ...secretMarks(secrets), ...place }),
+      secrets,
+    );
+    return new ProgramSession({ command, folder, secrets, workload, hasNumberKeys });
   };
   let hasWorked = false;
   return {
     ready: async (at, s) => {
       await connected(at.address, clientPort(port, at)); // much cheaper than polling with the program until the node listens
-      const read = names.map((name) => harmlessReads[name]).find((operation) => operation !== undefined);
+      const read = names.flatMap(harmlessReads)[0];
       if (read === undefined) return true;
       try {
-        await answersInTime(open(at, s), (session) => session.perform(...read));
+        await answersInTime(open(read.workload, at, s), (session) => session.perform(read.f, read.value, read.key));
         hasWorked = true;
       } catch (error) {
         // The node listens, so the program may be broken. "prepare" detects that and reports it with its line.
@@ -53,20 +57,23 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
     },
     prepare: async (at, s) => {
       if (!names.includes('register')) return;
-      const failed = await tryRegister({ open: () => open(at, s), hasCas: !without.includes('cas') });
+      const failed = await tryRegister({ open: () => open('register', at, s), hasCas: !without.includes('cas') });
       if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);
     },
     without,
-    workloads: Object.fromEntries(names.map((name) => [name, open])),
+    deduplicates: fields.get('deduplicates')?.oneOf(['true', 'false']) === 'true',
+    workloads: Object.fromEntries(names.map((name) => [name, (at, s) => open(name, at, s)])),
   };
 }
 
-/** Reads that change nothing, by workload. */
-const harmlessReads: Readonly<Record<string, Parameters<ProgramSession['perform']>>> = {
-  register: ['read', null, 'ready'],
-  append: ['txn', [['r', 'ready', null]]],
-  set: ['read', null],
-};
+/** The final reads of a workload that change nothing. */
+function harmlessReads(workload: string): readonly (Intent & Readonly<{ workload: string }>)[] {
+  const { finalReads, operations = {} } = bundledWorkload(workload) ?? {};
+  const reads = finalReads?.(['ready']) ?? [];
+  return reads
+    .filter(({ f, value }) => !accessOf({ rules: operations[f], value }).writes)
+    .map((read) => ({ ...read, workload }));
+}
 
 /** @throws Error when nothing listens there */
 async function connected(host: string, port: number): Promise<void> {

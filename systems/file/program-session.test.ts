@@ -18,7 +18,7 @@ function sessionOf(expression: string): ProgramSession & Disposable {
        console.log(${expression});
      }`,
   );
-  const session = new ProgramSession({ command: `"${process.execPath}" client.mjs n1`, folder });
+  const session = new ProgramSession({ command: `"${process.execPath}" client.mjs n1`, folder, workload: 'register' });
   return Object.assign(session, { [Symbol.dispose]: () => session.close() });
 }
 
@@ -51,7 +51,7 @@ test.each([
 });
 
 test('a missing program is reported', async () => {
-  const session = new ProgramSession({ command: './no-such-program', folder });
+  const session = new ProgramSession({ command: './no-such-program', folder, workload: 'register' });
   await expect(session.perform('read', null, 'r0')).rejects.toThrow(/ended with status 127: .*no-such-program/);
 });
 

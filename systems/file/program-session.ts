@@ -1,13 +1,20 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Secrets } from '#foundation';
+import { bundledWorkload, keysOfTransaction } from '#workloads';
 import { DefiniteFailure, type Session } from '../definition/definition.ts';
+import { newRequestId } from '../definition/request-id.ts';
 import { excerpt, secretVariables } from '../definition/secrets.ts';
+import { keyNumber } from './key-number.ts';
 
 /** A program that connects to a node. `command` is a shell command. */
 export type ClientProgram = Readonly<{
   command: string;
   folder: string;
+  /** The workload that it serves, as the definition names it. */
+  workload: string;
+  /** Whether it gets every key as a whole number, also in transactions (default: false). */
+  hasNumberKeys?: boolean;
   /** The program gets them in its environment, and they are hidden in its output (default: none). */
   secrets?: Secrets;
 }>;
@@ -24,9 +31,6 @@ export class EndedError extends Error {
 
 type Result = Readonly<{ type: 'ok' | 'fail' | 'info'; value?: unknown; error?: unknown }>;
 
-/** The operations whose result is their value. A result without one may have it under another name. */
-const returnsValue: readonly string[] = ['read', 'dequeue', 'drain', 'txn'];
-
 /**
  * A client in any language. It reads operations from its standard input and writes their results to its standard output,
  * one JSON object per line. docs/your-own-system.md describes both.
@@ -34,11 +38,15 @@ const returnsValue: readonly string[] = ['read', 'dequeue', 'drain', 'txn'];
 export class ProgramSession implements Session {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #secrets: Secrets;
+  readonly #workload: string;
+  readonly #hasNumberKeys: boolean;
   #answer: PromiseWithResolvers<string> | null = null;
   #lastError = '';
   #end: Error | null = null;
 
-  constructor({ command, folder, secrets = {} }: ClientProgram) {
+  constructor({ command, folder, secrets = {}, workload, hasNumberKeys = false }: ClientProgram) {
+    this.#workload = workload;
+    this.#hasNumberKeys = hasNumberKeys;
     this.#secrets = secrets;
     // Its process group can be killed as a whole, and Ctrl-C reaches only this program.
     this.#child = spawn('/bin/sh', ['-c', `exec ${command}`], {
@@ -59,16 +67,33 @@ export class ProgramSession implements Session {
     });
   }
 
-  async perform(f: string, value: unknown, key?: string): Promise<unknown> {
+  async perform(
+    f: string,
+    value: unknown,
+    key?: string,
+    { id }: Readonly<{ id: number }> = { id: newRequestId() },
+  ): Promise<unknown> {
     if (this.#end !== null) throw this.#end;
     const answer = Promise.withResolvers<string>();
     this.#answer = answer;
-    this.#child.stdin.write(`${JSON.stringify({ f, ...(key !== undefined && { key }), value })}\n`);
+    const rules = bundledWorkload(this.#workload)?.operations[f];
+    const keys = this.#hasNumberKeys && rules?.access === 'transaction' ? keysOfTransaction(value) : [];
+    const operation = {
+      f,
+      key: this.#hasNumberKeys && key !== undefined ? keyNumber(key) : key,
+      value: withKeys(value, new Map(keys.map((name) => [name, keyNumber(name)]))),
+      workload: this.#workload,
+      requestId: id,
+    };
+    this.#child.stdin.write(`${JSON.stringify(operation)}\n`);
     const result = resultOf(await answer.promise, this.#secrets);
-    if (result.type === 'ok' && !('value' in result) && returnsValue.includes(f) && Object.keys(result).length > 1) {
+    // A result without a value may have it under another name.
+    const needsValue = rules?.records === 'response' && rules.isValueOptional !== true;
+    if (result.type === 'ok' && !('value' in result) && needsValue && Object.keys(result).length > 1) {
       throw new NonsenseError(`the result of a ${f} has other fields, but no "value"; write {"type":"ok","value":5}`);
     }
-    if (result.type === 'ok') return result.value ?? null;
+    if (result.type === 'ok')
+      return withKeys(result.value ?? null, new Map(keys.map((name) => [keyNumber(name), name])));
     const error = typeof result.error === 'string' ? result.error : 'the client program gave no reason';
     throw result.type === 'fail' ? new DefiniteFailure(error) : new Error(error);
   }
@@ -87,6 +112,14 @@ export class ProgramSession implements Session {
     this.#end ??= error;
     this.#answer?.reject(error);
   }
+}
+
+/** A transaction whose keys are replaced. */
+function withKeys(value: unknown, replacements: ReadonlyMap<unknown, unknown>): unknown {
+  if (replacements.size === 0 || !Array.isArray(value)) return value;
+  return value.map((micro: unknown) =>
+    Array.isArray(micro) && replacements.has(micro[1]) ? micro.with(1, replacements.get(micro[1])) : micro,
+  );
 }
 
 /** @throws NonsenseError */

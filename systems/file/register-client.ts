@@ -12,9 +12,21 @@ import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
 
 /** The keys of a definition file that describe the clients. */
-export const registerKeys = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader', 'register'] as const;
+export const registerKeys = [
+  'ready',
+  'leader',
+  'headers',
+  'tls',
+  'fail',
+  'notLeader',
+  'deduplicates',
+  'register',
+] as const;
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'failStatuses' | 'without' | 'workloads'>;
+type ClientPart = Pick<
+  SystemDefinition,
+  'ready' | 'leader' | 'prepare' | 'failStatuses' | 'deduplicates' | 'without' | 'workloads'
+>;
 
 /** Parses the fields of a definition file that describe an HTTP register client. @throws UsageError */
 export function registerClient(file: YamlValue, fields: Fields, folder: string): ClientPart {
@@ -24,6 +36,16 @@ export function registerClient(file: YamlValue, fields: Fields, folder: string):
   }
   const tls = fields.get('tls');
   const register = { ...readRegister(file, fields, given), tls: tls === undefined ? null : tlsFields(tls, folder) };
+  const promise = fields.get('deduplicates');
+  const deduplicates = promise?.oneOf(['true', 'false']) === 'true';
+  if (
+    deduplicates &&
+    [register.write, register.cas].some((line) => line !== null && !JSON.stringify(line).includes('{requestId'))
+  ) {
+    throw (promise ?? given).error(
+      '"deduplicates" needs {requestId} in "write" and "cas", or in "headers"; without it a node cannot recognize a request that is sent again.',
+    );
+  }
   const cluster: HttpCluster = { routes: new HttpRoutes(), usualTraits: null };
   const secretsOf = secretsAmong(secretsIn(fields));
   const open = (at: ClusterNode, settings: Settings): HttpSession =>
@@ -52,13 +74,14 @@ export function registerClient(file: YamlValue, fields: Fields, folder: string):
       );
     },
     failStatuses: register.fail,
+    deduplicates,
     ...(register.cas === null && { without: ['cas'] }),
     workloads: { register: open },
   };
 }
 
 function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<HttpRegister, 'tls'> {
-  const common = ['node', 'index', 'number', ...namesIn(fields)];
+  const common = ['node', 'index', 'number', 'requestId', ...namesIn(fields)];
   const operations = given.fields(['read', 'write', 'cas', 'version']);
   const version = operations.get('version');
   const part = version === undefined ? null : parseAnswerPart(version.text());

@@ -1,10 +1,11 @@
 import { suggestion } from '#foundation';
+import { keyNumber } from './key-number.ts';
 
 /** The value of a placeholder. `form` is the text after its colon, as in `{peers:http://@:80}`. */
 export type PlaceholderValue = string | ((form: string | null) => string);
 
-/** `{name}`, `{name:form}` and `{name|base64}`. `${name}` belongs to the shell, and JSON has quotes after its braces. */
-const placeholder = /(?<!\$)\{(?<name>\w+)(?::(?<form>[^{}|]*))?(?<base64>\|base64)?\}/g;
+/** `{name}`, `{name:form}`, `{name|base64}` and `{key|number}`. `${name}` belongs to the shell, and JSON has quotes after its braces. */
+const placeholder = /(?<!\$)\{(?<name>\w+)(?::(?<form>[^{}|]*))?(?<number>\|number)?(?<base64>\|base64)?\}/g;
 
 /**
  * Replaces the placeholders in `template`. `encode` escapes a value for its context, for example a URL. A value under `name|base64` is
@@ -16,12 +17,13 @@ export function filled(
   encode: (value: string) => string = (value) => value,
 ): string {
   return template.replaceAll(placeholder, (text, ...rest: readonly unknown[]) => {
-    const { name = '', form, base64 } = rest.at(-1) as Readonly<Record<string, string | undefined>>;
+    const { name = '', form, number, base64 } = rest.at(-1) as Readonly<Record<string, string | undefined>>;
     const encoded = values[`${name}|base64`];
     if (base64 !== undefined && typeof encoded === 'string') return encode(encoded);
     const value = Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) return text;
-    const plain = typeof value === 'string' ? value : value(form ?? null);
+    const given = typeof value === 'string' ? value : value(form ?? null);
+    const plain = number === undefined ? given : String(keyNumber(given));
     return encode(base64 === undefined ? plain : Buffer.from(plain).toString('base64'));
   });
 }
@@ -31,6 +33,7 @@ export function placeholderObjection(template: string, known: readonly string[])
   for (const { groups } of template.matchAll(placeholder)) {
     const name = groups?.['name'] ?? '';
     if (!known.includes(name)) return `unknown placeholder {${name}}; ${suggestion(name, known)}`;
+    if (groups?.['number'] !== undefined && name !== 'key') return `only {key} takes "|number"; write {${name}}.`;
     const form = groups?.['form'];
     if (form !== undefined && name !== 'nodes' && name !== 'peers') {
       return `only {nodes} and {peers} take a format; remove ":${form}" from {${name}:${form}}.`;

@@ -10,26 +10,79 @@ export type AsTransaction = Readonly<{
   answer?: (results: readonly Held[], attempt: Attempt) => unknown;
 }>;
 
+/** Short names of workloads stand for objects with keys. */
+export const workloadAliases: Readonly<Record<string, string>> = {
+  set: 'keyed-set',
+  queue: 'keyed-queue',
+  lock: 'keyed-lock',
+};
+
+/** The workloads for which the built-in node has clients. */
+export function offeredWorkloads(): readonly string[] {
+  return ['register', 'append', 'rw-register', ...Object.keys(dataTypes)];
+}
+
 /** How the built-in node performs `attempt`; null: it is an operation on a register, or a transaction already. */
-export function asTransaction({ f, key }: Pick<Attempt, 'f' | 'key'>): AsTransaction | null {
-  const type = /^(?<type>[a-z-]+)\d+$/.exec(key ?? '')?.groups?.['type'] ?? '';
-  return dataTypes[type]?.[f] ?? null;
+export function asTransaction({ f, workload = '' }: Pick<Attempt, 'f' | 'workload'>): AsTransaction | null {
+  return dataTypes[workload]?.[f] ?? null;
 }
 
 const read = ({ key = '' }: Attempt): readonly MicroOperation[] => [['r', key, null]];
 const addOne = ({ key = '' }: Attempt): readonly MicroOperation[] => [['add', key, 1]];
-const append = ({ key = '', value }: Attempt): readonly MicroOperation[] => [['append', key, numberIn(value)]];
+const append = ({ key = 'queue', value }: Attempt): readonly MicroOperation[] => [['append', key, numberIn(value)]];
 const first = ([result = null]: readonly Held[]): Held => result;
 const firstNumber = ([result]: readonly Held[]): Held => result ?? 0;
 const firstList = ([result]: readonly Held[]): Held => result ?? [];
 
-/** The operations of each data type. The name of a key begins with its type: `counter0`. */
+const allLists = (results: readonly Held[]): unknown => results.flatMap((result) => result ?? []);
+const take = ({ key = 'queue' }: Attempt): readonly MicroOperation[] => [['take', key, null]];
+/** A list holds 1024 elements and a transaction reads 16 lists, so the single set is spread over that many. */
+const setLists = Array.from({ length: 16 }, (_, place) => `set/${place}`);
+const lock: Readonly<Record<string, AsTransaction>> = {
+  acquire: {
+    micros: ({ key = 'lock', client }) => [
+      ['=', `${key}/holder`, null],
+      ['w', `${key}/holder`, client],
+      ['add', `${key}/token`, 1],
+    ],
+    answer: ([, , token = null]) => token,
+  },
+  release: {
+    micros: ({ key = 'lock', client }) => [
+      ['=', `${key}/holder`, client],
+      ['w', `${key}/holder`, null],
+    ],
+  },
+  write: {
+    micros: ({ key, value }) => [
+      ['<=', `${key}/newest`, numberIn(value)],
+      ['w', `${key}/newest`, numberIn(value)],
+    ],
+  },
+};
+
+/** The operations of each workload that is not one of registers or transactions. */
 const dataTypes: Readonly<Record<string, Readonly<Record<string, AsTransaction>>>> = {
   counter: { add: { micros: addOne }, read: { micros: read, answer: firstNumber } },
-  session: { increment: { micros: addOne, answer: first }, read: { micros: read, answer: firstNumber } },
-  ids: { generate: { micros: addOne, answer: first } },
-  set: { add: { micros: append }, read: { micros: read, answer: firstList } },
-  queue: { enqueue: { micros: append }, dequeue: { micros: ({ key = '' }) => [['take', key, null]], answer: first } },
+  monotonic: { increment: { micros: addOne, answer: first }, read: { micros: read, answer: firstNumber } },
+  'unique-ids': { generate: { micros: addOne, answer: first } },
+  'single-set': {
+    add: { micros: (attempt) => append({ ...attempt, key: `set/${numberIn(attempt.value) % setLists.length}` }) },
+    read: { micros: () => setLists.map((list) => ['r', list, null]), answer: allLists },
+  },
+  'keyed-set': { add: { micros: append }, read: { micros: read, answer: firstList } },
+  'single-queue': {
+    enqueue: { micros: append },
+    dequeue: { micros: take, answer: first },
+    drain: {
+      micros: () => [
+        ['r', 'queue', null],
+        ['w', 'queue', null],
+      ],
+      answer: allLists,
+    },
+  },
+  'keyed-queue': { enqueue: { micros: append }, dequeue: { micros: take, answer: first } },
   bank: {
     transfer: {
       micros: ({ key, value }) => {
@@ -51,28 +104,8 @@ const dataTypes: Readonly<Record<string, Readonly<Record<string, AsTransaction>>
         ),
     },
   },
-  lock: {
-    acquire: {
-      micros: ({ key, client }) => [
-        ['=', `${key}/holder`, null],
-        ['w', `${key}/holder`, client],
-        ['add', `${key}/token`, 1],
-      ],
-      answer: ([, , token = null]) => token,
-    },
-    release: {
-      micros: ({ key, client }) => [
-        ['=', `${key}/holder`, client],
-        ['w', `${key}/holder`, null],
-      ],
-    },
-    write: {
-      micros: ({ key, value }) => [
-        ['<=', `${key}/newest`, numberIn(value)],
-        ['w', `${key}/newest`, numberIn(value)],
-      ],
-    },
-  },
+  'single-lock': lock,
+  'keyed-lock': lock,
 };
 
 function numberIn(value: unknown): number {

@@ -23,7 +23,7 @@ test.each([
     { f: 'cas', key: 'x', from: 1, to: 2 },
   ],
   [
-    { f: 'acquire', key: 'lock0', value: null },
+    { workload: 'keyed-lock', f: 'acquire', key: 'lock0', value: null },
     {
       f: 'txn',
       micros: [

@@ -1,6 +1,7 @@
 import type { SystemProfile } from '#ports';
 import { systemJson } from '#quorums';
 import { auditPaxos, paxosTitle } from './audit/audit-paxos.ts';
+import { workloadAliases } from './data-types.ts';
 import { drawPaxosViolation } from './diagram/draw-violation.ts';
 import { paxosOptions, quorumOptions } from './plan/paxos-options.ts';
 import type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
@@ -16,7 +17,7 @@ export function paxosProfile(plan: PaxosRunPlan): SystemProfile {
     title: paxosTitle(plan),
     source: '',
     options: paxosOptions(plan),
-    hasKeyedObjects: true,
+    workloadAliases,
     promisesRecovery: true,
     audit: (files, record) => auditPaxos(plan, files, record),
     draw: (files, violation, run) => drawPaxosViolation(plan, files, violation, run),

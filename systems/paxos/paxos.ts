@@ -2,9 +2,9 @@ import type { PlannedTest, TestedSystem } from '#harness/plan';
 import type { Capability } from '#ports';
 import { quorumFamily } from '#quorums';
 import { simNodesMax } from '#simulator';
+import { offeredWorkloads, workloadAliases } from './data-types.ts';
 import { paxosProfile } from './paxos-profile.ts';
 import { paxosSystem } from './paxos-system.ts';
-import { offeredWorkloads } from './plan/offered-workloads.ts';
 import type { PaxosPlan } from './plan/paxos-plan.ts';
 import { type PaxosRequest, paxosRunOptions } from './plan/paxos-request.ts';
 import type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
@@ -47,7 +47,8 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       changeableQuorums: own.quorums,
       ...(isSimulated && { nodesMax: simNodesMax }),
       ...(own.quorums.kind === 'zones' && { zones: own.quorums.zones }),
-      workloads: offeredWorkloads(given.workload),
+      workloads: offeredWorkloads(),
+      workloadAliases,
     };
   },
   open: paxosTest,

@@ -1,5 +1,6 @@
 import type { Op, OpType } from '#checker';
 import type { Generator, PlannedOp, Rng } from '#ports';
+import type { WorkloadOptions } from '../workload.ts';
 
 export type DriveOptions = Readonly<{
   processes: number;
@@ -50,3 +51,10 @@ export function drive(generator: Generator, options: DriveOptions): PlannedOp[] 
   }
   return ops;
 }
+
+/** Options for the generator of a workload in a test. */
+export const usualOptions: WorkloadOptions = {
+  nodes: ['n1', 'n2', 'n3'],
+  register: { keysInUse: 2, opsPerKey: 300, values: 'unique' },
+  append: { keysInUse: 10, appendsPerKey: 128, microsMax: 4 },
+};

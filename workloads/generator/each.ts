@@ -1,7 +1,7 @@
 import type { Generator, GeneratorContext, PlannedOp } from '#ports';
 
 /** An op without a process and a time. */
-export type Intent = Pick<PlannedOp, 'f' | 'value'> & Partial<Pick<PlannedOp, 'key' | 'node' | 'final' | 'isCustom'>>;
+export type Intent = Pick<PlannedOp, 'f' | 'value'> & Partial<Pick<PlannedOp, 'key' | 'node' | 'final' | 'rules'>>;
 
 /** The op for `intent` at the current time, on a random free process. null: no process is free. */
 export function opFor(intent: Intent, context: GeneratorContext): PlannedOp | null {

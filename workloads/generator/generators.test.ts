@@ -3,10 +3,7 @@ import { seededRng } from '#foundation';
 import type { Generator, PlannedOp } from '#ports';
 import { type DriveOptions, drive } from './drive.ts';
 import { each, type Intent } from './each.ts';
-import { limit } from './limit.ts';
-import { mix } from './mix.ts';
 import { onNodes } from './on-nodes.ts';
-import { phases } from './phases.ts';
 import { stagger } from './stagger.ts';
 import { until } from './until.ts';
 import { untilOk } from './until-ok.ts';
@@ -39,11 +36,6 @@ test('a process is given one op at a time', () => {
   }
 });
 
-test('limit ends after the given number of ops', () => {
-  expect(run(limit(3, each(reads('a', 9))))).toHaveLength(3);
-  expect(run(limit(0, each(reads('a', 9))))).toHaveLength(0);
-});
-
 test('until starts no op at or after its deadline, and ends an infinite source', () => {
   const ops = run(until(50, each(reads('a', 99))), { processes: 1, opTimeNs: 10 });
   expect(ops.map((op) => op.atNs)).toEqual([0, 10, 20, 30, 40]);
@@ -61,19 +53,6 @@ test('until follows a moving deadline and drops no op from the source', () => {
   };
   const ops = run(until(movingEnd, each(reads('a', 99))), { processes: 1, opTimeNs: 10 });
   expect(ops.length).toBe(5);
-});
-
-test('mix draws from all sources and continues when one ends', () => {
-  const keys = keysOf(run(mix([each(reads('a', 50)), each(reads('b', 5))])));
-  expect(keys).toHaveLength(55);
-  expect(keys.indexOf('b')).toBeLessThan(25);
-  expect(keys.startsWith('a'.repeat(25))).toBe(false);
-});
-
-test('phases starts a source only after every op of the previous one has ended', () => {
-  const ops = run(phases([each(reads('a', 3)), each(reads('b', 2))]), { opTimeNs: 7 });
-  expect(keysOf(ops)).toBe('aaabb');
-  expect(ops.map((op) => op.atNs)).toEqual([0, 0, 0, 7, 7]);
 });
 
 test('stagger maintains the average rate, with uneven gaps', () => {

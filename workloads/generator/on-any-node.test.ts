@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { uniqueIdOps } from '../unique-ids.ts';
+import { uniqueIds } from '../unique-ids.ts';
+import { usualOptions } from './drive.ts';
 import { onAnyNode } from './on-any-node.ts';
 
 test('an unresponsive node blocks two clients, and the rest keep using all other nodes', () => {
   const rng = seededRng(1);
-  let generator = onAnyNode(['n1', 'n2', 'n3'], uniqueIdOps());
+  let generator = onAnyNode(['n1', 'n2', 'n3'], uniqueIds.generator(usualOptions));
   let free = [0, 1, 2, 3, 4, 5];
   const used: string[] = [];
   for (let index = 0; index < 200; index += 1) {

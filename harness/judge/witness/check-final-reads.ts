@@ -3,11 +3,11 @@ import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { keysOf } from './accessed-keys.ts';
 
-type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'concurrency'> & Readonly<{ hasKeyedObjects: boolean }>;
+type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'concurrency'>;
 
 /**
  * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. They have to begin
- * after the last heal. Workloads of a definition choose their own final operations.
+ * after the last heal. The count is left out for workloads that this file does not know.
  */
 export function checkFinalReads(
   ops: readonly Op[],
@@ -29,21 +29,27 @@ export function checkFinalReads(
   ];
 }
 
-const withoutReads: readonly string[] = ['lock', 'unique-ids'];
-const ofEachKey: readonly string[] = ['register', 'append', 'rw-register', 'counter', 'bank', 'monotonic'];
+const withoutReads: readonly string[] = ['single-lock', 'keyed-lock', 'unique-ids'];
+const ofOneObject: readonly string[] = ['single-set', 'single-queue'];
+const ofEachKey: readonly string[] = [
+  'register',
+  'append',
+  'rw-register',
+  'counter',
+  'bank',
+  'monotonic',
+  'keyed-set',
+  'keyed-queue',
+];
 
-/** Null: a definition decides. Clients are divided among several workloads by their process numbers. */
-function neededThroughEachNode(
-  ops: readonly Op[],
-  { workload, hasKeyedObjects, concurrency }: FinalPlan,
-): number | null {
+/** Null: unknown. Clients are divided among several workloads by their process numbers. */
+function neededThroughEachNode(ops: readonly Op[], { workload, concurrency }: FinalPlan): number | null {
   const names = workload.split(',');
   let needed = 0;
   for (const [place, name] of names.entries()) {
     if (withoutReads.includes(name)) continue;
-    const isOfOneObject = !hasKeyedObjects && (name === 'set' || name === 'queue');
-    if (isOfOneObject) needed += 1;
-    else if (ofEachKey.includes(name) || name === 'set' || name === 'queue') {
+    if (ofOneObject.includes(name)) needed += 1;
+    else if (ofEachKey.includes(name)) {
       const own = ops.filter(
         ({ process, final }) =>
           process !== 'nemesis' && final !== true && (process % concurrency) % names.length === place,

@@ -25,9 +25,10 @@ export type HarnessFiles = Readonly<{
  * with the runner. A contradiction is a harness error, so the run proves nothing about the system.
  */
 export function checkRecord({ plan: given, profile, ops, observations }: HarnessFiles): readonly string[] {
+  const { name, receipts, workloadAliases, customWorkloads } = profile;
+  const fullNames = given.workload.split(',').map((part) => workloadAliases[part] ?? part);
   // A custom workload may have the name of a bundled one, whose rules do not apply to it.
-  const plan = profile.customWorkloads === undefined ? given : { ...given, workload: 'custom' };
-  const { name, receipts, hasKeyedObjects } = profile;
+  const plan = { ...given, workload: customWorkloads === undefined ? fullNames.join(',') : 'custom' };
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false;
@@ -40,6 +41,6 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
     ...(isPlayed ? [] : checkValues(ops, plan)),
     ...(areUnique(plan) ? checkFailures(ops, receipts === undefined ? null : name) : []),
     ...(isPlayed ? [] : checkSchedule(ops, plan, { isWhole })),
-    ...(isWhole ? checkFinalReads(ops, { ...plan, hasKeyedObjects }, observations.final) : []),
+    ...(isWhole ? checkFinalReads(ops, plan, observations.final) : []),
   ];
 }

@@ -17,7 +17,9 @@ export function checkValues(ops: readonly Op[], plan: ValuePlan): readonly strin
 
 /** Whether no value is written twice to the same key, so that a read identifies the writer. */
 export function areUnique({ workload, register }: Pick<RunPlan, 'workload' | 'register'>): boolean {
-  return workload === 'register' ? register.values === 'unique' : ['append', 'set', 'queue'].includes(workload);
+  return workload === 'register'
+    ? register.values === 'unique'
+    : ['append', 'single-set', 'keyed-set', 'single-queue', 'keyed-queue'].includes(workload);
 }
 
 function repeatedValues(invoked: readonly Op[]): readonly string[] {

@@ -170,7 +170,7 @@ describe('invalid options are rejected with a one-line error', () => {
 
   test('an unknown scenario', () => {
     expect(() => preparePaxosRun('registr', { seed: '1' })).toThrow(
-      'unknown scenario "registr"; did you mean "register"? Known: register, append, rw-register, counter, bank, set, queue, lock, unique-ids, monotonic, long. Run "ballotproof list".',
+      /^unknown preset "registr"; did you mean "register"\? Known: register, append, .*, long\. Run "ballotproof list"\.$/,
     );
   });
 });

@@ -16,8 +16,14 @@ export function isAnswerOf({ invoke, end }: Call, outcome: CommandOutcome): bool
 }
 
 /** The node performs other data types as transactions, whose last result is the answer. */
-function isResult(told: unknown, { f }: Op, results: readonly unknown[]): boolean {
+function isResult(told: unknown, { f, key }: Op, results: readonly unknown[]): boolean {
   if (f === 'transfer') return told === null;
+  // The single set is spread over several lists, and a drain reads the queue before it empties it.
+  if (key === undefined && Array.isArray(told))
+    return isSame(
+      told,
+      results.flatMap((result) => result ?? []),
+    );
   const last = results.at(-1) ?? null;
   if (typeof told !== 'object' || told === null || Array.isArray(told)) {
     const isEmpty = last === null && (told === 0 || (Array.isArray(told) && told.length === 0));

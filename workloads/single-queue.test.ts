@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { drive } from './generator/drive.ts';
-import { keyedQueueFinalDequeues, queueFinalDrains, queueOps } from './queue.ts';
+import { finalReadsOf } from './final-reads.ts';
+import { drive, usualOptions } from './generator/drive.ts';
+import { keyedQueue } from './keyed-queue.ts';
+import { singleQueue } from './single-queue.ts';
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 1000 };
 
 test('more elements are enqueued than dequeued, and each is unique', () => {
-  const ops = drive(queueOps(), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
+  const ops = drive(singleQueue.generator(usualOptions), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
   const { enqueue = [], dequeue = [] } = Object.groupBy(ops, ({ f }) => f);
   expect(new Set(enqueue.map(({ value }) => value)).size).toBe(enqueue.length);
   expect(enqueue.length).toBeGreaterThan(dequeue.length);
@@ -14,7 +16,10 @@ test('more elements are enqueued than dequeued, and each is unique', () => {
 });
 
 test('at the end the queue is drained through every node', () => {
-  const ops = drive(queueFinalDrains(['n1', 'n2']), { ...asked, outcome: () => ({ type: 'ok', value: [] }) });
+  const ops = drive(finalReadsOf(singleQueue, [], ['n1', 'n2']), {
+    ...asked,
+    outcome: () => ({ type: 'ok', value: [] }),
+  });
   expect(ops.map(({ f, node, final }) => [f, node, final])).toEqual([
     ['drain', 'n1', true],
     ['drain', 'n2', true],
@@ -23,7 +28,7 @@ test('at the end the queue is drained through every node', () => {
 
 test('at the end each queue is dequeued until it is empty', () => {
   let left = 3;
-  const ops = drive(keyedQueueFinalDequeues(['queue0'], ['n1']), {
+  const ops = drive(finalReadsOf(keyedQueue, ['queue0'], ['n1']), {
     ...asked,
     outcome: () => ({ type: 'ok', value: left > 0 ? left-- : null }),
   });

@@ -1,12 +1,23 @@
+import { plantSecondHolder } from '#checker';
 import type { Generator, GeneratorContext, PlannedOp } from '#ports';
+import { update, updateAndReturn } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
+
+/** One lock for all clients: each acquires it, keeps it for a while and releases it. */
+export const singleLock: Workload = {
+  name: 'single-lock',
+  description: 'one lock that is held by one client at a time',
+  operations: { acquire: { ...updateAndReturn, isValueOptional: true }, release: update },
+  generator: () => lockOpsWith({ heldUntilNs: new Map(), opsIssued: 0 }),
+  hasReads: false,
+  check: { model: 'mutex' },
+  checker: 'lock',
+  plantings: { 'second holder': plantSecondHolder },
+  holdsLocks: true,
+};
 
 /** How long a client keeps the lock. */
 const holdMs = { min: 100, max: 3000 } as const;
-
-/** One lock for all clients: each acquires it, keeps it for a while and releases it. The generator never ends. */
-export function lockOps(): Generator {
-  return lockOpsWith({ heldUntilNs: new Map(), opsIssued: 0 });
-}
 
 type State = Readonly<{
   /** The processes that hold the lock or may hold it, and the time at which each releases it. */

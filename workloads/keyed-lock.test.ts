@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#ports';
-import { fencedLockOps } from './fenced-lock.ts';
-import { drive } from './generator/drive.ts';
+import { drive, usualOptions } from './generator/drive.ts';
+import { keyedLock } from './keyed-lock.ts';
 
 /** Runs the ops against a lock, and returns them with the token of each acquisition. */
 function driven(ops: number): readonly Readonly<{ op: PlannedOp; token: number | null }>[] {
   const done: { op: PlannedOp; token: number | null }[] = [];
   let holder: number | null = null;
   let token = 0;
-  drive(fencedLockOps(), {
+  drive(keyedLock.generator(usualOptions), {
     processes: 4,
     rng: seededRng(5),
     opTimeNs: 5e6,

@@ -1,19 +1,20 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { drive } from './generator/drive.ts';
-import { setFinalReads, setOps } from './set.ts';
+import { finalReadsOf } from './final-reads.ts';
+import { drive, usualOptions } from './generator/drive.ts';
+import { singleSet } from './single-set.ts';
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 200 };
 
 test('every operation adds a unique element', () => {
-  const ops = drive(setOps(), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
+  const ops = drive(singleSet.generator(usualOptions), { ...asked, outcome: ({ value }) => ({ type: 'ok', value }) });
   expect(new Set(ops.map(({ value }) => value)).size).toBe(200);
   expect(new Set(ops.map(({ f }) => f))).toEqual(new Set(['add']));
 });
 
 test('at the end the set is read through every node, until that succeeds', () => {
   let attempts = 0;
-  const ops = drive(setFinalReads(['n1', 'n2']), {
+  const ops = drive(finalReadsOf(singleSet, [], ['n1', 'n2']), {
     ...asked,
     outcome: () => ({ type: ++attempts <= 3 ? 'fail' : 'ok', value: [] }),
   });

@@ -1,5 +1,7 @@
-import type { Op } from '#checker';
+import { type Op, plantOldToken, plantRepeatedAnswer } from '#checker';
 import type { Generator, GeneratorContext, PlannedOp } from '#ports';
+import { update, updateAndReturn, write } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
 
 /** How long a client keeps a lock. */
 const holdMs = { min: 20, max: 300 } as const;
@@ -9,11 +11,19 @@ const lateShare = 0.2;
 
 /**
  * Locks that give a token to each holder. Clients acquire a lock, write with its token, and release it. Some write once more with their
- * old token, which has to be refused if there was a newer one. The generator never ends.
+ * old token, which has to be refused if there was a newer one.
  */
-export function fencedLockOps(): Generator {
-  return opsWith({ held: new Map(), late: new Map(), acquires: 0, opsIssued: 0 });
-}
+export const keyedLock: Workload = {
+  name: 'keyed-lock',
+  description: 'locks with keys, each held by one client at a time, with increasing tokens',
+  operations: { acquire: updateAndReturn, write, release: update },
+  generator: () => opsWith({ held: new Map(), late: new Map(), acquires: 0, opsIssued: 0 }),
+  hasReads: false,
+  check: { model: 'fenced-lock' },
+  checker: 'lock',
+  plantings: { 'repeated token': plantRepeatedAnswer, 'write with an old token': plantOldToken },
+  holdsLocks: true,
+};
 
 type Grant = Readonly<{ key: string; token: unknown; untilNs: number }>;
 

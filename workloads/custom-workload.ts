@@ -1,35 +1,44 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
 import { seededRng } from '#foundation';
 import type { Generator, HistoryJudge, Operation, Rng, WorkloadDefinition } from '#ports';
-import { each, type Intent, onNodes, opFor, untilOk } from '#workloads';
-import type { RunWorkload } from './workloads.ts';
+import { bundledWorkloads } from './bundled-workloads.ts';
+import { type Intent, opFor } from './generator/each.ts';
+import { cas, read, txn, update, write } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
 
-const finalAttemptsMax = 1000;
+/** A data model defines what its operations mean. With a function as the check, their names mean nothing. */
+const operationsOfModels: Workload['operations'] = {
+  read,
+  write,
+  cas,
+  txn,
+  add: update,
+  enqueue: update,
+  release: update,
+};
 
-/** Adapts a definition's workload for the harness to run and judge. */
-export function ownWorkload(
+/** The workload that a definition adds under `name`. */
+export function customWorkload(
   name: string,
-  { next, final = [], check, plant }: WorkloadDefinition,
-  plantings: RunWorkload['plantings'],
-): RunWorkload {
-  // A data model defines what its operations mean. With a function, their names mean nothing to the harness.
-  const intentOf = (operation: Operation): Intent => ({
-    value: null,
-    ...operation,
-    isCustom: typeof check !== 'string',
-  });
-  const finalIntents = final.map((operation): Intent => ({ ...intentOf(operation), final: true }));
+  { next, operations, final = [], check, plant }: WorkloadDefinition,
+): Workload {
+  const intentOf = (operation: Operation): Intent => ({ value: null, ...operation });
+  // Violations of a model can be planted if a bundled workload uses the same model.
+  const ofModel = bundledWorkloads.find(
+    (bundled) => typeof bundled.check !== 'function' && bundled.check.model === check,
+  );
   return {
-    ops: () => opsFrom(0, (number, rng) => intentOf(next(number, rng))),
-    finalReads: (_keys, nodes) =>
-      finalIntents.length === 0 ? each([]) : untilOk(finalAttemptsMax, onNodes(nodes, finalIntents)),
-    finalReadCount: (_keys, nodes) => finalIntents.length * nodes.length,
+    name,
+    description: '',
+    operations: { ...(typeof check === 'string' && operationsOfModels), ...operations },
+    generator: () => opsFrom(0, (number, rng) => intentOf(next(number, rng))),
     hasReads: false,
-    keysOf: () => [],
-    checker: name,
-    question: typeof check === 'string' ? { model: check } : (ops) => verdictOf(check, ops),
+    finalReads: () => final.map(intentOf),
+    check: typeof check === 'string' ? { model: check } : (ops) => verdictOf(check, ops),
     plantings:
-      plant === undefined ? plantings : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
+      plant === undefined
+        ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
+        : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
   };
 }
 

@@ -1,0 +1,46 @@
+import { append } from './append.ts';
+import { bank } from './bank.ts';
+import { counter } from './counter.ts';
+import { keyedLock } from './keyed-lock.ts';
+import { keyedQueue } from './keyed-queue.ts';
+import { keyedSet } from './keyed-set.ts';
+import { monotonic } from './monotonic.ts';
+import { registers } from './register.ts';
+import { rwRegister } from './rw-register.ts';
+import { singleLock } from './single-lock.ts';
+import { singleQueue } from './single-queue.ts';
+import { singleSet } from './single-set.ts';
+import { uniqueIds } from './unique-ids.ts';
+import type { Workload } from './workload.ts';
+
+/** Every bundled workload, as `list` prints them. */
+export const bundledWorkloads: readonly Workload[] = [
+  registers,
+  append,
+  rwRegister,
+  counter,
+  bank,
+  singleSet,
+  keyedSet,
+  singleQueue,
+  keyedQueue,
+  singleLock,
+  keyedLock,
+  uniqueIds,
+  monotonic,
+];
+
+/** Short names, and the workloads that they stand for unless a system has its own table. */
+export const usualAliases: Readonly<Record<string, string>> = {
+  set: 'single-set',
+  queue: 'single-queue',
+  lock: 'single-lock',
+};
+
+/** The bundled workload with a name or a short name. */
+export function bundledWorkload(
+  name: string,
+  aliases: Readonly<Record<string, string>> = usualAliases,
+): Workload | undefined {
+  return bundledWorkloads.find((workload) => workload.name === name || workload.name === aliases[name]);
+}

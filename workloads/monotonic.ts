@@ -1,0 +1,25 @@
+import { plantForgottenRead } from '#checker';
+import { readEach } from './final-reads.ts';
+import { onAnyNode } from './generator/on-any-node.ts';
+import { onObjects } from './generator/on-objects.ts';
+import { read, updateAndReturn } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
+
+/** Numbers that only grow. Clients increment and read them through any node, which exposes a node that lags behind the previous one. */
+export const monotonic: Workload = {
+  name: 'monotonic',
+  description: 'clients that switch nodes and never see older state',
+  operations: { increment: updateAndReturn, read },
+  generator: ({ nodes }) => {
+    const ops = onObjects({ type: 'session', inUse: 3, opsEach: 1000 }, (_number, rng) => ({
+      f: rng.fraction() < 0.3 ? 'increment' : 'read',
+      value: null,
+    }));
+    return onAnyNode(nodes, ops);
+  },
+  hasReads: true,
+  finalReads: readEach,
+  check: { model: 'sessions' },
+  checker: 'sessions',
+  plantings: { 'forgotten read': plantForgottenRead },
+};

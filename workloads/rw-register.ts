@@ -1,0 +1,18 @@
+import { plantStaleRegisterRead } from '#checker';
+import { readEachInTransaction, transactionsOn } from './append.ts';
+import { txn } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
+
+/** The transactions of `append` over registers, which they write instead of appending. No value is written to a register twice. */
+export const rwRegister: Workload = {
+  name: 'rw-register',
+  description: 'strict-serializable transactions that read and write several registers',
+  operations: { txn },
+  generator: ({ append }) => transactionsOn({ prefix: 'x', write: 'w' }, append),
+  hasReads: true,
+  finalReads: readEachInTransaction,
+  check: { model: 'rw-register', consistency: 'strict-serializable' },
+  checker: 'transactions',
+  plantings: { 'stale read of a register': plantStaleRegisterRead },
+  realTimePlantings: ['stale read of a register'],
+};

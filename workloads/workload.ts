@@ -1,0 +1,42 @@
+import type { Choice, HistoryQuestion, HistoryVerdict, Op, Planting } from '#checker';
+import type { Generator, OperationRules } from '#ports';
+import type { AppendOptions } from './append.ts';
+import type { Intent } from './generator/each.ts';
+import type { RegisterOptions } from './register.ts';
+
+/** The operations of clients, and how their history is checked. A new one gets a file in this folder and a line in `bundled-workloads.ts`. */
+export type Workload = Readonly<{
+  /** The value of `--workload`, and the key of its client in a definition. */
+  name: string;
+  /** One line for `ballotproof list`. */
+  description: string;
+  /** The operations that a client has to implement, by name. */
+  operations: Readonly<Record<string, OperationRules>>;
+  /** Endless: the run limits the time. Its keys need a prefix that no other workload has, because workloads can share a cluster. */
+  generator(options: WorkloadOptions): Generator;
+  /** Whether the generator reads, so that reads have to succeed during faults. Every generator writes. */
+  hasReads: boolean;
+  /** The operations after the last heal, for the keys that were used. Each goes to every node, until it succeeds (default: none). */
+  finalReads?(keys: readonly string[]): readonly Intent[];
+  /** Whether a successful final read is the last one for its key and node (default: it is). */
+  isLastRead?: (event: Op) => boolean;
+  /** A data model of `check --model`, or a function. */
+  check: HistoryQuestion | ((ops: readonly Op[], limits: HistoryLimits) => Promise<HistoryVerdict>);
+  /** The name of the check in the summary (default: the name of the workload). */
+  checker?: string;
+  /** Functions that plant a violation which the check must find, by name. */
+  plantings: Readonly<Record<string, (ops: readonly Op[], choose: Choice) => Planting>>;
+  /** The plantings that only consistency models with real-time order forbid. Present if `--consistency` applies. */
+  realTimePlantings?: readonly string[];
+  /** An operation that writes `value`. `systems check` cuts its connection (default: that is not tried). */
+  writeOf?(value: number): Intent;
+  /** Whether a client holds something from one operation to the next, such as a lock (default: false). */
+  holdsLocks?: boolean;
+  /** Whether the judge counts the appends that other transactions have read (default: false). */
+  countsAppends?: boolean;
+}>;
+
+/** The part of a plan that generators use. */
+export type WorkloadOptions = Readonly<{ nodes: readonly string[]; register: RegisterOptions; append: AppendOptions }>;
+
+export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;
