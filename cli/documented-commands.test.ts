@@ -174,3 +174,9 @@ test('detects commands that "ballotproof" rejects: unknown command or option, in
   );
   expect(await refusal(['run', '--nodes', '5'])).toBeNull();
 });
+
+test('package.json, the help and the README describe the product in the same words', () => {
+  const description = commandLine(() => undefined).description();
+  expect(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))).toMatchObject({ description });
+  expect(readFileSync(join(root, 'README.md'), 'utf8').split('\n')[2]).toBe(description);
+});

@@ -45,9 +45,7 @@ export function usageLine({ message, code }: CommanderError): string {
 /** Builds the parser with all commands. A command calls `end` with its exit status. */
 export function commandLine(end: (status: number) => void): Command {
   const program = new Program('ballotproof')
-    .description(
-      'Fault-injection tests for consensus clusters: start nodes, inject faults, record client histories and check them.',
-    )
+    .description('Fault-injection tests for distributed systems: real nodes, real faults, a verdict with evidence.')
     .version(packageVersion(), '--version', 'print the version')
     .addHelpText('after', `\n${exitStatuses}`)
     .addHelpText('after', 'Example: ballotproof run register --environment sim --seed 4711')

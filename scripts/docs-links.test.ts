@@ -35,9 +35,12 @@ test('pages referenced in source files exist', () => {
   expect(named.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
 });
 
-test('every page under docs is linked from the README', () => {
-  const linked = linksOf(read('README.md')).map(({ path }) => path);
-  const pages = documents.filter((file) => /^docs\/[^/]+\.md$/.test(file));
+test.each([
+  ['docs', 'README.md'],
+  ['docs/paxos', 'docs/paxos/README.md'],
+])('every page in %s is linked from %s', (folder, index) => {
+  const linked = [index, ...linksOf(read(index)).map(({ path }) => posix.join(posix.dirname(index), path))];
+  const pages = documents.filter((file) => posix.dirname(file) === folder);
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 

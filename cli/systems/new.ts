@@ -30,5 +30,5 @@ export function newSystem(given: string, folder: string): number {
   return 0;
 }
 
-const explanation = `# A system for Ballotproof to test. docs/your-own-system.md in its package has all keys and placeholders.
+const explanation = `# A system for Ballotproof to test. docs/definitions.md in its package has all keys and placeholders.
 `;

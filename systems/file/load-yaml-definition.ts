@@ -6,7 +6,7 @@ import { programClient, programKeys } from './program-client.ts';
 import { registerClient, registerKeys } from './register-client.ts';
 
 /**
- * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/your-own-system.md describes
+ * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/definitions.md describes
  * the format.
  * @throws UsageError with the file, the line and the expected value
  */

@@ -33,7 +33,7 @@ type Result = Readonly<{ type: 'ok' | 'fail' | 'info'; value?: unknown; error?: 
 
 /**
  * A client in any language. It reads operations from its standard input and writes their results to its standard output,
- * one JSON object per line. docs/your-own-system.md describes both.
+ * one JSON object per line. docs/client-programs.md describes both.
  */
 export class ProgramSession implements Session {
   readonly #child: ChildProcessWithoutNullStreams;

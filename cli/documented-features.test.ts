@@ -1,0 +1,127 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { UsageError } from '#foundation';
+import type { TestedSystem } from '#harness/plan';
+import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
+import { loadSystem, type SystemDefinition } from '#systems';
+import { testedDefinition } from '../systems/definition/tested-definition.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+
+// Derives each cell of the table in docs/features.md. Nothing is started.
+
+const page = readFileSync(join(import.meta.dirname, '../docs/features.md'), 'utf8');
+const [head = [], , ...rows] = page
+  .split('\n')
+  .filter((line) => line.startsWith('| '))
+  .map((line) => line.slice(2, -2).split(' | '));
+const features = rows.flatMap(([, examples = '', ...cells]) =>
+  Array.from(examples.matchAll(/`([^`]+)`/g), ([, example = '']) => ({ example, cells })),
+);
+
+/** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
+type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;
+
+const columns: Readonly<Record<string, readonly Setup[]>> = {
+  'built-in, `docker`': [{ environment: 'docker', nodes: null }],
+  'built-in, `process`': [{ environment: 'process', nodes: null }],
+  'built-in, `sim`': [{ environment: 'sim', nodes: null }],
+  'definition, `docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
+  'definition, `process`': [{ environment: 'process', nodes: { process: () => 'store', nodes: 3 } }],
+  'Compose, running containers': [
+    { environment: 'docker', nodes: { compose: 'compose.yaml' } },
+    { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
+  ],
+};
+
+const nothing = async (): Promise<null> => null;
+const client = () => ({ perform: nothing });
+
+/** The optional keys of a definition that a feature may need. */
+const keys: Partial<SystemDefinition> = {
+  leader: async () => true,
+  needs: 'majority',
+  data: ['/data'],
+  deduplicates: true,
+  workloads: { register: client, set: client, bank: client },
+  ownFaults: { 'my-fault': { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) } },
+};
+
+const directory = mkdtempSync(join(tmpdir(), 'ballotproof-features-'));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+test('the table has the known columns, and rows', () => {
+  expect(head.slice(2)).toEqual(Object.keys(columns));
+  expect(features.length).toBeGreaterThan(10);
+});
+
+test.each(features)('$example works where the table says so', async ({ example, cells }) => {
+  const found: string[] = [];
+  for (const setups of Object.values(columns)) {
+    const answers = new Set<string>();
+    for (const setup of setups) answers.add(await cellOf(example, setup));
+    found.push([...answers].join(' or '));
+  }
+  expect(found).toEqual(cells);
+});
+
+/** `yes`, `no`, or the keys without which the feature is refused. */
+async function cellOf(example: string, setup: Setup): Promise<string> {
+  if (await works(example, setup, {})) return 'yes';
+  if (!(await works(example, setup, keys))) return 'no';
+  const needed: string[] = [];
+  for (const key of Object.keys(keys)) {
+    const others = Object.fromEntries(Object.entries(keys).filter(([other]) => other !== key));
+    if (!(await works(example, setup, others))) needed.push(`\`${key}\``);
+  }
+  return needed.join(', ');
+}
+
+async function works(example: string, setup: Setup, added: Partial<SystemDefinition>): Promise<boolean> {
+  const system = await systemOf(setup, added);
+  if (example.startsWith('--')) return canPlan(system, setup.environment, example);
+  if (example === 'replay' || example === 'shrink') return takesStoredRun(example, system, setup.environment);
+  return takesOptions(example, setup);
+}
+
+async function systemOf({ nodes }: Setup, added: Partial<SystemDefinition>): Promise<TestedSystem> {
+  if (nodes === null) return loadSystem();
+  const definition = { ready: nothing, workloads: { register: client }, ...nodes, ...added };
+  const names = nodes.nodes === undefined ? ['a', 'b', 'c'] : null; // as Docker would report them
+  return testedDefinition({ name: 'store', source: 'store.mjs', definition, nodes: names });
+}
+
+async function canPlan(system: TestedSystem, environment: string, example: string): Promise<boolean> {
+  const [flag = '', value] = example.split(' ');
+  const option = flag.slice(2).replaceAll(/-(.)/g, (_dash, letter: string) => letter.toUpperCase());
+  try {
+    for (const { plan, profile } of planTests(system, { environment, seed: '1', [option]: value })) {
+      // The other environments lack faults only on some machines.
+      if (environment === 'sim') await environmentNamed(environment, faultsOfPlan(plan), profile);
+    }
+    return true;
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+}
+
+/** The stored run has only a plan. So a command that accepts its system stops at the next missing file. */
+async function takesStoredRun(command: string, system: TestedSystem, environment: string): Promise<boolean> {
+  const [planned] = planTests(system, { environment, seed: '1', nemesis: 'none', timeLimit: '100ms' });
+  writeFileSync(join(directory, 'plan.json'), JSON.stringify(planned?.plan));
+  const { stderr } = await callBallotproof(command, directory);
+  return !stderr.includes(`is a run of ${system.name};`);
+}
+
+/** The parser names the first unknown option. */
+async function takesOptions(command: string, { environment, nodes }: Setup): Promise<boolean> {
+  const { stderr } = await callBallotproof(
+    command,
+    ...(nodes === null ? [] : ['--system', 'store.mjs']),
+    ...(environment === 'sim' ? [] : ['--environment', environment]),
+    '--last',
+  );
+  return stderr.includes("unknown option '--last'");
+}
