@@ -1,4 +1,4 @@
-// The library `ballotproof/checker`. docs/checker.md describes it.
+// The library `ballotproof/checker`. docs/library.md describes it.
 export { checkFile, type FileCheck, type FileCheckOptions } from './check-file.ts';
 export { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from './check-history.ts';
 export { checkInWorker, type WorkerCheckOptions } from './check-in-worker.ts';
