@@ -4,7 +4,7 @@ import { opFor } from './generator/each.ts';
 import { update, updateAndReturn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
-/** Jepsen's queue: every `enqueue` has a unique element, and `dequeue` takes some out. `drain` takes all that remain. */
+/** Jepsen's queue: every `enqueue` has a unique element, and `dequeue` takes some out. It fails if the queue is empty. `drain` takes all that remain. */
 export const singleQueue: Workload = {
   name: 'single-queue',
   description: 'one queue that must deliver all elements, in any order',

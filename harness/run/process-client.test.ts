@@ -94,3 +94,18 @@ test('disposing closes every connection', async () => {
   await client[Symbol.asyncDispose]();
   expect(closed).toEqual(['n1', 'n2']);
 });
+
+test('a rejection with a receipt counts only if no other attempt can have had an effect', async () => {
+  const receipt = { node: 'n2', isPassedOn: false, answers: [] };
+  const rejected: Completion = { kind: 'rejected', error: 'busy', receipt };
+  const outcomeWith = (completion: Completion, afterMs = 0): Promise<Completion> =>
+    clientOf({ n1: { afterMs: 1, completion: rejected }, n2: { afterMs: 50, completion } }).client.perform(
+      op,
+      [n1, { node: 'n2', afterMs }],
+      5000,
+    );
+  expect(await outcomeWith({ ...ok, receipt })).toEqual({ ...ok, receipt: { ...receipt, isPassedOn: true } });
+  expect(await outcomeWith(lost)).toEqual(lost);
+  expect(await outcomeWith(notSent)).toEqual(rejected);
+  expect(await outcomeWith(ok, 1000)).toEqual(rejected);
+});

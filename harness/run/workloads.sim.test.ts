@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 
-test.each([[['counter', 'bank', 'queue', 'register']], [['rw-register', 'set', 'lock', 'unique-ids', 'monotonic']]])(
+test.each([
+  [['counter', 'bank', 'queue', 'register', 'single-set']],
+  [['rw-register', 'set', 'lock', 'unique-ids', 'monotonic', 'single-queue']],
+])(
   '%j pass together on a correct cluster with faults, and each checker finds its planted violations',
   async (names) => {
     const faults = { nemesis: 'kill', nemesisInterval: '4', timeLimit: '6' };

@@ -59,6 +59,13 @@ test('the register workload does not accept a consistency model', () => {
   expect(() => planned('register', { consistency: 'serializable' })).toThrow('use "run append"');
 });
 
+test('workloads can be combined, and one without a client is refused with the key to add', () => {
+  expect(planned('register,append').consistency).toBe('serializable');
+  expect(() => planned('register,keyed-set')).toThrow(
+    /^--workload keyed-set: .* Add "keyed-set" to "workloads" in its definition/,
+  );
+});
+
 test('a system defines its default load, and command-line options override it', () => {
   expect(planned('append')).toMatchObject({ concurrency: 7, ratePerSecond: 300, append: { appendsPerKey: 64 } });
   expect(planned('append', { concurrency: '2', rate: '5' })).toMatchObject({ concurrency: 2, ratePerSecond: 5 });

@@ -141,3 +141,18 @@ test('only the node itself says whether it leads', async () => {
   const reports = await Promise.all(addresses.map((at) => system.status(at, 5000)));
   expect(reports.map((report) => report?.leads)).toEqual([true, false, false]);
 });
+
+test('a system that deduplicates gets the id of the operation with every attempt, and has to ask for it', async () => {
+  const paths: string[] = [];
+  const yaml = `deduplicates: true\n${plain.replace('{key} {value}', '{key|number}?id={requestId} {value}')}`;
+  const { perform } = await cluster(yaml, (asked, data) => {
+    if (asked.method === 'PUT') paths.push(asked.path);
+    return store(asked, data);
+  });
+  await perform('write', 1);
+  await perform('write', 1);
+  expect(paths).toEqual([expect.stringMatching(/^\/kv\/0\?id=\d+$/), paths[0]]);
+  await expect(cluster(`deduplicates: true\n${plain}`, store)).rejects.toThrow(
+    'kv.yaml:2: "deduplicates" needs {requestId}',
+  );
+});

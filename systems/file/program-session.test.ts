@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import { ProgramSession } from './program-session.ts';
+import { type ClientProgram, ProgramSession } from './program-session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-client-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** A client whose program answers each operation `op` with the value of `expression`. */
-function sessionOf(expression: string): ProgramSession & Disposable {
+function sessionOf(expression: string, more: Partial<ClientProgram> = {}): ProgramSession & Disposable {
   writeFileSync(
     join(folder, 'client.mjs'),
     `import { createInterface } from 'node:readline';
@@ -18,7 +18,12 @@ function sessionOf(expression: string): ProgramSession & Disposable {
        console.log(${expression});
      }`,
   );
-  const session = new ProgramSession({ command: `"${process.execPath}" client.mjs n1`, folder, workload: 'register' });
+  const session = new ProgramSession({
+    command: `"${process.execPath}" client.mjs n1`,
+    folder,
+    workload: 'register',
+    ...more,
+  });
   return Object.assign(session, { [Symbol.dispose]: () => session.close() });
 }
 
@@ -29,6 +34,15 @@ test('a program receives operations, and the client returns its results', async 
   expect(await session.perform('write', 5, 'r0')).toEqual(['r0', 5]);
   expect(await session.perform('read', null, 'r1')).toEqual(['r1', null]);
   await expect(session.perform('cas', [1, 2], 'r0')).rejects.toMatchObject({ name: 'DefiniteFailure', message: 'no' });
+});
+
+test('a program learns the workload and the request id, and may get keys as numbers', async () => {
+  using session = sessionOf(
+    'JSON.stringify({ type: "ok", value: [["r", op.value[0][1], [typeof op.value[0][1], op.workload, op.requestId]]] })',
+    { workload: 'append', hasNumberKeys: true },
+  );
+  const result = await session.perform('txn', [['r', 'a3', null]], undefined, { id: 5 });
+  expect(result).toEqual([['r', 'a3', ['number', 'append', 5]]]);
 });
 
 test('a program may report an unknown outcome', async () => {

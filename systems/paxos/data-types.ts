@@ -29,13 +29,13 @@ export function asTransaction({ f, workload = '' }: Pick<Attempt, 'f' | 'workloa
 
 const read = ({ key = '' }: Attempt): readonly MicroOperation[] => [['r', key, null]];
 const addOne = ({ key = '' }: Attempt): readonly MicroOperation[] => [['add', key, 1]];
-const append = ({ key = 'queue', value }: Attempt): readonly MicroOperation[] => [['append', key, numberIn(value)]];
+const append = ({ key = '', value }: Attempt): readonly MicroOperation[] => [['append', key, numberIn(value)]];
 const first = ([result = null]: readonly Held[]): Held => result;
 const firstNumber = ([result]: readonly Held[]): Held => result ?? 0;
 const firstList = ([result]: readonly Held[]): Held => result ?? [];
 
 const allLists = (results: readonly Held[]): unknown => results.flatMap((result) => result ?? []);
-const take = ({ key = 'queue' }: Attempt): readonly MicroOperation[] => [['take', key, null]];
+const take = ({ key = '' }: Attempt): readonly MicroOperation[] => [['take', key, null]];
 /** A list holds 1024 elements and a transaction reads 16 lists, so the single set is spread over that many. */
 const setLists = Array.from({ length: 16 }, (_, place) => `set/${place}`);
 const lock: Readonly<Record<string, AsTransaction>> = {
@@ -72,12 +72,26 @@ const dataTypes: Readonly<Record<string, Readonly<Record<string, AsTransaction>>
   },
   'keyed-set': { add: { micros: append }, read: { micros: read, answer: firstList } },
   'single-queue': {
-    enqueue: { micros: append },
-    dequeue: { micros: take, answer: first },
+    enqueue: {
+      micros: ({ value }) => [
+        ['add', 'queue/size', 1],
+        ['append', 'queue', numberIn(value)],
+      ],
+    },
+    // It has to fail if the queue is empty.
+    dequeue: {
+      micros: () => [
+        ['add', 'queue/size', -1],
+        ['>=', 'queue/size', 0],
+        ['take', 'queue', null],
+      ],
+      answer: ([, , element = null]) => element,
+    },
     drain: {
       micros: () => [
         ['r', 'queue', null],
         ['w', 'queue', null],
+        ['w', 'queue/size', null],
       ],
       answer: allLists,
     },

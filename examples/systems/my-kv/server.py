@@ -1,5 +1,7 @@
 """A key-value store for trying Ballotproof: the first node has the data, and the others pass requests on to it.
 
+GET /kv/KEY reads a value, PUT replaces it (with ?prev=VALUE only if it is that value), and POST appends to it.
+
 Usage: server.py NODE PORT ADDRESSES [DATA_FOLDER]
 """
 
@@ -16,11 +18,15 @@ first_host = first.split(":")[0]
 is_first = node in ("n1", first_host)  # the addresses of local processes have no names
 data, lock = {}, threading.Lock()
 
+
+def store(method, key, value):
+    data[key] = data.get(key, "") + value if method == "POST" else value
+
+
 if os.path.exists(log_path):
     for line in open(log_path):
         if line.endswith("\n"):
-            key, value = line.split()
-            data[key] = value
+            store(*line.split())
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -32,6 +38,8 @@ class Handler(BaseHTTPRequestHandler):
     def do_PUT(self):
         self.handle_request(self.rfile.read(int(self.headers["Content-Length"])).decode())
 
+    do_POST = do_PUT
+
     def handle_request(self, value):
         if not is_first:
             return self.pass_on(value)
@@ -40,12 +48,12 @@ class Handler(BaseHTTPRequestHandler):
         with lock:
             if value is None:
                 return self.answer(200, data[key]) if key in data else self.answer(404)
-            if expected is not None and data.get(key) != expected[0]:
+            if expected is not None and data.get(key, "null") != expected[0]:
                 return self.answer(409, "another value")
-            log.write(f"{key} {value}\n")
+            log.write(f"{self.command} {key} {value}\n")
             log.flush()
             os.fsync(log.fileno())
-            data[key] = value
+            store(self.command, key, value)
         self.answer(200)
 
     def pass_on(self, value):

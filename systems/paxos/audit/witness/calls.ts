@@ -61,12 +61,13 @@ export function isRequestOf({ f, key, value }: Pick<Op, 'f' | 'key' | 'value'>, 
   if (f === 'cas' && Array.isArray(value)) return request === JSON.stringify([f, key, ...value]);
   if (f === 'txn') return request === JSON.stringify([f, value]);
   if (!request.startsWith('["txn"')) return request === JSON.stringify(f === 'read' ? [f, key] : [f, key, value]);
-  // Operations on other data types become transactions on their key, or on the parts of it.
+  // Operations on other data types become transactions on their key, or on the parts of it. A single object is named after its type.
   const [, micros]: unknown[] = JSON.parse(request);
   const keys = Array.isArray(micros)
     ? micros.map((micro: unknown) => (Array.isArray(micro) ? String(micro[1]) : ''))
     : [];
-  const isOnKey = keys.every((name) => name === key || name.startsWith(`${key}/`));
+  const objects = key === undefined ? ['set', 'queue', 'lock'] : [key];
+  const isOnKey = objects.some((object) => keys.every((name) => name === object || name.startsWith(`${object}/`)));
   return isOnKey && leavesOf(value).every((leaf) => request.includes(leaf));
 }
 

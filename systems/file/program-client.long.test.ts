@@ -1,0 +1,29 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+
+/** Runs the example store on processes, with a changed copy of its client program. */
+function run(workload: string, change: (client: string) => string = (client) => client): Promise<Ended> {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-program-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(join(import.meta.dirname, '../../examples/systems'), folder, { recursive: true });
+  const client = join(folder, 'workloads-client.py');
+  writeFileSync(client, change(readFileSync(client, 'utf8')));
+  const system = ['--system', join(folder, 'my-kv-workloads.yaml'), '--environment', 'process'];
+  return startBallotproof('run', workload, ...system, '--nemesis', 'none', '--time-limit', '2', '--store', folder)
+    .ended;
+}
+
+test('a client program serves several workloads at once, and the report names the kind of set', async () => {
+  const { stdout } = await run('register,set,bank');
+  expect(stdout).toContain('The workload set was single-set');
+  for (const name of ['register', 'set', 'bank']) expect(stdout).toContain(`- workloads: ${name}: `);
+  expect(stdout).not.toMatch(/INVALID|the record of this run is wrong/);
+});
+
+test('a bank that loses money is convicted', async () => {
+  const { status, stdout } = await run('bank', (client) => client.replace('before[payee] + amount', 'before[payee]'));
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/bank: .*total/)]);
+});
