@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { type OptionHelp, runOptions } from '#harness/plan';
-import { faultVariants, faultWords, targetWords } from '#nemesis';
+import { namedFaults, targetWords } from '#nemesis';
 import { knownSystems, systemOptions } from '#systems';
 import { exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
 import { type RunCommandOptions, runCommand } from './run.ts';
@@ -40,7 +40,7 @@ export function addRun(run: Command, end: (status: number) => void): void {
 
 const runHelp = `
 Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap:
-${faultWords.map((kind) => `  ${kind.padEnd(10)} ${inLines(faultVariants[kind], 13).trimStart()}`.trimEnd()).join('\n')}
+${namedFaults.map(({ word, variants }) => `  ${word.padEnd(10)} ${inLines(variants, 13).trimStart()}`.trimEnd()).join('\n')}
 Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
 
 ${unitsHelp}

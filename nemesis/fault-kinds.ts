@@ -1,34 +1,52 @@
 import type { FaultKind } from '#ports';
-import { clockVariants } from './clock.ts';
-import { linkVariants } from './link-trouble.ts';
-import { troubleVariants } from './node-trouble.ts';
-import { partitionVariants } from './partition.ts';
-import { quorumVariants } from './quorum/quorum-variant.ts';
+import { type FaultList, faultList } from './faults/fault-list.ts';
+import type { FaultSource, FaultType } from './faults/fault-type.ts';
+import { type QuorumPlan, quorum } from './faults/quorum.ts';
 
-/** The variants that `--nemesis` accepts for each kind of fault; empty if a kind has none. */
-export const faultVariants: Readonly<Record<FaultKind, readonly string[]>> = {
-  partition: [...partitionVariants, 'one-way'],
-  kill: troubleVariants('kill'),
-  pause: troubleVariants('pause'),
-  restart: troubleVariants('restart'),
-  power: troubleVariants('power'),
-  disk: troubleVariants('disk'),
-  starve: troubleVariants('starve'),
-  link: linkVariants,
-  own: [],
-  clock: clockVariants,
-  quorum: quorumVariants,
-  quorums: [],
-  overlap: [],
-};
+type PartsOf<Type> = Type extends FaultType<infer F, infer OnLeader> ? { fault: F; plan: OnLeader } : never;
+type Listed = PartsOf<FaultList[keyof FaultList]>;
 
-/** All kinds of faults, in the order of the table. */
-export const faultKinds: readonly FaultKind[] = Object.keys(faultVariants).filter(isFaultKind);
+/** A fault with its targets: plain data that is printed, stored and replayed. */
+export type Fault = Listed['fault'];
 
-/** The kinds that a command line can name. Custom faults use their own names, and overlaps are written with `+`. */
-export const faultWords: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'own' && kind !== 'overlap');
+/** The plan of a fault that gets its node at injection. */
+export type LeaderPlan = Listed['plan'];
 
-/** Narrows a word to a kind of fault. */
+/** The kinds that one entry of `--nemesis` can have, unless it is an overlap. */
+export type SingleKind = Exclude<FaultKind, 'overlap'>;
+
+/** The type of a kind. It must be given only faults and plans of that kind. */
+export function faultType(kind: Fault['kind']): FaultType<Fault, LeaderPlan> {
+  return faultList[kind];
+}
+
+/** Faults along quorums consist of other faults, so they have no type and no injector. */
+export function faultSource(kind: SingleKind): FaultType<Fault, LeaderPlan> | FaultSource<QuorumPlan> {
+  return kind === 'quorum' ? quorum : faultType(kind);
+}
+
+/** The kinds that have an injector, in the order of the list. */
+export const injectedKinds: readonly Fault['kind'][] = Object.keys(faultList).filter(isInjected);
+
+/** The faults that `--nemesis` can name. Custom faults use their own names, and overlaps are written with `+`. */
+export const namedFaults: readonly Readonly<{ word: string; kind: SingleKind; variants: readonly string[] }>[] = [
+  ...injectedKinds,
+  'quorum' as const,
+].flatMap((kind) => {
+  const { word = kind, variants, shorthands = {} } = faultSource(kind);
+  return word === null ? [] : [{ word, kind, variants: [...variants, ...Object.keys(shorthands)] }];
+});
+
+/** The kind that a word of `--nemesis` names; null: none. A renamed fault still answers to the name of its kind. */
+export function kindOfWord(name: string): SingleKind | null {
+  return namedFaults.find(({ word, kind }) => name === word || name === kind)?.kind ?? null;
+}
+
+/** Narrows a word of a history to a kind of fault. */
 export function isFaultKind(word: string): word is FaultKind {
-  return Object.hasOwn(faultVariants, word);
+  return isInjected(word) || word === 'quorum' || word === 'overlap';
+}
+
+function isInjected(word: string): word is Fault['kind'] {
+  return Object.hasOwn(faultList, word);
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { parseFaultSpecs } from './fault-spec.ts';
+import { needsOf, parseFaultSpecs, partsOf } from './fault-spec.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 describe('the list of faults on the command line', () => {
   test('contains kinds, shapes and targets', () => {
-    expect(parseFaultSpecs('partition, kill@majority,pause@n2,partition:isolate@leader', nodes)).toEqual([
+    expect(parseFaultSpecs('partition, kill@majority,pause@n2,partition:isolate@leader', nodes)).toMatchObject([
       { text: 'partition', kind: 'partition', variants: null, target: null },
       { text: 'kill@majority', kind: 'kill', variants: null, target: { kind: 'word', word: 'majority' } },
       { text: 'pause@n2', kind: 'pause', variants: null, target: { kind: 'node', node: 'n2' } },
@@ -27,7 +27,7 @@ describe('the list of faults on the command line', () => {
   });
 
   test('has an optional variant for clock faults', () => {
-    expect(parseFaultSpecs('clock,clock:rate@leader', nodes)).toEqual([
+    expect(parseFaultSpecs('clock,clock:rate@leader', nodes)).toMatchObject([
       { text: 'clock', kind: 'clock', variants: null, target: null },
       { text: 'clock:rate@leader', kind: 'clock', variants: ['rate'], target: { kind: 'word', word: 'leader' } },
     ]);
@@ -39,8 +39,8 @@ describe('the list of faults on the command line', () => {
     ['quorums@n1', '"quorums@n1": the quorums change on all nodes; leave out "@n1"'],
     ['quorums:fast', '"quorums:fast": quorums has no variants'],
     ['kill,none', 'unknown kind of fault "none"'],
-    ['partition:brigde', 'unknown partition "brigde"; did you mean "bridge"?'],
-    ['partition:constructor', 'unknown partition "constructor"'],
+    ['partition:brigde', 'unknown partition fault "brigde"; did you mean "bridge"?'],
+    ['partition:constructor', 'unknown partition fault "constructor"'],
     ['kill@leeder', 'unknown target "leeder"; did you mean "leader"?'],
     ['kill@n6', 'unknown target "n6"; did you mean "n1"?'],
     ['kill:bridge', '"kill:bridge": kill has no variants'],
@@ -98,4 +98,19 @@ test('a custom fault from a definition is accepted by name, and is unknown witho
   expect(() => parseFaultSpecs('replace', ['n1', 'n2'])).toThrow('unknown kind of fault "replace"');
   expect(() => parseFaultSpecs('replace:now', ['n1'], { ownFaults: ['replace'] })).toThrow('replace has no variants');
   expect(() => parseFaultSpecs('own', ['n1'])).toThrow('unknown kind of fault "own"');
+});
+
+test.each(['quorum-change', 'quorums'])('"%s" names the fault that stored files call quorums', (word) => {
+  expect(parseFaultSpecs(word, nodes)).toMatchObject([{ kind: 'quorums' }]);
+});
+
+test('a fault needs the capabilities of its kind, and a leader only if that is its target', () => {
+  const names = { ownFaults: ['kill@leader', 'kill@sentinel'], zones: [{ name: 'leader', nodes: ['n1'] }] };
+  const specs = parseFaultSpecs('power@leader,pause@zone:leader,kill@leader,kill@sentinel:leader', nodes, names);
+  expect(specs.flatMap(partsOf).map(needsOf)).toEqual([
+    ['disks', 'data', 'leader'],
+    [],
+    ['shell'],
+    ['shell', 'leader'],
+  ]);
 });

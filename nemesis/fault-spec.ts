@@ -1,34 +1,13 @@
-import { assertNever, nearestWord } from '#foundation';
+import { nearestWord } from '#foundation';
+import type { Capability } from '#ports';
 import type { Zone } from '#quorums';
-import { type ClockVariant, isClockVariant } from './clock.ts';
-import { faultVariants, faultWords, isFaultKind } from './fault-kinds.ts';
+import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-kinds.ts';
 import { FaultPlanError } from './fault-plan-error.ts';
-import { isLinkVariant, type LinkVariant } from './link-trouble.ts';
-import type { NodeTroubleKind } from './node-trouble.ts';
-import { isAimed, isPartitionVariant, type PartitionVariant, partitionShapes } from './partition.ts';
-import { isQuorumVariant, type QuorumVariant } from './quorum/quorum-variant.ts';
-import { type LinkTarget, type Target, type TargetWord, targetWords } from './target.ts';
+import type { FaultEntry } from './faults/fault-type.ts';
+import { isWord, type LinkTarget, type Target, type TargetWord, targetWords } from './target.ts';
 
-/** One fault of `--nemesis`. null: the schedule chooses. */
-export type SingleSpec = LinkSpec | NodesSpec;
-
-/** `text`: the fault as given by the user. */
-type LinkSpec = Readonly<{
-  text: string;
-  kind: 'link';
-  variants: readonly LinkVariant[] | null;
-  target: Target | LinkTarget | null;
-}>;
-
-type NodesSpec = Readonly<{ text: string; target: Target | null }> &
-  (
-    | Readonly<{ kind: 'partition'; variants: readonly PartitionVariant[] | null }>
-    | Readonly<{ kind: 'clock'; variants: readonly ClockVariant[] | null }>
-    | Readonly<{ kind: 'quorum'; variants: readonly QuorumVariant[] | null }>
-    | Readonly<{ kind: NodeTroubleKind; variants: readonly string[] | null }>
-    | Readonly<{ kind: 'quorums'; variants: null }>
-    | Readonly<{ kind: 'own'; name: string; variants: null }>
-  );
+/** One fault of `--nemesis`. */
+export type SingleSpec = FaultEntry & Readonly<{ kind: SingleKind }>;
 
 /** One entry of `--nemesis`: a fault, or several that overlap. */
 export type FaultSpec =
@@ -63,12 +42,16 @@ export function partsOf(spec: FaultSpec): readonly SingleSpec[] {
   return spec.kind === 'overlap' ? spec.parts : [spec];
 }
 
+/** The capabilities that a fault and its target need. */
+export function needsOf({ kind, target }: SingleSpec): readonly Capability[] {
+  return [...faultSource(kind).needs, ...(isWord(target, 'leader') ? (['leader'] as const) : [])];
+}
+
 /** Whether two faults can be in force, and be observed, at the same time. */
 export function canOverlap(one: SingleSpec, other: SingleSpec): boolean {
-  const hitsLinks = ({ kind }: SingleSpec): boolean => kind === 'partition' || kind === 'link';
-  const isAlone = ({ kind }: SingleSpec): boolean => kind === 'quorum' || kind === 'quorums';
-  if (isAlone(one) || isAlone(other)) return false;
-  if (hitsLinks(one) || hitsLinks(other)) return true;
+  const hits = [one, other].map(({ kind }) => faultSource(kind).hits);
+  if (hits.includes('cluster')) return false;
+  if (hits.includes('links')) return true;
   const areNamed = one.target?.kind === 'node' && other.target?.kind === 'node';
   return areNamed && one.target.node !== other.target.node;
 }
@@ -77,9 +60,9 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
   for (const [place, one] of parts.entries()) {
     for (const other of parts.slice(place + 1)) {
       if (canOverlap(one, other)) continue;
-      const reason = [one, other].some(({ kind }) => kind === 'quorum' || kind === 'quorums')
+      const reason = [one, other].some(({ kind }) => faultSource(kind).hits === 'cluster')
         ? 'quorum faults and quorum changes cannot be combined with other faults'
-        : `name different nodes for them, such as ${one.kind}@n1+${other.kind}@n2`;
+        : `name different nodes for them, such as ${one.name}@n1+${other.name}@n2`;
       throw new FaultPlanError(`"${text}": ${one.text} and ${other.text} cannot hit the same node; ${reason}.`);
     }
   }
@@ -90,53 +73,19 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   const { ownFaults = [], zones = [] } = names;
   const { kindWord, variantWord, targetWord } = partsOfProcessFault(text, ownFaults) ?? partsOfText(text);
   const target = targetWord === undefined ? null : parseTarget(targetWord, nodes, zones);
-  const refuseVariant = (): void => {
-    if (variantWord !== undefined) throw new FaultPlanError(`"${text}": ${kindWord} has no variants.`);
-  };
-  if (ownFaults.includes(kindWord)) {
-    refuseVariant();
-    return { text, kind: 'own', name: kindWord, variants: null, target: withoutLink(text, target) };
+  const kind = ownFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
+  if (kind === null) {
+    throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...ownFaults, 'none']);
   }
-  if (!isFaultKind(kindWord) || !faultWords.includes(kindWord)) {
-    throw unknownWord('kind of fault', kindWord, [...faultWords, ...ownFaults, 'none']);
+  const source = faultSource(kind);
+  const variants = variantWord === undefined ? null : parseVariant(variantWord, { text, kind, name: kindWord });
+  const spec = { text, kind, name: kindWord, variants, target };
+  const objection = source.objection?.(spec, nodes.length) ?? null;
+  if (objection !== null) throw new FaultPlanError(`"${text}": ${objection}.`);
+  if (target?.kind === 'link' && !source.needs.includes('bad-links')) {
+    throw new FaultPlanError(`"${text}": only link faults can hit a single link.`);
   }
-  const kind = kindWord;
-  if (faultVariants[kind].length === 0) refuseVariant();
-  switch (kind) {
-    case 'partition': {
-      const variants = variantWord === undefined ? null : parseShapes(variantWord, text, nodes.length);
-      if (target !== null && variants?.some((variant) => !isAimed(variant))) {
-        throw new FaultPlanError(`"${text}": partition "${variantWord}" takes no target; leave out "@${targetWord}".`);
-      }
-      return { text, kind, variants, target: withoutLink(text, target) };
-    }
-    case 'link':
-      return { text, kind, variants: variantsOf(kind, variantWord, isLinkVariant), target };
-    case 'clock':
-      return { text, kind, variants: variantsOf(kind, variantWord, isClockVariant), target: withoutLink(text, target) };
-    case 'quorum':
-      if (targetWord === undefined) {
-        return { text, kind, variants: variantsOf(kind, variantWord, isQuorumVariant), target: null };
-      }
-      throw new FaultPlanError(`"${text}": a quorum fault chooses its own targets; leave out "@${targetWord}".`);
-    case 'quorums':
-      if (targetWord === undefined) return { text, kind, variants: null, target: null };
-      throw new FaultPlanError(`"${text}": the quorums change on all nodes; leave out "@${targetWord}".`);
-    case 'own':
-    case 'overlap':
-      throw unknownWord('kind of fault', kindWord, faultWords);
-    case 'kill':
-    case 'pause':
-    case 'power':
-    case 'restart':
-    case 'starve':
-    case 'disk': {
-      const isVariant = (word: string): word is string => faultVariants[kind].includes(word);
-      return { text, kind, variants: variantsOf(kind, variantWord, isVariant), target: withoutLink(text, target) };
-    }
-    default:
-      return assertNever(kind);
-  }
+  return spec;
 }
 
 type FaultWords = Readonly<{ kindWord: string; variantWord?: string | undefined; targetWord: string | undefined }>;
@@ -156,28 +105,12 @@ function partsOfText(text: string): FaultWords {
   return { kindWord, variantWord, targetWord };
 }
 
-function parseShapes(word: string, text: string, nodeCount: number): readonly PartitionVariant[] {
-  if (word !== 'one-way' && !isPartitionVariant(word)) throw unknownWord('partition', word, faultVariants.partition);
-  const variants: readonly PartitionVariant[] = word === 'one-way' ? ['deaf', 'mute'] : [word];
-  for (const variant of variants) {
-    const { nodesMin } = partitionShapes[variant];
-    if (nodeCount < nodesMin) {
-      throw new FaultPlanError(
-        `"${text}": this partition needs at least ${nodesMin} nodes, but there are ${nodeCount}.`,
-      );
-    }
-  }
-  return variants;
-}
-
-function variantsOf<Variant extends string>(
-  kind: keyof typeof faultVariants,
-  word: string | undefined,
-  isVariant: (word: string) => word is Variant,
-): readonly Variant[] | null {
-  if (word === undefined) return null;
-  if (!isVariant(word)) throw unknownWord(`${kind} fault`, word, faultVariants[kind]);
-  return [word];
+function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'variants' | 'target'>): readonly string[] {
+  const { variants, shorthands = {} } = faultSource(kind);
+  if (variants.length === 0) throw new FaultPlanError(`"${text}": ${name} has no variants.`);
+  const known = [...variants, ...Object.keys(shorthands)];
+  if (!known.includes(word)) throw unknownWord(`${name} fault`, word, known);
+  return shorthands[word] ?? [word];
 }
 
 function parseTarget(word: string, nodes: readonly string[], zones: readonly Zone[]): Target | LinkTarget {
@@ -204,11 +137,6 @@ function zoneTarget(word: string, zones: readonly Zone[]): Target {
     word.slice('zone:'.length),
     zones.map(({ name }) => name),
   );
-}
-
-function withoutLink(text: string, target: Target | LinkTarget | null): Target | null {
-  if (target?.kind !== 'link') return target;
-  throw new FaultPlanError(`"${text}": only link faults can hit a single link.`);
 }
 
 function unknownWord(what: string, word: string, known: readonly string[]): FaultPlanError {

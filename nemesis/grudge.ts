@@ -104,3 +104,14 @@ function without(nodes: readonly string[], dropped: readonly string[]): readonly
 export function grudgeOf(entries: readonly (readonly [string, readonly string[]])[]): Grudge {
   return Object.fromEntries(entries);
 }
+
+/** The senders and receivers of the links of a grudge. */
+export function grudgeEnds(grudge: Grudge): readonly string[] {
+  return [...new Set(grudgeLinks(grudge).flatMap(({ from, to }) => [from, to]))];
+}
+
+/** For example `n2<-n1,n3`: n2 no longer receives from n1 and n3. */
+export function grudgeText(grudge: Grudge): string {
+  const heardBy = Object.entries(grudge).filter(([, senders]) => senders.length > 0);
+  return heardBy.map(([node, senders]) => `${node}<-${senders.join(',')}`).join(' ');
+}

@@ -1,20 +1,21 @@
-export { type ClockVariant, clockModeFor, clockVariants } from './clock.ts';
 export { Cuts } from './cuts.ts';
-export { faultKinds, faultVariants, faultWords, isFaultKind } from './fault-kinds.ts';
+export { describeFault } from './describe-fault.ts';
 export {
-  type FaultChoice,
-  type FaultPlan,
-  faultOnLeader,
-  faultOnQuorums,
-  kindsIn,
-  plannedKind,
-  plannedWords,
-} from './fault-plan.ts';
+  type Fault,
+  faultSource,
+  faultType,
+  injectedKinds,
+  isFaultKind,
+  kindOfWord,
+  namedFaults,
+} from './fault-kinds.ts';
+export { type FaultPlan, kindsIn, plannedNeeds, plannedWords } from './fault-plan.ts';
 export { FaultPlanError } from './fault-plan-error.ts';
-export { type FaultNames, type FaultSpec, parseFaultSpecs, partsOf } from './fault-spec.ts';
+export { type FaultNames, type FaultSpec, needsOf, parseFaultSpecs, partsOf } from './fault-spec.ts';
+export { clockModeFor } from './faults/clock.ts';
+export type { NodeLine } from './faults/fault-type.ts';
 export { clientsSender, grudgeLinks, type Link } from './grudge.ts';
 export type { NemesisEvent } from './nemesis-event.ts';
-export { type PartitionVariant, partitionVariants } from './partition.ts';
 export { performSchedule, type SchedulePerformance } from './perform-schedule.ts';
 export type { ProgressPrediction } from './predict-progress.ts';
 export { predictWindow } from './predict-window.ts';

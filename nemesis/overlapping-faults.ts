@@ -1,4 +1,5 @@
 import type { ActiveFault, Clock, Fault, FaultInjector, OverlapFault, ProbeResult } from '#ports';
+import { faultType } from './fault-kinds.ts';
 import { probeAll, together } from './probe-all.ts';
 
 /**
@@ -43,5 +44,5 @@ export class OverlappingFaults {
 }
 
 function isOfLinks({ kind }: Fault): boolean {
-  return kind === 'partition' || kind === 'link';
+  return faultType(kind).hits === 'links';
 }

@@ -1,6 +1,7 @@
-import { assertNever } from '#foundation';
 import type { Fault } from '#ports';
 import type { NodeSet, QuorumFamily } from '#quorums';
+import { faultType } from './fault-kinds.ts';
+import type { FaultEffect } from './faults/fault-type.ts';
 
 /**
  * Whether operations succeed during a fault, predicted from the quorums. `must`: enough nodes are alive and connected to each other
@@ -17,13 +18,9 @@ export function predictProgress(
   nodes: readonly string[],
   family: QuorumFamily,
 ): ProgressPrediction {
-  const prediction = predictFromView(viewUnder(faults, nodes), nodes, family);
-  return prediction === 'must' && faults.some(isVague) ? 'may' : prediction;
-}
-
-/** Whether a fault makes links or nodes work only intermittently or poorly. */
-function isVague(fault: Fault): boolean {
-  return fault.kind === 'link' || fault.kind === 'restart' || fault.kind === 'starve' || fault.kind === 'disk';
+  const effects = faults.map((fault) => faultType(fault.kind).effect(fault));
+  const prediction = predictFromView(viewUnder(effects, nodes), nodes, family);
+  return prediction === 'must' && effects.some(({ isUnsteady }) => isUnsteady === true) ? 'may' : prediction;
 }
 
 function predictFromView(
@@ -57,37 +54,15 @@ type View = Readonly<{
   clientsReach: (node: string) => boolean;
 }>;
 
-function viewUnder(faults: readonly Fault[], nodes: readonly string[]): View {
-  const down = new Set(faults.flatMap(nodesDown));
-  const grudges = faults.flatMap((fault) => (fault.kind === 'partition' ? [fault.grudge] : []));
+function viewUnder(effects: readonly FaultEffect[], nodes: readonly string[]): View {
+  const down = new Set(effects.flatMap((effect) => effect.down ?? []));
   const hears = (receiver: string, sender: string): boolean =>
-    !grudges.some((grudge) => grudge[receiver]?.includes(sender));
+    !effects.some(({ cut }) => cut?.[receiver]?.includes(sender));
   return {
     live: nodes.filter((node) => !down.has(node)),
     hears,
     clientsReach: (node) => hears(node, 'clients'),
   };
-}
-
-/** The nodes that are inactive while the fault is in force. */
-function nodesDown(fault: Fault): readonly string[] {
-  switch (fault.kind) {
-    case 'kill':
-    case 'pause':
-    case 'power':
-    case 'own':
-      return fault.nodes;
-    case 'partition':
-    case 'link':
-    case 'restart':
-    case 'starve':
-    case 'disk':
-    case 'clock': // quorums do not depend on the time
-    case 'quorums': // a safe setting needs no more than all nodes
-      return [];
-    default:
-      return assertNever(fault);
-  }
 }
 
 type CliqueWanted = Readonly<{

@@ -24,6 +24,10 @@ export function target(word: TargetWord): Target {
   return { kind: 'word', word };
 }
 
+export function isWord(target: Target | LinkTarget | null, ...words: readonly TargetWord[]): boolean {
+  return target?.kind === 'word' && words.includes(target.word);
+}
+
 export function printTarget(target: Target | LinkTarget): string {
   switch (target.kind) {
     case 'word':

@@ -1,4 +1,8 @@
+import type { Fault } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
+
+/** It follows from the list of faults, so that a new kind needs no edit here. */
+export type { Fault };
 
 /** For each receiving node, the senders whose messages are dropped: node ids, or `clients` for all clients. */
 export type Grudge = Readonly<Record<string, readonly string[]>>;
@@ -18,27 +22,6 @@ export type ClockSkew =
   | Readonly<{ kind: 'strobe'; offsetsMs: readonly [number, number]; everyMs: number }>
   | Readonly<{ kind: 'rate'; rate: number }>;
 
-/**
- * A node-level fault, without its target nodes.
- *
- * - `power`: the nodes die, and their disks lose unsynced data.
- * - `restart`: the nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`:
- *   before they are ready; `swizzle`: they stop in one order and start in another.
- * - `starve`: the nodes lack CPU time, or cannot open more files and connections.
- * - `disk`: the disk is full, slow or fails; or the data of a killed node has a flipped bit, a missing end or a torn last
- *   write.
- */
-export type NodeTrouble =
-  | Readonly<{ kind: 'kill' }>
-  | Readonly<{ kind: 'pause' }>
-  | Readonly<{ kind: 'power' }>
-  | Readonly<{ kind: 'restart'; variant: 'rolling' | 'storm' | 'early' | 'swizzle' }>
-  | Readonly<{ kind: 'starve'; variant: 'cpu' | 'files' }>
-  | Readonly<{ kind: 'disk'; variant: 'full' | 'slow' | 'failing' | 'flipped' | 'short' | 'torn' }>;
-
-/** A node-level fault with its target nodes. */
-export type NodeFault = NodeTrouble & Readonly<{ nodes: readonly string[] }>;
-
 /** The effect of a bad link on its messages. Fractions from 0 to 1; absent: 0. */
 export type LinkTrouble = Readonly<{
   /** Extra delay of each message. A random delay of up to `jitterMs` is added to it. */
@@ -56,18 +39,8 @@ export type LinkTrouble = Readonly<{
 /** A fault that every environment can inject into the nodes of every system. */
 export type BasicFault =
   | Readonly<{ kind: 'partition'; variant: string; grudge: Grudge }>
-  | Extract<NodeFault, { kind: 'kill' | 'pause' }>;
-
-/** A fault with its targets: plain data that is printed, stored and replayed. */
-export type Fault =
-  | BasicFault
-  | NodeFault
-  /** `links`: for each receiving node, the senders whose messages are affected. */
-  | Readonly<{ kind: 'link'; variant: string; links: Grudge; trouble: LinkTrouble }>
-  /** A custom fault from the system definition. */
-  | Readonly<{ kind: 'own'; name: string; nodes: readonly string[] }>
-  | Readonly<{ kind: 'clock'; variant: string; skews: Readonly<Record<string, ClockSkew>> }>
-  | QuorumsFault;
+  | Readonly<{ kind: 'kill'; nodes: readonly string[] }>
+  | Readonly<{ kind: 'pause'; nodes: readonly string[] }>;
 
 /**
  * Switches the running cluster to other quorums, and back to those of the run when the fault is healed. `text`: the new

@@ -26,8 +26,6 @@ export type {
   FaultStage,
   Grudge,
   LinkTrouble,
-  NodeFault,
-  NodeTrouble,
   OverlapFault,
   ProbeResult,
   QuorumFault,

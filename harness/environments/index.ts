@@ -12,7 +12,7 @@ export {
   reachContainers,
   workingPacketFilter,
 } from './docker/index.ts';
-export type { PreparedFault } from './faults/begun-faults.ts';
+export type { Injectors, PreparedFault } from './faults/begun-faults.ts';
 export { BegunFaults } from './faults/begun-faults.ts';
 export type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
 export type { NodeObservation } from './faults/node-fault.ts';

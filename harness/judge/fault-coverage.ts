@@ -1,4 +1,4 @@
-import { type FaultPlan, faultVariants, faultWords, parseFaultSpecs, partsOf, targetWords } from '#nemesis';
+import { type FaultPlan, faultSource, namedFaults, parseFaultSpecs, partsOf, targetWords } from '#nemesis';
 import type { FaultKind } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { WindowFacts } from './run-facts.ts';
@@ -59,10 +59,9 @@ function placesOf(plan: FaultPlan): readonly Place[] {
   return [{ kind: fault.kind, fault: 'variant' in fault ? `${fault.kind} ${fault.variant}` : fault.kind, target }];
 }
 
-/** `one-way` stands for two other variants. */
 function possible(nodes: readonly string[]): readonly Place[] {
-  return faultWords.flatMap((kind) => {
-    const variants = faultVariants[kind].filter((variant) => variant !== 'one-way');
+  return namedFaults.flatMap(({ kind }) => {
+    const { variants } = faultSource(kind);
     const chosen: readonly (string | null)[] = variants.length === 0 ? [null] : variants;
     return chosen.flatMap((variant): readonly Place[] => {
       const entry = variant === null ? kind : `${kind}:${variant}`;

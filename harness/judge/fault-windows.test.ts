@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { NemesisEvent } from '#nemesis';
+import { describeFault } from '#nemesis';
 import type { Fault, WindowFault } from '#ports';
-import { faultTargets, faultText, faultWindows, healingProblems } from './fault-windows.ts';
+import { faultWindows, healingProblems } from './fault-windows.ts';
 
 const kill: Fault = { kind: 'kill', nodes: ['n2', 'n4'] };
 const halves: Fault = { kind: 'partition', variant: 'halves', grudge: { n1: ['n2'], n2: ['n1'], n3: [] } };
@@ -75,7 +76,7 @@ test('a staged fault is described stage by stage, and the probe applies to its l
     endNs: 5e9,
   });
   expect(windowWith(false)).toMatchObject({ outcome: 'not-effective' });
-  expect(faultTargets(fault)).toBe('n2<-n1, then n2<-n1 and n3');
+  expect(describeFault(fault).targets).toBe('n2<-n1, then n2<-n1 and n3');
 });
 
 test('a single probe that misses the fault marks the window as not effective', () => {
@@ -136,11 +137,11 @@ test('clock faults are described with the skew of each node', () => {
     n2: { kind: 'strobe', offsetsMs: [-500, 2000], everyMs: 50 },
     n3: { kind: 'rate', rate: 1.04 },
   } as const;
-  expect(faultTargets({ kind: 'clock', variant: 'mixed', skews })).toBe('n1-1.25s n2-0.5s/+2s n3x1.04');
+  expect(describeFault({ kind: 'clock', variant: 'mixed', skews }).targets).toBe('n1-1.25s n2-0.5s/+2s n3x1.04');
 });
 
 test('faults are described briefly, with the nodes or links that they target', () => {
-  expect(faultText(halves)).toBe('partition halves');
-  expect(faultTargets(halves)).toBe('n1<-n2 n2<-n1');
-  expect(faultTargets(kill)).toBe('n2 n4');
+  expect(describeFault(halves).text).toBe('partition halves');
+  expect(describeFault(halves).targets).toBe('n1<-n2 n2<-n1');
+  expect(describeFault(kill).targets).toBe('n2 n4');
 });

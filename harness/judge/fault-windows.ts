@@ -1,7 +1,6 @@
 import type { Op } from '#checker';
-import { assertNever } from '#foundation';
-import { isFaultKind, type NemesisEvent } from '#nemesis';
-import type { ClockObservation, ClockSkew, FaultKind, Grudge, LinkTrouble, WindowFault } from '#ports';
+import { describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
+import type { ClockObservation, FaultKind, WindowFault } from '#ports';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{
@@ -36,109 +35,12 @@ export function healingProblems(ops: readonly Op[]): readonly string[] {
   return ops.flatMap((op) => {
     const event = nemesisEvent(op);
     if (event?.phase === 'heal-all' && event.error !== undefined) return [event.error];
-    if (event?.phase === 'audit' && !event.healed) return [`${faultText(event.fault)}: ${event.evidence}`];
+    if (event?.phase === 'audit' && !event.healed) return [`${describeFault(event.fault).text}: ${event.evidence}`];
     if (event?.phase === 'failed' && (event.step === 'audit' || event.step === 'heal')) {
-      return [`${faultText(event.fault)}: ${event.error}`];
+      return [`${describeFault(event.fault).text}: ${event.error}`];
     }
     return [];
   });
-}
-
-/** The fault in a few words, for example `kill n2, n4`, `partition bridge` or `clock rate n2`. */
-export function faultText(fault: WindowFault): string {
-  switch (fault.kind) {
-    case 'partition':
-      return `partition ${fault.variant}`;
-    case 'quorum':
-      return `quorum ${fault.stages.length === 1 ? (fault.stages[0]?.name ?? fault.variant) : fault.variant}`;
-    case 'clock':
-      return `clock ${fault.variant} ${Object.keys(fault.skews).join(', ')}`;
-    case 'kill':
-    case 'pause':
-    case 'power':
-      return `${fault.kind} ${fault.nodes.join(', ')}`;
-    case 'restart':
-    case 'starve':
-    case 'disk':
-      return `${fault.kind} ${fault.variant} ${fault.nodes.join(', ')}`;
-    case 'link':
-      return `link ${fault.variant}`;
-    case 'overlap':
-      return fault.faults.map(faultText).join(' + ');
-    case 'own':
-      return `${fault.name} ${fault.nodes.join(', ')}`;
-    case 'quorums':
-      return `quorums ${fault.text}`;
-    default:
-      return assertNever(fault);
-  }
-}
-
-/**
- * The targets of a fault: its nodes; for clocks with their skew; for a partition the directed links that it cuts (`n2<-n1`: n2 no
- * longer receives from n1); for stages the targets of each stage.
- */
-export function faultTargets(fault: WindowFault): string {
-  switch (fault.kind) {
-    case 'partition':
-      return linksText(fault.grudge);
-    case 'link':
-      return `${linksText(fault.links)}, ${troubleText(fault.trouble)}`;
-    case 'overlap':
-      return fault.faults.map(faultTargets).join(' and ');
-    case 'quorum': // the stages in order
-      return fault.stages.map(({ faults }) => faults.map(faultTargets).join(' and ')).join(', then ');
-    case 'clock':
-      return Object.entries(fault.skews)
-        .map(([node, skew]) => `${node}${skewText(skew)}`)
-        .join(' ');
-    case 'quorums':
-      return fault.during === null ? 'all nodes' : `all nodes, initially with ${faultText(fault.during)}`;
-    case 'kill':
-    case 'pause':
-    case 'power':
-    case 'restart':
-    case 'starve':
-    case 'disk':
-    case 'own':
-      return fault.nodes.join(' ');
-    default:
-      return assertNever(fault);
-  }
-}
-
-function linksText(grudge: Grudge): string {
-  const heardBy = Object.entries(grudge).filter(([, senders]) => senders.length > 0);
-  return heardBy.map(([node, senders]) => `${node}<-${senders.join(',')}`).join(' ');
-}
-
-/** For example `120 to 180 ms late` or `30 % lost`. */
-function troubleText(trouble: LinkTrouble): string {
-  const { delayMs = 0, jitterMs = 0, lost, repeated, reordered, bytesPerSecond, flapMs } = trouble;
-  const percent = (fraction: number, what: string): string => `${Math.round(fraction * 100)} % ${what}`;
-  return [
-    ...(delayMs > 0 ? [`${delayMs} to ${delayMs + jitterMs} ms late`] : []),
-    ...(lost === undefined ? [] : [percent(lost, 'lost')]),
-    ...(repeated === undefined ? [] : [percent(repeated, 'repeated')]),
-    ...(reordered === undefined ? [] : [percent(reordered, 'reordered')]),
-    ...(bytesPerSecond === undefined ? [] : [`${bytesPerSecond} bytes/s`]),
-    ...(flapMs === undefined ? [] : [`flapping every ${flapMs} ms`]),
-  ].join(', ');
-}
-
-/** For example `+3.2s`, `-0.5s/+2s` or `x1.04`. */
-function skewText(skew: ClockSkew): string {
-  const seconds = (offsetMs: number): string => `${offsetMs < 0 ? '-' : '+'}${Math.abs(offsetMs) / 1000}s`;
-  switch (skew.kind) {
-    case 'jump':
-      return seconds(skew.offsetMs);
-    case 'strobe':
-      return skew.offsetsMs.map(seconds).join('/');
-    case 'rate':
-      return `x${skew.rate}`;
-    default:
-      return assertNever(skew);
-  }
 }
 
 /** The event of a nemesis line; null for other lines. The recorder wrote it, so it is not validated. */
@@ -187,7 +89,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     number,
     kind,
     fault,
-    text: `${faultText(fault)}${'leader' in first.event && first.event.leader !== undefined ? ' (the leader)' : ''}`,
+    text: `${describeFault(fault).text}${'leader' in first.event && first.event.leader !== undefined ? ' (the leader)' : ''}`,
     outcome: proof.outcome,
     evidence: proof.evidence,
     startNs: proof.sinceNs ?? first.op.timeNs,

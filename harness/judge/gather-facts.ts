@@ -7,7 +7,7 @@ import {
   summarizeOperations,
   type TimeWindow,
 } from '#checker';
-import { predictWindow } from '#nemesis';
+import { describeFault, predictWindow } from '#nemesis';
 import type { QuorumFamily, SystemAudit } from '#ports';
 import { accessOf } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -16,7 +16,7 @@ import type { RunWorkload } from '../run/workloads.ts';
 import type { Believed } from './believed.ts';
 import { clockFacts } from './clock-facts.ts';
 import { faultCoverage } from './fault-coverage.ts';
-import { type FaultWindow, faultTargets, faultWindows, healingProblems, neverProbed } from './fault-windows.ts';
+import { type FaultWindow, faultWindows, healingProblems, neverProbed } from './fault-windows.ts';
 import { listFacts } from './list-facts.ts';
 import type { RunFacts, SelfTestFacts, Successes, WindowFacts } from './run-facts.ts';
 
@@ -120,7 +120,7 @@ function windowFacts(
       number,
       kind,
       text,
-      targets: fault === null ? '' : faultTargets(fault),
+      targets: fault === null ? '' : describeFault(fault).targets,
       outcome,
       evidence,
       startMs: startNs / 1e6,

@@ -1,22 +1,20 @@
 import { seededRng, UsageError } from '#foundation';
-import { clockModeFor, type FaultNames, FaultPlanError, parseFaultSpecs, partsOf, planSchedule } from '#nemesis';
-import type { Capability, ClockMode, FaultKind } from '#ports';
+import {
+  clockModeFor,
+  type FaultNames,
+  FaultPlanError,
+  needsOf,
+  parseFaultSpecs,
+  partsOf,
+  planSchedule,
+} from '#nemesis';
+import type { ClockMode } from '#ports';
 import { requireCapabilities } from './capabilities.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
 export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs'> &
   Readonly<{ zones: NonNullable<FaultNames['zones']>; askedClock: ClockMode | null }>;
-
-const needs: Readonly<Partial<Record<FaultKind, readonly Capability[]>>> = {
-  clock: ['clock'],
-  quorum: ['quorums', 'leader'],
-  quorums: ['quorum-change'],
-  link: ['bad-links'],
-  power: ['disks', 'data'],
-  disk: ['disks', 'data'],
-  own: ['shell'],
-};
 
 /** Draws the schedule of the faults that `--nemesis` names. @throws UsageError */
 export function planFaults(
@@ -28,8 +26,7 @@ export function planFaults(
   try {
     const specs = parseFaultSpecs(text, nodes, { ownFaults: Object.keys(ownFaults), zones });
     for (const spec of specs.flatMap(partsOf)) {
-      const ofTarget: readonly Capability[] = /[@:]leader$/.test(spec.text) ? ['leader'] : [];
-      requireCapabilities(system, [...(needs[spec.kind] ?? []), ...ofTarget], `--nemesis ${spec.text}`);
+      requireCapabilities(system, needsOf(spec), `--nemesis ${spec.text}`);
       const objection = spec.kind === 'own' ? (ownFaults[spec.name] ?? null) : null;
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }

@@ -1,3 +1,4 @@
+import { namedFaults } from '#nemesis';
 import type { FaultCoverage } from '../judge/fault-coverage.ts';
 
 /** The faults that were planned, one row each. */
@@ -26,11 +27,15 @@ export function neverHappened(coverage: readonly FaultCoverage[]): readonly stri
     return missing.length === 0 ? [] : [`${fault} on ${missing.join(', ')}`];
   });
   const kinds = asked.map(({ kind }) => kind);
-  const others = new Set(coverage.map(({ kind }) => kind).filter((kind) => !kinds.includes(kind)));
+  const others = namedFaults.filter(({ kind }) => !kinds.includes(kind) && coverage.some((each) => each.kind === kind));
   return [
     ...sentence('Never happened', [...faults], ', '),
     ...sentence('Targets never hit', targets, '; '),
-    ...sentence('Not requested', [...others], ', '),
+    ...sentence(
+      'Not requested',
+      others.map(({ word }) => word),
+      ', ',
+    ),
   ];
 }
 

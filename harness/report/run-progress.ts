@@ -1,4 +1,5 @@
-import { faultText, nemesisEvent } from '../judge/fault-windows.ts';
+import { describeFault } from '#nemesis';
+import { nemesisEvent } from '../judge/fault-windows.ts';
 import { leaderText } from '../run/leader-spans.ts';
 import type { RunEvent, RunPhase } from '../run/run-event.ts';
 
@@ -42,7 +43,7 @@ export class RunProgress {
     if (op.type === 'fail') this.#fail += 1;
     const event = nemesisEvent(op);
     if (event === null && op.type === 'info') this.#info += 1;
-    if (event?.phase === 'inject') this.#fault = faultText(event.fault);
+    if (event?.phase === 'inject') this.#fault = describeFault(event.fault).text;
     if (event?.phase === 'heal' || event?.phase === 'heal-all') this.#fault = null;
   }
 }

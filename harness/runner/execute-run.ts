@@ -1,4 +1,5 @@
 import { OperatingError, UsageError } from '#foundation';
+import { plannedNeeds } from '#nemesis';
 import type { Cluster, Environment } from '#ports';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
@@ -17,7 +18,6 @@ import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
 import { workloadOfRun } from '../run/workloads.ts';
-import { faultsOfPlan } from './environment-named.ts';
 
 export type RunExecution = PlannedTest &
   Readonly<{
@@ -130,7 +130,7 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
 function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
   const { plan, environment, system, profile } = execution;
   const { seed, clock: clockMode, linkDelayMs, linkDelaysMs } = plan;
-  const faults = faultsOfPlan(plan);
+  const needs = plannedNeeds(plan.schedule);
   const place = {
     runId: run.id,
     directory: run.files.directory,
@@ -139,8 +139,8 @@ function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSign
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),
     steered: profile.script !== undefined,
-    hasOwnDisks: faults.some((fault) => fault === 'power' || fault.startsWith('disk:')),
-    hasBadLinks: faults.some((fault) => fault.startsWith('link:')),
+    hasOwnDisks: needs.has('disks'),
+    hasBadLinks: needs.has('bad-links'),
   };
   return environment.start(system, place, signal);
 }

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { BasicFault, FaultKind, QuorumsFault, Rng } from '#ports';
+import type { BasicFault, QuorumsFault, Rng } from '#ports';
 import {
   type CardinalitySystem,
   nodeNames,
@@ -28,7 +28,7 @@ type Disturbance = Readonly<{ kind: BasicFault['kind']; target: 'one' | 'minorit
  */
 export function quorumChangeDeck(
   from: QuorumSystem,
-  kinds: readonly FaultKind[],
+  kinds: readonly string[],
   rng: Rng,
 ): Readonly<{ deal: () => QuorumsChoice }> | null {
   const others = otherQuorums(from);

@@ -2,13 +2,11 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { namedQuorums } from '../testing/cardinality-quorums.ts';
 import { quorumDeck } from './quorum-deck.ts';
+import { quorumVariants } from './quorum-variant.ts';
 
 test('every second fault is tight, alternating between the kinds, and the others take turns', () => {
-  const deck = quorumDeck(null, namedQuorums([10, 8, 3, 7]), seededRng(7));
-  const dealt = Array.from({ length: 20 }, () => {
-    const choice = deck?.deal();
-    return choice?.kind === 'quorum' ? choice.choice.variant : null;
-  });
+  const deck = quorumDeck(quorumVariants, namedQuorums([10, 8, 3, 7]), seededRng(7));
+  const dealt = Array.from({ length: 20 }, () => deck?.deal().variant);
   const tight = dealt.filter((_, place) => place % 2 === 0);
   const others = dealt.filter((_, place) => place % 2 === 1);
   for (let pair = 0; pair < tight.length; pair += 2) {
@@ -26,5 +24,5 @@ test('crashes test each path at its limit and beyond, with and without the leade
 
 test('there is no deck if the quorums allow none of the variants', () => {
   expect(quorumDeck(['lose-fast'], namedQuorums([10, 8, 3, 7]), seededRng(7))).toBeNull();
-  expect(quorumDeck(null, null, seededRng(7))).toBeNull();
+  expect(quorumDeck(quorumVariants, null, seededRng(7))).toBeNull();
 });

@@ -1,23 +1,22 @@
 import { invariant } from '#foundation';
 import type { Rng } from '#ports';
 import { Deck } from '../deck.ts';
-import type { FaultChoice } from '../fault-plan.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { quorumStages } from './quorum-stages.ts';
-import { crashChoices, type QuorumChoice, type QuorumVariant, quorumVariants } from './quorum-variant.ts';
+import { crashChoices, type QuorumChoice, type QuorumVariant } from './quorum-variant.ts';
 
 /**
  * Deals faults along quorums. Every second one is tight, because tight faults test the quorum setting itself. The kinds
- * of crashes alternate. null: these quorums allow none of `variants` (null: all variants).
+ * of crashes alternate. null: these quorums allow none of `variants`.
  */
 export function quorumDeck(
-  variants: readonly QuorumVariant[] | null,
+  variants: readonly QuorumVariant[],
   quorums: NamedQuorums | null,
   rng: Rng,
-): Pick<Deck<FaultChoice>, 'deal'> | null {
+): Pick<Deck<QuorumChoice>, 'deal'> | null {
   if (quorums === null) return null;
   const cards = new Map(
-    (variants ?? quorumVariants)
+    variants
       .map((variant) => [variant, choicesOf(variant).filter((choice) => isPossible(choice, quorums))] as const)
       .filter(([, choices]) => choices.length > 0)
       .map(([variant, choices]) => [variant, new Deck(choices, rng.fork(variant))]),
@@ -34,7 +33,7 @@ export function quorumDeck(
       const choice = variant === undefined ? undefined : cards.get(variant)?.deal();
       invariant(choice !== undefined, 'a variant that is dealt has cards', { variant });
       dealtCount += 1;
-      return { kind: 'quorum', choice };
+      return choice;
     },
   };
 }

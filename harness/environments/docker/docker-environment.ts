@@ -49,26 +49,13 @@ export class DockerEnvironment implements Environment {
     if (!isEngine(found)) return { available: false, remedies: [`${found.reason}.`, found.remedy], ...noFaults };
     const poolError = addressPoolError();
     if (poolError !== null) return { available: false, remedies: [poolError], ...noFaults };
-    const noDisks = missingDisks();
-    const noProcesses =
-      process.getuid?.() === 0
-        ? true
-        : { files: 'changing the limits of a process in a container requires root: use sudo' };
+    const needsRoot = 'changing the limits of a process in a container requires root: use sudo';
     return {
       available: true,
       remedies: [],
       ...supportedFaults({
-        partition: true,
-        link: true,
-        kill: true,
-        pause: true,
-        restart: true,
-        starve: noProcesses,
-        clock: true,
-        power: noDisks ?? true,
-        disk: noDisks ?? true,
-        own: true,
-        quorums: true,
+        lacks: { disks: missingDisks() },
+        refuses: { 'starve:files': process.getuid?.() === 0 ? null : needsRoot },
       }),
     };
   }

@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import type { ActiveFault, Fault, FaultInjector } from '#ports';
 
 /** A fault that is ready to begin. */
@@ -7,13 +8,20 @@ export interface PreparedFault extends ActiveFault {
   healForGood?(signal: AbortSignal): Promise<void>;
 }
 
+/** An injector for each of these kinds. `prepare`: prepares another fault that is part of this one. */
+export type Injectors<Kinds extends Fault['kind'] = Fault['kind']> = {
+  readonly [Kind in Kinds]: (fault: Extract<Fault, { kind: Kind }>, prepare: Prepare) => PreparedFault;
+};
+
+type Prepare = (fault: Fault) => PreparedFault;
+
 /** Tracks the faults of a cluster from injection to healing. Each is healed once, even if it was only partly injected. */
 export class BegunFaults implements FaultInjector {
-  readonly #prepare: (fault: Fault) => PreparedFault;
+  readonly #injectors: Partial<Injectors>;
   readonly #begun = new Set<PreparedFault>();
 
-  constructor(prepare: (fault: Fault) => PreparedFault) {
-    this.#prepare = prepare;
+  constructor(injectors: Partial<Injectors>) {
+    this.#injectors = injectors;
   }
 
   async inject(fault: Fault, signal: AbortSignal): Promise<ActiveFault> {
@@ -36,6 +44,14 @@ export class BegunFaults implements FaultInjector {
       ),
     );
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  }
+
+  #prepare<Kind extends Fault['kind']>(
+    fault: Extract<Fault, { kind: Kind }> & Readonly<{ kind: Kind }>,
+  ): PreparedFault {
+    const injector: Partial<Injectors>[Kind] = this.#injectors[fault.kind];
+    invariant(injector !== undefined, 'an environment is asked only for faults that it supports', { kind: fault.kind });
+    return injector(fault, (part) => this.#prepare(part));
   }
 
   async #heal(prepared: PreparedFault, heal: () => Promise<void>): Promise<void> {

@@ -1,16 +1,17 @@
-import { assertNever, invariant } from '#foundation';
-import type { Clock, ClusterNode, Fault, NodeFault, QuorumNode, System } from '#ports';
+import { invariant } from '#foundation';
+import type { Clock, ClusterNode, QuorumNode, System } from '#ports';
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { BadLinks } from '../links/bad-links.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
-import { BegunFaults, type PreparedFault } from './begun-faults.ts';
+import { BegunFaults, type Injectors } from './begun-faults.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { FullFileTable } from './full-file-table.ts';
 import { KillFault } from './kill-fault.ts';
+import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import { DefinedFault } from './own-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PowerFault } from './power-fault.ts';
@@ -41,82 +42,52 @@ export type NodeFaultInjectorParts = Readonly<{
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   constructor(parts: NodeFaultInjectorParts) {
-    const changer = new QuorumChanger(parts.quorumNodes ?? [], parts.clock);
-    super((fault) => prepareFault(fault, parts, changer));
+    super(injectors(parts));
   }
 }
 
-function prepareFault(fault: Fault, parts: NodeFaultInjectorParts, changer: QuorumChanger): PreparedFault {
-  const { links, clock } = parts;
-  switch (fault.kind) {
-    case 'partition':
-      return new PartitionFault(fault, links);
-    case 'link': {
-      const { badLinks = null, packets = null } = parts;
-      invariant(badLinks !== null, 'a run with link faults has links that can be bad');
-      return new LinkFault({ fault, links: badLinks, packets, clock });
-    }
-    case 'clock':
-      return new ClockFault({ fault, nodes: parts.nodes.map((node) => clockedNode(node, clock)), clock });
-    case 'quorums':
-      return new QuorumChangeFault({
-        fault,
-        changer,
-        clock,
-        prepare: (during) => prepareFault(during, parts, changer),
-      });
-    case 'own':
-    case 'kill':
-    case 'pause':
-    case 'power':
-    case 'restart':
-    case 'starve':
-    case 'disk':
-      return prepareNodeFault(fault, parts);
-    default:
-      return assertNever(fault);
-  }
-}
-
-function prepareNodeFault(
-  fault: NodeFault | Extract<Fault, { kind: 'own' }>,
-  parts: NodeFaultInjectorParts,
-): PreparedFault {
-  const { readyTimeoutMs, readyTimeoutMs: startTimeoutMs, clock } = parts;
-  const nodes = nodesNamed(fault.nodes, parts.nodes);
-  switch (fault.kind) {
-    case 'kill':
-      return new KillFault({ fault, nodes, startTimeoutMs });
-    case 'power':
-      return new PowerFault({ fault, nodes, startTimeoutMs });
-    case 'pause':
-      return new PauseFault({ fault, nodes, readyTimeoutMs });
-    case 'restart':
-      return new RestartFault({ fault, nodes, clock, startTimeoutMs });
-    case 'starve':
-      return fault.variant === 'cpu'
-        ? new StarveFault({ fault, nodes, clock, readyTimeoutMs })
-        : new FullFileTable({ fault, nodes, clock, readyTimeoutMs });
-    case 'disk': {
+/** The injector of each kind of fault. The compiler reports a kind that has none. */
+function injectors(parts: NodeFaultInjectorParts): Injectors {
+  const {
+    nodes,
+    links,
+    badLinks = null,
+    packets = null,
+    clock,
+    readyTimeoutMs,
+    readyTimeoutMs: startTimeoutMs,
+  } = parts;
+  const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
+  const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
+    fault,
+    nodes: fault.nodes.map((name) => nodeNamed(name, nodes)),
+    clock,
+    readyTimeoutMs,
+    startTimeoutMs,
+  });
+  return {
+    partition: (fault) => new PartitionFault(fault, links),
+    kill: (fault) => new KillFault(on(fault)),
+    pause: (fault) => new PauseFault(on(fault)),
+    restart: (fault) => new RestartFault(on(fault)),
+    power: (fault) => new PowerFault(on(fault)),
+    disk: (fault) => {
       const { variant: trouble } = fault;
       return trouble === 'flipped' || trouble === 'short' || trouble === 'torn'
-        ? new DamagedData({ fault, trouble, nodes, startTimeoutMs })
-        : new DiskFault({ fault, trouble, nodes, startTimeoutMs });
-    }
-    case 'own': {
+        ? new DamagedData({ ...on(fault), trouble })
+        : new DiskFault({ ...on(fault), trouble });
+    },
+    starve: (fault) => (fault.variant === 'cpu' ? new StarveFault(on(fault)) : new FullFileTable(on(fault))),
+    link: (fault) => {
+      invariant(badLinks !== null, 'a run with link faults has links that can be bad');
+      return new LinkFault({ fault, links: badLinks, packets, clock });
+    },
+    own: (fault) => {
       const { ownFaults = {}, settings = {} } = parts.system ?? {};
       const [definition, places] = [ownFaults[fault.name], parts.places?.() ?? []];
-      return new DefinedFault({ fault, definition, nodes: parts.nodes, places, settings, startTimeoutMs });
-    }
-    default:
-      return assertNever(fault);
-  }
-}
-
-function nodesNamed(names: readonly string[], nodes: readonly FaultyNode[]): readonly FaultyNode[] {
-  return names.map((name) => {
-    const node = nodes.find((candidate) => candidate.node === name);
-    invariant(node !== undefined, 'a fault names nodes that exist', { name });
-    return node;
-  });
+      return new DefinedFault({ fault, definition, nodes, places, settings, startTimeoutMs });
+    },
+    clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),
+    quorums: (fault, prepare) => new QuorumChangeFault({ fault, changer, clock, prepare }),
+  };
 }

@@ -1,4 +1,15 @@
-import type { ProbeResult } from '#ports';
+import { invariant } from '#foundation';
+import type { Clock, Fault, ProbeResult } from '#ports';
+import type { FaultyNode } from './faulty-node.ts';
+
+/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limits are for a heal. */
+export type NodeFaultParts<F = Fault> = Readonly<{
+  fault: F;
+  nodes: readonly FaultyNode[];
+  clock: Clock;
+  readyTimeoutMs: number;
+  startTimeoutMs: number;
+}>;
 
 /** The result of a probe for one node: the fault is in force, fully healed, or neither. */
 export type NodeObservation = Readonly<{ inForce: boolean; healed: boolean; evidence: string }>;
@@ -10,4 +21,10 @@ export function combineObservations(seen: readonly NodeObservation[]): ProbeResu
     healed: seen.every(({ healed }) => healed),
     evidence: seen.map(({ evidence }) => evidence).join('; '),
   };
+}
+
+export function nodeNamed(name: string, nodes: readonly FaultyNode[]): FaultyNode {
+  const node = nodes.find((candidate) => candidate.node === name);
+  invariant(node !== undefined, 'a fault names nodes that exist', { name });
+  return node;
 }

@@ -1,7 +1,8 @@
-import { invariant, OperatingError } from '#foundation';
+import { OperatingError } from '#foundation';
 import type { ClusterNode, Fault, NodeControl, OwnFault, ProbeResult } from '#ports';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
+import { nodeNamed } from './node-fault.ts';
 
 type OwnFaultParts = Readonly<{
   fault: Extract<Fault, { kind: 'own' }>;
@@ -65,9 +66,7 @@ export class DefinedFault implements PreparedFault {
   }
 
   #node(name: string): FaultyNode {
-    const node = this.#parts.nodes.find((candidate) => candidate.node === name);
-    invariant(node !== undefined, 'a fault names nodes that exist', { name });
-    return node;
+    return nodeNamed(name, this.#parts.nodes);
   }
 }
 

@@ -48,9 +48,9 @@ class TestCluster {
   inject(changed: Partial<QuorumsFault> = {}, prepare = (): PreparedFault => expect.fail('there is no other fault')) {
     const clock = new TestClock();
     const changer = new QuorumChanger(this.nodes, clock);
-    this.faults = new BegunFaults(
-      () => new QuorumChangeFault({ fault: { ...fault, ...changed }, changer, clock, prepare }),
-    );
+    this.faults = new BegunFaults({
+      quorums: () => new QuorumChangeFault({ fault: { ...fault, ...changed }, changer, clock, prepare }),
+    });
     return this.faults.inject(fault, signal);
   }
 }

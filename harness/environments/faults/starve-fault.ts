@@ -1,15 +1,10 @@
-import type { Clock, Fault, ProbeResult } from '#ports';
+import type { Fault, ProbeResult } from '#ports';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
-export type StarveFaultParts = Readonly<{
-  fault: Fault;
-  nodes: readonly FaultyNode[];
-  clock: Clock;
-  readyTimeoutMs: number;
-}>;
+export type StarveFaultParts = Omit<NodeFaultParts, 'startTimeoutMs'>;
 
 const stopped = 'T';
 /** The node runs for one tenth of the time. */

@@ -1,25 +1,31 @@
-import { faultKinds } from '#nemesis';
-import type { Capabilities, Fault } from '#ports';
+import { faultType, injectedKinds } from '#nemesis';
+import type { Capabilities, Capability, Fault } from '#ports';
 
-/** True: the fault is supported. A string: why it is not, and the remedy. An object: the unsupported variants, each with such a string. */
-type Support = true | string | Readonly<Record<string, string>>;
+/** Why something does not work here, and the remedy. Null: it works. */
+type Reasons<Key extends string> = Readonly<Partial<Record<Key, string | null>>>;
 
 /**
- * The faults that an environment can inject. `support` must have an entry for every kind, so the compiler reports each environment that
- * lacks a new kind. Quorum faults and overlaps consist of the other kinds and have no entry.
+ * The faults that an environment can inject: all except those that it `refuses`, as `kind` or `kind:variant`, and those that need a
+ * capability that it `lacks`. Quorum faults and overlaps consist of the other kinds and are not listed.
  */
-export function supportedFaults(
-  support: Readonly<Record<Fault['kind'], Support>>,
-): Pick<Capabilities, 'faults' | 'missing'> {
-  const missing = Object.entries(support).flatMap(([kind, how]): (readonly [string, string])[] => {
-    if (how === true) return [];
-    if (typeof how === 'string') return [[kind, how]];
-    return Object.entries(how).map(([variant, why]) => [`${kind}:${variant}`, why] as const);
-  });
-  return {
-    faults: faultKinds.filter((kind) => kind in support && !missing.some(([word]) => word === kind)),
-    missing: Object.fromEntries(missing),
-  };
+export function supportedFaults({
+  lacks = {},
+  refuses = {},
+}: Readonly<{ lacks?: Reasons<Capability>; refuses?: Reasons<Fault['kind'] | `${Fault['kind']}:${string}`> }>): Pick<
+  Capabilities,
+  'faults' | 'missing'
+> {
+  const missing: Record<string, string> = {};
+  for (const kind of injectedKinds) {
+    const { needs, variants } = faultType(kind);
+    const reason = refuses[kind] ?? needs.flatMap((need) => lacks[need] ?? [])[0];
+    if (reason !== undefined) missing[kind] = reason;
+    for (const variant of variants) {
+      const ofVariant = refuses[`${kind}:${variant}`] ?? null;
+      if (ofVariant !== null) missing[`${kind}:${variant}`] = ofVariant;
+    }
+  }
+  return { faults: injectedKinds.filter((kind) => missing[kind] === undefined), missing };
 }
 
 /** No faults, because the environment cannot be used. */

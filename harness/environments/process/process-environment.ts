@@ -34,22 +34,15 @@ export class ProcessEnvironment implements Environment {
 
   async capabilities(): Promise<Capabilities> {
     if (!hasProc()) return { available: false, remedies: [noProc], ...noFaults };
-    const noDisks = missingDisks();
     return {
       available: true,
       remedies: [],
       ...supportedFaults({
-        partition: true,
-        link: true,
-        kill: true,
-        pause: true,
-        restart: true,
-        starve: true,
-        clock: this.#faketimeLibrary === null ? faketimeRemedy : true,
-        power: noDisks ?? true,
-        disk: noDisks ?? true,
-        own: 'custom faults work only in Docker',
-        quorums: true,
+        lacks: {
+          clock: this.#faketimeLibrary === null ? faketimeRemedy : null,
+          disks: missingDisks(),
+          shell: 'custom faults work only in Docker',
+        },
       }),
     };
   }

@@ -40,28 +40,13 @@ function sizeOf(target: string | null, nodes: number): number | null {
   return target === 'all' ? nodes : null;
 }
 
-/** Whether the fault hits `node` and, unless it is a fault of links, only this node. */
+/** Whether the fault hits `node` and, unless it is a fault of links, only this node. A fault of another shape must at least name it. */
 function isOn(fault: WindowFault, node: string): boolean {
-  switch (fault.kind) {
-    case 'partition':
-      return isIn(fault.grudge, node);
-    case 'link':
-      return isIn(fault.links, node);
-    case 'clock':
-      return Object.keys(fault.skews).join() === node;
-    case 'quorum':
-    case 'quorums':
-    case 'overlap':
-      return true;
-    case 'kill':
-    case 'pause':
-    case 'restart':
-    case 'power':
-    case 'starve':
-    case 'disk':
-    case 'own':
-      return fault.nodes.join() === node;
-  }
+  if ('nodes' in fault) return fault.nodes.join() === node;
+  if ('skews' in fault) return Object.keys(fault.skews).join() === node;
+  if ('grudge' in fault) return isIn(fault.grudge, node);
+  if ('links' in fault) return isIn(fault.links, node);
+  return JSON.stringify(fault).includes(JSON.stringify(node));
 }
 
 function isIn(grudge: Grudge, node: string): boolean {

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { FaultPlan, FaultStep, NemesisEvent } from '#nemesis';
+import { type FaultPlan, type FaultStep, kindOfWord, type NemesisEvent } from '#nemesis';
 import type { FaultKind } from '#ports';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { checkFault } from './check-fault.ts';
@@ -32,7 +32,7 @@ export function checkSchedule(
     .map((entry) => entry.trim().split(':')[0] ?? '')
     .filter((name) => !own.has(name))
     .map((name) => name.split('@')[0] ?? '');
-  const left = new Set([...faultKinds, ...asked.filter((word) => knownKinds.includes(word))]);
+  const left = new Set([...faultKinds, ...asked.flatMap((word) => kindOfWord(word) ?? [])]);
   return [
     ...[...left]
       .filter((kind) => !kinds.has(kind))
@@ -40,11 +40,6 @@ export function checkSchedule(
     ...windows.flatMap((window) => (isWhole || window.events.length > 0 ? checkWindow(window, nodes.length) : [])),
   ];
 }
-
-/** Any other name is a custom fault. */
-const knownKinds: readonly string[] = 'partition link kill pause restart power starve disk clock quorum quorums'.split(
-  ' ',
-);
 
 function kindsOf(plan: FaultPlan): readonly FaultKind[] {
   if (plan.on === 'overlap') return ['overlap', ...plan.parts.flatMap(kindsOf)];

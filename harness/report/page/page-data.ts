@@ -1,6 +1,7 @@
 import type { Op, Operation } from '#checker';
 import { pairOps } from '#checker';
 import { visibleText } from '#foundation';
+import { describeFault } from '#nemesis';
 import type { WindowFault } from '#ports';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
@@ -135,35 +136,7 @@ type NodeLane = Readonly<{ node: number; text: string }>;
 
 /** The effect of a fault on each node that it hit. */
 function lanesOf(fault: WindowFault, nodes: readonly string[]): readonly NodeLane[] {
-  const lanes = (names: readonly string[], text: (node: string) => string): readonly NodeLane[] =>
-    names.map((node) => ({ node: nodes.indexOf(node), text: text(node) })).filter(({ node }) => node >= 0);
-  switch (fault.kind) {
-    case 'overlap':
-      return fault.faults.flatMap((one) => lanesOf(one, nodes));
-    case 'quorum':
-      return fault.stages.flatMap(({ faults }) => faults.flatMap((one) => lanesOf(one, nodes)));
-    case 'partition':
-      return lanes(
-        Object.keys(fault.grudge).filter((node) => (fault.grudge[node] ?? []).length > 0),
-        (node) => `receives nothing from ${(fault.grudge[node] ?? []).join(', ')}`,
-      );
-    case 'link':
-      return lanes(Object.keys(fault.links), () => `bad links: ${fault.variant}`);
-    case 'clock':
-      return lanes(Object.keys(fault.skews), () => `clock: ${fault.variant}`);
-    case 'quorums':
-      return lanes(nodes, () => `quorums ${fault.text}`);
-    case 'own':
-      return lanes(fault.nodes, () => fault.name);
-    case 'kill':
-      return lanes(fault.nodes, () => 'down');
-    case 'power':
-      return lanes(fault.nodes, () => 'down, without power');
-    case 'pause':
-      return lanes(fault.nodes, () => 'paused');
-    case 'restart':
-    case 'starve':
-    case 'disk':
-      return lanes(fault.nodes, () => `${fault.kind}: ${fault.variant}`);
-  }
+  return describeFault(fault)
+    .lanes.flatMap(({ nodes: hit, words }) => hit.map((node) => ({ node: nodes.indexOf(node), text: words })))
+    .filter(({ node }) => node >= 0);
 }

@@ -2,6 +2,7 @@ import { parseNodeOptions } from '#cluster-node';
 import { installedHere, supportedFaults } from '#harness/environments';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#ports';
 import type { SimObserver } from '#simulator';
+import { unsimulatedKinds } from './sim-fault-injector.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';
 
 const disksElsewhere = 'for real ones use --environment process or docker';
@@ -24,17 +25,15 @@ export class SimEnvironment implements Environment {
       available: true,
       remedies: [],
       ...supportedFaults({
-        partition: true,
-        link: true,
-        kill: true,
-        pause: true,
-        restart: true,
-        starve: { files: 'simulated nodes open no files' },
-        clock: true,
-        power: `a simulated kill already loses unsynced writes; ${disksElsewhere}`,
-        disk: `"ballotproof hunt" injects simulated disk faults; ${disksElsewhere}`,
-        own: 'custom faults work only in Docker',
-        quorums: true,
+        refuses: {
+          ...Object.fromEntries(
+            unsimulatedKinds.map((kind) => [kind, 'it has no injector for them; use --environment process or docker']),
+          ),
+          'starve:files': 'simulated nodes open no files',
+          power: `a simulated kill already loses unsynced writes; ${disksElsewhere}`,
+          disk: `"ballotproof hunt" injects simulated disk faults; ${disksElsewhere}`,
+          own: 'custom faults work only in Docker',
+        },
       }),
     };
   }

@@ -1,5 +1,4 @@
-import { assertNever, InvariantViolation } from '#foundation';
-import type { BadLinks, CuttableLinks, FaultyNode } from '#harness/environments';
+import type { BadLinks, CuttableLinks, FaultyNode, Injectors } from '#harness/environments';
 import {
   BegunFaults,
   type ClockedNode,
@@ -16,6 +15,7 @@ import {
   readClocks,
   StarveFault,
 } from '#harness/environments';
+import { injectedKinds } from '#nemesis';
 import type { Clock, Fault, ProbeResult, QuorumNode } from '#ports';
 import type { SimNode } from '#simulator';
 import { SimFaultyNode } from './sim-faulty-node.ts';
@@ -38,39 +38,28 @@ export interface SimFaultTarget {
 const observeMs = 50;
 const readyTimeoutMs = 20_000;
 
+const simulatedKinds = ['partition', 'kill', 'pause', 'link', 'restart', 'starve', 'clock', 'quorums'] as const;
+
+/** The kinds of faults that have no injector here. The simulated environment refuses them. */
+export const unsimulatedKinds: readonly string[] = injectedKinds.filter(
+  (kind) => !simulatedKinds.some((one) => one === kind),
+);
+
 /** Injects faults into simulated nodes and links. A probe observes them for some virtual time. */
 export class SimFaultInjector extends BegunFaults {
   constructor(target: SimFaultTarget) {
-    const changer = new QuorumChanger(target.quorumNodes, target.clock);
-    super((fault) => prepareFault(fault, target, changer));
-  }
-}
-
-function prepareFault(fault: Fault, target: SimFaultTarget, changer: QuorumChanger): PreparedFault {
-  switch (fault.kind) {
-    case 'partition':
-      return new PartitionFault(fault, target.links);
-    case 'kill':
-    case 'pause':
-      return new SimNodeFault(fault, target);
-    case 'link':
-      return new LinkFault({ fault, links: target.badLinks, clock: target.clock });
-    case 'restart':
-      return new RestartFault({ fault, ...nodesOf(fault.nodes, target), startTimeoutMs: readyTimeoutMs });
-    case 'starve':
-      return new StarveFault({ fault, ...nodesOf(fault.nodes, target), readyTimeoutMs });
-    case 'power':
-    case 'disk':
-    case 'own':
-      throw new InvariantViolation('the simulator is asked only for faults that it supports', { kind: fault.kind });
-    case 'clock':
-      return new ClockFault({ fault, nodes: target.nodes.map((name) => clocked(name, target)), clock: target.clock });
-    case 'quorums': {
-      const prepare = (during: Fault): PreparedFault => prepareFault(during, target, changer);
-      return new QuorumChangeFault({ fault, changer, clock: target.clock, prepare });
-    }
-    default:
-      return assertNever(fault);
+    const { clock } = target;
+    const changer = new QuorumChanger(target.quorumNodes, clock);
+    super({
+      partition: (fault) => new PartitionFault(fault, target.links),
+      kill: (fault) => new SimNodeFault(fault, target),
+      pause: (fault) => new SimNodeFault(fault, target),
+      link: (fault) => new LinkFault({ fault, links: target.badLinks, clock }),
+      restart: (fault) => new RestartFault({ fault, ...nodesOf(fault.nodes, target), startTimeoutMs: readyTimeoutMs }),
+      starve: (fault) => new StarveFault({ fault, ...nodesOf(fault.nodes, target), readyTimeoutMs }),
+      clock: (fault) => new ClockFault({ fault, nodes: target.nodes.map((name) => clocked(name, target)), clock }),
+      quorums: (fault, prepare) => new QuorumChangeFault({ fault, changer, clock, prepare }),
+    } satisfies Injectors<(typeof simulatedKinds)[number]>);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type FaultStep, kindsIn } from '#nemesis';
+import { type FaultStep, plannedNeeds } from '#nemesis';
 import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#ports';
 import { usesFastRounds } from '#quorums';
 import type { PaxosFiles } from '../../paxos-files.ts';
@@ -62,9 +62,7 @@ export async function witnessRun(
   const calls = callsByName(ops, concurrency === undefined ? undefined : { concurrency, pipeline });
   const isExplained = log === null ? null : explainsHistory(log, calls);
   const logged = new Set(traces.flatMap(({ events }) => events.map(({ value }) => value)));
-  const disksLose = plan.schedule.some((step) =>
-    kindsIn(step.plan).some((kind) => kind === 'power' || kind === 'disk'),
-  );
+  const disksLose = plannedNeeds(plan.schedule).has('disks');
   const seen = readSightings(files, { nodes: plan.nodes, disksLose });
   const nodes = isExplained === false ? (withAnswers(seen, files, plan) ?? seen) : seen;
   const faults = injectedFaults(ops);

@@ -1,9 +1,8 @@
 import type { Op } from '#checker';
 import { currentRulesVersion } from '#cluster-node';
-import { assertNever } from '#foundation';
 import { faultWindows } from '#harness/judge';
 import { clientOfProcess } from '#harness/run';
-import { clientsSender } from '#nemesis';
+import { clientsSender, faultType, grudgeLinks } from '#nemesis';
 import type { Fault, WindowFault } from '#ports';
 import { nodeNames, systemJson } from '#quorums';
 import type { SimFault, SimOperation, SimScenario } from '#simulator';
@@ -93,55 +92,46 @@ function faultsOf(fault: WindowFault, atMs: number, forMs: number): readonly Sim
 }
 
 function faultOf(fault: Fault, atMs: number, forMs: number): readonly SimFault[] {
-  switch (fault.kind) {
-    case 'kill':
-    case 'power':
-    case 'own':
-      return [{ kind: 'crash', nodes: fault.nodes, atMs, forMs }];
-    case 'restart': {
-      // crashes each node once, in sequence, because the real number of kills depends on the machine
-      const eachMs = forMs / fault.nodes.length;
-      return fault.nodes.map((node, place) => ({
-        kind: 'crash',
-        nodes: [node],
-        atMs: atMs + place * eachMs,
-        forMs: eachMs / 2,
-      }));
-    }
-    case 'starve':
-      return fault.nodes.map((node) => ({ kind: 'pause', node, atMs, forMs: forMs / 2 }));
-    case 'disk':
-      return fault.nodes.map((node) => diskFault(fault.variant, { node, atMs, forMs }));
-    case 'link': {
-      const extraMs = Math.min(forMs, (fault.trouble.delayMs ?? 0) + (fault.trouble.jitterMs ?? 0) + lossDelayMs);
-      const senders = [...new Set(Object.values(fault.links).flat())];
-      return senders.map((node) => ({ kind: 'slow-links', node, extraMs, atMs, forMs }));
-    }
-    case 'quorums': {
-      const { from, to } = fault;
-      // the initial fault is omitted, because it has ended by the time the change is proved
-      const [node = ''] = nodeNames(from);
-      return [
-        { kind: 'quorums', node, quorums: systemJson(to), atMs },
-        { kind: 'quorums', node, quorums: systemJson(from), atMs: atMs + forMs },
-      ];
-    }
-    case 'pause':
-      return fault.nodes.map((node) => ({ kind: 'pause', node, atMs, forMs }));
-    case 'partition': {
-      const links = Object.entries(fault.grudge).flatMap(([to, senders]) =>
-        senders.filter((from) => from !== clientsSender).map((from) => ({ from, to })),
-      );
-      return links.length === 0 ? [] : [{ kind: 'cut', links, atMs, forMs }];
-    }
-    case 'clock':
-      return Object.entries(fault.skews).map(([node, skew]) => {
-        const lie = skew.kind === 'rate' ? { rate: skew.rate } : { wallOffsetMs: offsetOf(skew) };
-        return { kind: 'clock', nodes: [node], ...lie, atMs, forMs };
-      });
-    default:
-      return assertNever(fault);
+  if (fault.kind === 'restart') {
+    // crashes each node once, in sequence, because the real number of kills depends on the machine
+    const eachMs = forMs / fault.nodes.length;
+    return fault.nodes.map((node, place) => ({
+      kind: 'crash',
+      nodes: [node],
+      atMs: atMs + place * eachMs,
+      forMs: eachMs / 2,
+    }));
   }
+  if (fault.kind === 'pause') return fault.nodes.map((node) => ({ kind: 'pause', node, atMs, forMs }));
+  if (fault.kind === 'starve') return fault.nodes.map((node) => ({ kind: 'pause', node, atMs, forMs: forMs / 2 }));
+  if (fault.kind === 'disk') return fault.nodes.map((node) => diskFault(fault.variant, { node, atMs, forMs }));
+  if (fault.kind === 'link') {
+    const extraMs = Math.min(forMs, (fault.trouble.delayMs ?? 0) + (fault.trouble.jitterMs ?? 0) + lossDelayMs);
+    const senders = [...new Set(Object.values(fault.links).flat())];
+    return senders.map((node) => ({ kind: 'slow-links', node, extraMs, atMs, forMs }));
+  }
+  if (fault.kind === 'quorums') {
+    const { from, to } = fault;
+    // the initial fault is omitted, because it has ended by the time the change is proved
+    const [node = ''] = nodeNames(from);
+    return [
+      { kind: 'quorums', node, quorums: systemJson(to), atMs },
+      { kind: 'quorums', node, quorums: systemJson(from), atMs: atMs + forMs },
+    ];
+  }
+  if (fault.kind === 'clock') {
+    return Object.entries(fault.skews).map(([node, skew]) => {
+      const lie = skew.kind === 'rate' ? { rate: skew.rate } : { wallOffsetMs: offsetOf(skew) };
+      return { kind: 'clock', nodes: [node], ...lie, atMs, forMs };
+    });
+  }
+  // Every other kind is simulated by its effect.
+  const { down = [], cut = {} } = faultType(fault.kind).effect(fault);
+  const links = grudgeLinks(cut).filter(({ from }) => from !== clientsSender);
+  return [
+    ...(down.length === 0 ? [] : [{ kind: 'crash', nodes: down, atMs, forMs } as const]),
+    ...(links.length === 0 ? [] : [{ kind: 'cut', links, atMs, forMs } as const]),
+  ];
 }
 
 /** Lost and reordered messages are simulated with this delay. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
+import { parseFaultSpecs } from '../fault-spec.ts';
 import { type ClockVariant, clockModeFor, drawClockSkew } from './clock.ts';
-import { parseFaultSpecs } from './fault-spec.ts';
 
 const specs = (list: string) => parseFaultSpecs(list, ['n1', 'n2', 'n3']);
 

@@ -1,0 +1,25 @@
+import type { Fault, WindowFault } from '#ports';
+import { faultType } from './fault-kinds.ts';
+import type { FaultDescription } from './faults/fault-type.ts';
+
+/** The words for the fault of a window. Overlaps and stages get those of their parts. */
+export function describeFault(fault: WindowFault): FaultDescription {
+  if (fault.kind === 'overlap') return together(fault.faults);
+  if (fault.kind !== 'quorum') return faultType(fault.kind).describe(fault, (part) => describeFault(part).text);
+  const { stages, variant } = fault;
+  return {
+    ...together(stages.flatMap(({ faults }) => faults)),
+    text: `quorum ${stages.length === 1 ? (stages[0]?.name ?? variant) : variant}`,
+    targets: stages.map(({ faults }) => together(faults).targets).join(', then '),
+  };
+}
+
+function together(faults: readonly Fault[]): FaultDescription {
+  const parts = faults.map(describeFault);
+  return {
+    text: parts.map(({ text }) => text).join(' + '),
+    targets: parts.map(({ targets }) => targets).join(' and '),
+    lanes: parts.flatMap(({ lanes }) => lanes),
+    lines: parts.flatMap(({ lines }) => lines),
+  };
+}

@@ -1,0 +1,58 @@
+import { clock } from './clock.ts';
+import { custom } from './custom.ts';
+import { link } from './link.ts';
+import { type NodeFaultType, nodeFault } from './node-fault.ts';
+import { partition } from './partition.ts';
+import { quorumChange } from './quorum-change.ts';
+
+/** The type of each kind of fault. `Fault`, `FaultKind` and the types of plans follow from it. */
+export type FaultList = Readonly<{
+  partition: typeof partition;
+  kill: NodeFaultType<'kill'>;
+  pause: NodeFaultType<'pause'>;
+  restart: NodeFaultType<'restart', 'rolling' | 'storm' | 'early' | 'swizzle'>;
+  power: NodeFaultType<'power'>;
+  disk: NodeFaultType<'disk', 'full' | 'slow' | 'failing' | 'flipped' | 'torn' | 'short'>;
+  starve: NodeFaultType<'starve', 'cpu' | 'files'>;
+  link: typeof link;
+  own: typeof custom;
+  clock: typeof clock;
+  quorums: typeof quorumChange;
+}>;
+
+/** Every kind of fault, by its name in stored files. Each has an injector in `harness/environments/faults/node-fault-injector.ts`. */
+export const faultList: FaultList = {
+  partition,
+  kill: nodeFault('kill', { effect: 'down', state: 'down' }),
+  pause: nodeFault('pause', { effect: 'down', state: 'paused', note: () => 'is paused' }),
+  // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
+  // `swizzle`: they stop in one order and start in another.
+  restart: nodeFault('restart', {
+    variants: ['rolling', 'storm', 'early', 'swizzle'],
+    targets: (variant) => (variant === 'rolling' ? ['all'] : ['leader', 'minority', 'majority']),
+    isOrdered: true,
+    effect: 'unsteady',
+  }),
+  // The nodes die, and their disks lose unsynced data.
+  power: nodeFault('power', { needs: ['disks', 'data'], effect: 'down', state: 'down, without power' }),
+  // The disk is full, slow or fails; or the data of a killed node has a flipped bit, a torn last write or a missing end.
+  disk: nodeFault('disk', {
+    variants: ['full', 'slow', 'failing', 'flipped', 'torn', 'short'],
+    onlyByName: ['short'], // even a correct node loses data
+    targets: () => ['one', 'leader', 'minority'],
+    needs: ['disks', 'data'],
+    effect: 'unsteady',
+    note: (variant) => `disk: ${variant}`,
+  }),
+  // The nodes lack CPU time, or cannot open more files and connections.
+  starve: nodeFault('starve', {
+    variants: ['cpu', 'files'],
+    targets: () => ['one', 'leader', 'minority'],
+    effect: 'unsteady',
+    note: (variant) => `lacks ${variant}`,
+  }),
+  link,
+  own: custom,
+  clock,
+  quorums: quorumChange,
+};

@@ -1,0 +1,79 @@
+import type { BasicFault, Capability, ClockMode, Grudge, Rng } from '#ports';
+import type { QuorumSystem } from '#quorums';
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import type { LinkTarget, Target } from '../target.ts';
+
+/**
+ * A kind of fault, without its injector. Pure. `F`: a fault with its targets, as plain data. `OnLeader`: its plan while the leader is not
+ * known yet.
+ */
+export interface FaultType<F, OnLeader = never> extends FaultSource<OnNodes<F> | OnLeader> {
+  /** Resolves a plan on the leader to a fault. */
+  onLeader(plan: OnLeader, leader: string, nodes: readonly string[]): F;
+  /** `textOf`: the text of another fault that is part of this one. */
+  describe(fault: F, textOf: (part: BasicFault) => string): FaultDescription;
+  effect(fault: F): FaultEffect;
+}
+
+/** The part of a kind of fault that `--nemesis` and the schedule read. */
+export interface FaultSource<Plan> {
+  /** The name in `--nemesis` (default: the kind). Null: it has none. */
+  readonly word?: string | null;
+  readonly variants: readonly string[];
+  /** Words that stand for several variants. */
+  readonly shorthands?: Readonly<Record<string, readonly string[]>>;
+  /** The capabilities that the system must have. The environment prepares `disks` and `bad-links` only if a fault needs them. */
+  readonly needs: readonly Capability[];
+  /** Decides overlaps. `links`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
+  readonly hits: 'links' | 'nodes' | 'cluster';
+  /** Why the entry is wrong for a cluster of this size; null: it is not. */
+  objection?(entry: FaultEntry, nodeCount: number): string | null;
+  /** The cards that the schedule deals for an entry. Null: the cluster allows none. @throws FaultPlanError */
+  deck(entry: FaultEntry, cluster: ClusterShape, rng: Rng): FaultDeck<Plan> | null;
+}
+
+/** One fault of `--nemesis`. `text`: as the user gave it. `name`: its first word. Null: the schedule chooses. */
+export type FaultEntry = Readonly<{
+  text: string;
+  name: string;
+  variants: readonly string[] | null;
+  target: Target | LinkTarget | null;
+}>;
+
+/** The properties of a cluster that determine the possible faults. */
+export type ClusterShape = Readonly<{
+  nodes: readonly string[];
+  clockMode: ClockMode | null;
+  quorums: NamedQuorums | null;
+  changeable: QuorumSystem | null;
+  /** All kinds of faults of the run. */
+  kinds: readonly string[];
+  hasLeader: boolean;
+  isolatesFirst: boolean;
+}>;
+
+export type FaultDeck<Plan> = Readonly<{ deal: () => FaultCard<Plan> }>;
+
+/** A variant and a target. `draw` chooses the nodes and the severity. `hasBadLinks`: a link fault is part of the same overlap. */
+export type FaultCard<Plan> = Readonly<{ draw: (rng: Rng, hasBadLinks: boolean) => Plan }>;
+
+/** The plan of a fault whose nodes are known in advance. `target`: for example `minority`. */
+export type OnNodes<F> = Readonly<{ on: 'nodes'; target: string | null; fault: F }>;
+
+/** The words for a fault in reports. */
+export type FaultDescription = Readonly<{
+  /** A few words, for example `kill n2, n4`. */
+  text: string;
+  /** The nodes or links that it hits, with the severity. */
+  targets: string;
+  /** The state of each node on the timeline of the page. */
+  lanes: readonly NodeLine[];
+  /** The notes in a diagram of messages. */
+  lines: readonly NodeLine[];
+}>;
+
+/** Text about some nodes. */
+export type NodeLine = Readonly<{ nodes: readonly string[]; words: string }>;
+
+/** The input for predicting progress. `isUnsteady`: links or nodes work only intermittently or poorly. */
+export type FaultEffect = Readonly<{ down?: readonly string[]; cut?: Grudge; isUnsteady?: boolean }>;

@@ -1,0 +1,137 @@
+import { assertNever } from '#foundation';
+import type { Grudge, Rng } from '#ports';
+import {
+  bridge,
+  cutClients,
+  deafen,
+  grudgeEnds,
+  grudgeLinks,
+  grudgeText,
+  halves,
+  isolate,
+  majoritiesRing,
+  mute,
+  randomHalves,
+} from '../grudge.ts';
+import { drawVictims, printTarget } from '../target.ts';
+import type { ClusterShape, FaultEntry, FaultType, OnNodes } from './fault-type.ts';
+import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
+
+type Partition = Readonly<{ kind: 'partition'; variant: string; grudge: Grudge }>;
+type OnLeader = Readonly<{ on: 'leader'; kind: 'partition'; variant: AimedVariant }>;
+
+const variants = ['isolate', 'halves', 'random-halves', 'ring', 'bridge', 'deaf', 'mute', 'clients'] as const;
+type Variant = (typeof variants)[number];
+
+/** Partition shapes that take a target. */
+type AimedVariant = 'isolate' | 'deaf' | 'mute' | 'clients';
+
+const nodesMin: Readonly<Record<Variant, number>> = {
+  isolate: 2,
+  halves: 3,
+  'random-halves': 2,
+  ring: 4,
+  bridge: 3,
+  deaf: 2,
+  mute: 2,
+  clients: 1,
+};
+
+/** Cuts links between nodes, or between nodes and clients. */
+export const partition: FaultType<Partition, OnLeader> = {
+  variants,
+  shorthands: { 'one-way': ['deaf', 'mute'] },
+  needs: [],
+  hits: 'links',
+  objection: (entry, nodeCount) => {
+    const named = variantsOf(entry, variants, []);
+    const needed = Math.max(0, ...named.map((variant) => nodesMin[variant]));
+    if (nodeCount < needed) return `this partition needs at least ${needed} nodes, but there are ${nodeCount}`;
+    if (entry.target === null || named.every(isAimed)) return null;
+    return `partition "${named.join()}" takes no target; leave out "@${entry.text.split('@')[1]}"`;
+  },
+  deck: (entry, cluster, rng) => {
+    const fitting = variantsOf(entry, variants).filter((variant) => nodesMin[variant] <= cluster.nodes.length);
+    const cards = fitting.flatMap((variant) => cardsOf(variant, entry, cluster));
+    return targetDeck(cards, cluster, rng);
+  },
+  onLeader: ({ kind, variant }, leader, nodes) => ({ kind, variant, grudge: aimedGrudge(variant, nodes, [leader]) }),
+  describe: ({ variant, grudge }) => {
+    const links = grudgeLinks(grudge).map(({ from, to }) => `${from}→${to}`);
+    return {
+      text: `partition ${variant}`,
+      targets: grudgeText(grudge),
+      lanes: Object.entries(grudge)
+        .filter(([, senders]) => senders.length > 0)
+        .map(([node, senders]) => ({ nodes: [node], words: `receives nothing from ${senders.join(', ')}` })),
+      lines: [{ nodes: grudgeEnds(grudge), words: `cut off: ${links.join(' ')}` }],
+    };
+  },
+  effect: ({ grudge }) => ({ cut: grudge }),
+};
+
+function cardsOf(
+  variant: Variant,
+  entry: FaultEntry,
+  { nodes, isolatesFirst }: ClusterShape,
+): readonly TargetCard<OnNodes<Partition> | OnLeader>[] {
+  const kind = 'partition';
+  // A connected majority remains, and more than the links to clients are affected.
+  const isMild = variant !== 'random-halves' && variant !== 'clients';
+  const rank = isolatesFirst && variant === 'isolate' ? 2 : Number(isMild);
+  const planned = (target: string | null, grudge: Grudge): OnNodes<Partition> => ({
+    on: 'nodes',
+    target,
+    fault: { kind, variant, grudge },
+  });
+  if (!isAimed(variant)) {
+    return entry.target === null
+      ? [{ target: null, rank, draw: (rng) => planned(null, drawnGrudge(variant, nodes, rng)) }]
+      : [];
+  }
+  return targetsOf(entry, ['one', 'minority', 'leader']).map((target) => ({
+    target,
+    rank,
+    draw: (rng) => {
+      const victims = drawVictims(target, nodes, rng);
+      if (victims === 'leader') return { on: 'leader', kind, variant };
+      return planned(printTarget(target), aimedGrudge(variant, nodes, victims));
+    },
+  }));
+}
+
+function isAimed(variant: Variant): variant is AimedVariant {
+  return variant === 'isolate' || variant === 'deaf' || variant === 'mute' || variant === 'clients';
+}
+
+/** The grudge for a shape applied to `victims`. */
+export function aimedGrudge(variant: AimedVariant, nodes: readonly string[], victims: readonly string[]): Grudge {
+  switch (variant) {
+    case 'isolate':
+      return isolate(nodes, victims);
+    case 'deaf':
+      return deafen(nodes, victims);
+    case 'mute':
+      return mute(nodes, victims);
+    case 'clients':
+      return cutClients(victims);
+    default:
+      return assertNever(variant);
+  }
+}
+
+/** The grudge for a shape without a target, with random choices from `rng`. */
+function drawnGrudge(variant: Exclude<Variant, AimedVariant>, nodes: readonly string[], rng: Rng): Grudge {
+  switch (variant) {
+    case 'halves':
+      return halves(nodes);
+    case 'random-halves':
+      return randomHalves(nodes, rng);
+    case 'ring':
+      return majoritiesRing(nodes, rng);
+    case 'bridge':
+      return bridge(nodes, rng);
+    default:
+      return assertNever(variant);
+  }
+}

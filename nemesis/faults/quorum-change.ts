@@ -1,0 +1,35 @@
+import type { QuorumsFault } from '#ports';
+import { nodeNames, quorumObjection } from '#quorums';
+import { FaultPlanError } from '../fault-plan-error.ts';
+import { drawQuorumsFault, quorumChangeDeck } from '../quorum/quorum-change.ts';
+import type { FaultType } from './fault-type.ts';
+
+/** Switches the running cluster to other quorums. Stored files call its kind `quorums`. */
+export const quorumChange: FaultType<QuorumsFault> = {
+  word: 'quorum-change',
+  variants: [],
+  needs: ['quorum-change'],
+  hits: 'cluster',
+  objection: ({ text, target }) =>
+    target === null ? null : `the quorums change on all nodes; leave out "@${text.split('@')[1]}"`,
+  deck: ({ text }, { changeable, kinds, nodes }, rng) => {
+    if (changeable !== null && quorumObjection(changeable) !== null) {
+      throw new FaultPlanError(`"${text}": the quorums of the run are unsafe, so they cannot be changed back.`);
+    }
+    const changes = changeable === null ? null : quorumChangeDeck(changeable, kinds, rng);
+    if (changes === null) return null;
+    return {
+      deal: () => ({
+        draw: (random) => ({ on: 'nodes', target: null, fault: drawQuorumsFault(changes.deal(), nodes, random) }),
+      }),
+    };
+  },
+  onLeader: (plan) => plan,
+  describe: ({ text, from, during }, textOf) => ({
+    text: `quorums ${text}`,
+    targets: during === null ? 'all nodes' : `all nodes, initially with ${textOf(during)}`,
+    lanes: [{ nodes: nodeNames(from), words: `quorums ${text}` }],
+    lines: [], // the diagram shows the change itself
+  }),
+  effect: () => ({}), // a safe setting needs no more than all nodes
+};

@@ -1,0 +1,23 @@
+import { quorumDeck } from '../quorum/quorum-deck.ts';
+import { type QuorumChoice, quorumVariants } from '../quorum/quorum-variant.ts';
+import type { FaultSource } from './fault-type.ts';
+import { variantsOf } from './target-deck.ts';
+
+/** `order`: the order in which nodes are chosen where the quorums allow several. */
+export type QuorumPlan = Readonly<{ on: 'quorums'; choice: QuorumChoice; order: readonly string[] }>;
+
+/** Faults along the edges of quorums. They become stages of other faults once the leader is known. */
+export const quorum: FaultSource<QuorumPlan> = {
+  variants: quorumVariants,
+  needs: ['quorums', 'leader'],
+  hits: 'cluster',
+  objection: ({ text, target }) =>
+    target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
+  deck: (entry, { nodes, quorums }, rng) => {
+    const choices = quorumDeck(variantsOf(entry, quorumVariants), quorums, rng);
+    if (choices === null) return null;
+    return {
+      deal: () => ({ draw: (random) => ({ on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes) }) }),
+    };
+  },
+};
