@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
+import { findRun } from '../systems/paxos/hunt/find-run.ts';
+import { drawOptions, type ScenarioOptions } from '../systems/paxos/hunt/scenario-options.ts';
 import { fileCheckOptions, type HistoryCommandOptions } from './check-history-file.ts';
 import { askedScope, type ExploreOptions } from './explore.ts';
 import { commandLine } from './main.ts';
@@ -14,8 +16,6 @@ import type { CheckOptions } from './quorum/check.ts';
 import type { CompareOptions } from './quorum/compare.ts';
 import type { MeasureOptions } from './quorum/measure.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { findRun } from './simulation/find-run.ts';
-import { drawOptions, type ScenarioOptions } from './simulation/scenario-options.ts';
 import { type DocumentedCommand, documentedCommands } from './testing/documented-commands.ts';
 
 const root = join(import.meta.dirname, '..');

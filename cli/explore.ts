@@ -2,7 +2,15 @@ import { writeFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { defaultProtocolOptions, type Message, mutants, paxosRules, type RoundKind, rulesWith } from '#cluster-node';
-import { durationMs, oneOf, SystemClock, setInvariants, UsageError, wholeNumber } from '#foundation';
+import {
+  durationMs,
+  oneOf,
+  refuseWithoutFolder,
+  SystemClock,
+  setInvariants,
+  UsageError,
+  wholeNumber,
+} from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
 import {
@@ -17,11 +25,10 @@ import {
   pathScenario,
   scenarioText,
 } from '#simulator';
-import { askedVariants, type VariantOptions, variantFlags } from './asked-variants.ts';
+import { askedVariants, type VariantOptions, variantFlags } from '#systems';
 import { jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { askedSystem } from './quorum/asked-system.ts';
-import { refuseWithoutFolder } from './refuse-without-folder.ts';
 
 /** The options of `explore` as parsed by commander. */
 export type ExploreOptions = Readonly<{

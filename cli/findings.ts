@@ -4,11 +4,18 @@ import { OperatingError, shellQuoted, suggestion, textTable, UsageError, visible
 import { exitStatus } from '#harness/judge';
 import { verdictSentence } from '#harness/report';
 import { removeAllLeftOvers } from '#harness/runner';
-import { type Finding, findingArguments, findingOptions, findings } from '#systems';
+import {
+  type Finding,
+  type FindingReport,
+  findingArguments,
+  findingOptions,
+  findings,
+  reproduceFinding,
+  type Try,
+} from '#systems';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { errorLine } from './print-error.ts';
-import { type FindingReport, reproduceFinding, type Try } from './reproduce-finding.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
 import { runWithProgress } from './run-with-progress.ts';
 

@@ -6,10 +6,9 @@ import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { removeAllLeftOvers } from '#harness/runner';
 import { mutantReport, mutantText, tryMutants } from '#simulator';
-import { playedReport, playedText } from '#systems';
+import { mutantsOnCluster, playedReport, playedText } from '#systems';
 import { inLines, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
-import { mutantsOnCluster } from './mutants-on-cluster.ts';
 
 /** The options of `mutants` as parsed by commander. */
 export type MutantsOptions = Readonly<{

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
+import { rowsDefault, scenarioFlags } from '#systems';
 import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
-import { rowsDefault } from './diagram-options.ts';
 import { type HuntOptions, huntCommand, huntDefaults } from './hunt.ts';
 import { type ReplayOptions, replayCommand } from './replay.ts';
-import { scenarioFlags } from './scenario-options.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
 
 /** Adds options and the action to the `hunt` command. */

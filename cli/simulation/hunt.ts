@@ -12,10 +12,8 @@ import {
   type SeedResult,
   scenarioOf,
 } from '#simulator';
+import { drawOptions, firstScenarioFlag, HuntStore, readScenarioFile, type ScenarioOptions, toFlags } from '#systems';
 import { Interrupts } from '../interrupts.ts';
-import { HuntStore } from './hunt-store.ts';
-import { readScenarioFile } from './scenario-file.ts';
-import { drawOptions, firstScenarioFlag, type ScenarioOptions, toFlags } from './scenario-options.ts';
 import { showHunt } from './show-hunt.ts';
 
 /** The options of `hunt` as given by commander. */

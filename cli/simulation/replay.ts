@@ -1,12 +1,15 @@
 import { exitStatus } from '#harness/judge';
 import { nodeNames, systemText } from '#quorums';
 import { recordRun, type SimOutcome, type SimScenario } from '#simulator';
-import { type DiagramOptions, parseDiagramOptions } from './diagram-options.ts';
-import { drawDiagram } from './draw-diagram.ts';
-import { findRun } from './find-run.ts';
-import { differenceFrom } from './kept-run.ts';
-import { replayStoredRun } from './replay-stored-run.ts';
-import type { ScenarioOptions } from './scenario-options.ts';
+import type { ScenarioOptions } from '#systems';
+import {
+  type DiagramOptions,
+  differenceFrom,
+  drawDiagram,
+  findRun,
+  parseDiagramOptions,
+  replayStoredRun,
+} from '#systems';
 
 /** The options of `replay` as given by commander. */
 export type ReplayOptions = ScenarioOptions & DiagramOptions & Readonly<{ json?: boolean }>;

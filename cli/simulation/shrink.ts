@@ -1,6 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { durationMs, OperatingError, oneOf, SystemClock, shellQuoted, wholeNumber } from '#foundation';
+import {
+  durationMs,
+  OperatingError,
+  oneOf,
+  refuseWithoutFolder,
+  SystemClock,
+  shellQuoted,
+  wholeNumber,
+} from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { newDirectory, writeJson } from '#harness/run';
@@ -19,15 +27,19 @@ import {
   seenByClients,
   shrink,
 } from '#simulator';
-import { shrinkForNodes } from '#systems';
+import type { ScenarioOptions } from '#systems';
+import {
+  findRun,
+  keptFiles,
+  type Played,
+  playedLines,
+  playOnCluster,
+  shownPath,
+  shrinkForNodes,
+  shrinkNearRun,
+} from '#systems';
 import { Interrupts } from '../interrupts.ts';
-import { refuseWithoutFolder } from '../refuse-without-folder.ts';
-import { findRun } from './find-run.ts';
-import { keptFiles, shownPath } from './hunt-store.ts';
-import { type Played, playedLines, playOnCluster } from './play-on-cluster.ts';
 import { headLines, outcomeLines } from './replay.ts';
-import type { ScenarioOptions } from './scenario-options.ts';
-import { shrinkNearRun } from './shrink-near-run.ts';
 
 /** The options of `shrink` as given by commander. */
 export type ShrinkOptions = ScenarioOptions &

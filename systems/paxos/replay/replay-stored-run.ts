@@ -2,11 +2,13 @@ import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/run';
-import type { PaxosRunPlan } from '#systems';
-import { readPaxosPlan, realRunEvents, replayRun, replayText } from '#systems';
-import { type DiagramOptions, parseDiagramOptions } from './diagram-options.ts';
-import { drawDiagram } from './draw-diagram.ts';
-import { replaySimulatedRun } from './replay-simulated-run.ts';
+import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
+import { drawDiagram } from '../diagram/draw-diagram.ts';
+import { realRunEvents } from '../diagram/real-run-events.ts';
+import type { PaxosRunPlan } from '../plan/paxos-run-plan.ts';
+import { readPaxosPlan } from '../plan/stored-paxos-plan.ts';
+import { replayRun, replayText } from './index.ts';
+import { replaySimulatedRun } from './simulated/replay-simulated-run.ts';
 
 export type StoredReplayOptions = DiagramOptions & Readonly<{ json?: boolean }>;
 

@@ -1,9 +1,13 @@
+import type { Interrupts } from '#cli';
+import { runWithProgress } from '#cli';
 import { UsageError } from '#foundation';
 import { readObservations } from '#harness/run';
 import type { SimJudge, SimScenario } from '#simulator';
-import { convictors, paxosTest, playPlan, playScript, unseenOnNodes } from '#systems';
-import type { Interrupts } from '../interrupts.ts';
-import { runWithProgress } from '../run-with-progress.ts';
+import { paxosTest } from '../../paxos.ts';
+import { convictors } from '../break/break-result.ts';
+import { playPlan } from './play-plan.ts';
+import { playScript } from './play-script.ts';
+import { unseenOnNodes } from './simulate-as-on-nodes.ts';
 
 /** The result of one try. */
 export type Played = Readonly<{

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { UsageError } from '#foundation';
+import { UsageError } from './operating-error.ts';
 
 /** Refuses an output file in a missing folder before the work starts, so that no result is lost. @throws UsageError */
 export function refuseWithoutFolder(option: string, file: string | undefined): void {

@@ -2,8 +2,9 @@ import { type Mutant, mutants, type ReadMode } from '#cluster-node';
 import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type DrawOptions, protocols, simNodesMax } from '#simulator';
-import { planQuorums, readQuorumSystem } from '#systems';
-import { askedVariants, type VariantOptions, variantFlags } from '../asked-variants.ts';
+import { planQuorums } from '../plan/plan-quorums.ts';
+import { askedVariants, type VariantOptions, variantFlags } from '../plan/protocol-variants.ts';
+import { readQuorumSystem } from '../plan/quorums-file.ts';
 
 /** Options that fix properties which the seed would otherwise choose, as parsed by commander. */
 export type ScenarioOptions = Readonly<{

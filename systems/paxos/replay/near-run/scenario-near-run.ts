@@ -2,7 +2,8 @@ import { readHistory } from '#checker';
 import { OperatingError, UsageError } from '#foundation';
 import { readJson, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#ports';
-import { type FailingScenario, findFailingScenario, readPaxosPlan, resentCommands, scenarioOfRun } from '#systems';
+import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
+import { type FailingScenario, findFailingScenario, resentCommands, scenarioOfRun } from '../index.ts';
 
 export type NearRunRequest = Readonly<{
   directory: string;

@@ -1,9 +1,9 @@
 import type { Mutant } from '#cluster-node';
 import { invariant } from '#foundation';
 import { directedScenarios } from '#simulator';
-import type { PlayedMutant, PlayedRun } from '#systems';
-import { playScript } from '#systems';
-import { type PlayPlace, playOnce } from './simulation/play-on-cluster.ts';
+import { type PlayPlace, playOnce } from './play-on-cluster.ts';
+import { playScript } from './play-script.ts';
+import type { PlayedMutant, PlayedRun } from './played-report.ts';
 
 /** `observe` is called after each mutant. */
 export type MutantPlay = PlayPlace &

@@ -1,6 +1,5 @@
-import { countIn, durationIn, UsageError, wholeNumber } from '#foundation';
+import { countIn, durationIn, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import type { Around, DiagramScope } from '#simulator';
-import { refuseWithoutFolder } from '../refuse-without-folder.ts';
 
 /** The diagram options of `replay` as given by commander. */
 export type DiagramOptions = Readonly<{

@@ -1,18 +1,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Interrupts, runWithProgress } from '#cli';
 import { exitStatus, nemesisEvent, nemesisLines } from '#harness/judge';
 import type { RunEvent } from '#harness/run';
 import { type RunFiles, readObservations, runFiles } from '#harness/run';
 import { type ReportedRun } from '#harness/runner';
 import { RunRecorder, relevantEvents } from '#simulator';
-import type { PaxosRunPlan } from '#systems';
-import { paxosTest, SimEnvironment } from '#systems';
-import { Interrupts } from '../interrupts.ts';
-import { runWithProgress } from '../run-with-progress.ts';
+import type { DiagramRequest } from '../../diagram/diagram-options.ts';
+import { drawDiagram } from '../../diagram/draw-diagram.ts';
+import { paxosTest } from '../../paxos.ts';
+import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
+import { SimEnvironment } from '../../simulated/index.ts';
 import { differenceBetween, differenceInHistory } from './compare-runs.ts';
-import type { DiagramRequest } from './diagram-options.ts';
-import { drawDiagram } from './draw-diagram.ts';
 
 type SimulatedRun = Readonly<{ before: RunFiles; plan: PaxosRunPlan }>;
 
