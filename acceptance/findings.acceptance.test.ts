@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
+import type { FindingReport } from '#systems';
 import { findings } from '#systems';
-import type { FindingReport } from '../systems/reproduce-finding.ts';
 import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 

@@ -3,11 +3,11 @@ import { findLeftOvers, removeAllLeftOvers } from '#harness/runner';
 
 /** Cleans up after killed runs. Live runs are not touched. Returns 255 if something could not be removed. */
 export async function cleanCommand({ store }: Readonly<{ store: string }>): Promise<number> {
-  const say = (line: string): void => void process.stdout.write(`${line}\n`);
-  const { removed, failures } = await removeAllLeftOvers({ store, say });
-  if (removed > 0) say(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
-  else if (failures === 0) say('nothing to clean up');
+  const tell = (line: string): void => void process.stdout.write(`${line}\n`);
+  const { removed, failures } = await removeAllLeftOvers({ store, say: tell });
+  if (removed > 0) tell(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
+  else if (failures === 0) tell('nothing to clean up');
   const left = await findLeftOvers(store);
-  for (const what of left) say(`left over from a killed run: ${what}`);
+  for (const what of left) tell(`left over from a killed run: ${what}`);
   return failures === 0 && left.length === 0 ? 0 : exitStatus.failed;
 }

@@ -1,23 +1,12 @@
 import { writeFileSync } from 'node:fs';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { defaultProtocolOptions, type Message, mutants, paxosRules, type RoundKind, rulesWith } from '#cluster-node';
-import {
-  durationMs,
-  oneOf,
-  refuseWithoutFolder,
-  SystemClock,
-  setInvariants,
-  UsageError,
-  wholeNumber,
-} from '#foundation';
+import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
 import {
   type Exploration,
-  type ExploreLimits,
   type ExploreScope,
-  explorationSteps,
   explorationText,
   messageKinds,
   messagesThatChoose,
@@ -25,9 +14,17 @@ import {
   pathScenario,
   scenarioText,
 } from '#simulator';
-import { askedVariants, type VariantOptions, variantFlags } from '#systems';
+import {
+  askedVariants,
+  explorationVerdicts,
+  exploreWithin,
+  paxosRunOptions,
+  type VariantOptions,
+  variantNames,
+} from '#systems';
 import { jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
+import { printResult, say } from './print.ts';
 import { askedSystem } from './quorum/asked-system.ts';
 
 /** The options of `explore` as parsed by commander. */
@@ -53,8 +50,8 @@ export type ExploreOptions = Readonly<{
 /** Adds options and the action to the `explore` command. */
 export function addExplore(explore: Command, end: (status: number) => void): void {
   explore.optionsGroup('Cluster:');
-  for (const [name, flags, help] of variantFlags)
-    explore.option(flags, `${help} (default: ${defaultProtocolOptions[name]})`);
+  for (const { flag, help, default: usual } of variantNames.map((name) => paxosRunOptions[name]))
+    explore.option(flag, `${help} (default: ${usual})`);
   explore
     .option('--nodes <n>', `number of nodes, 1 to ${nodesMax}`)
     .option('--phase1 <n>', 'size of a phase-1 quorum, L')
@@ -82,6 +79,7 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
 }
 
 const nodesMax = 5;
+const sizeNames = ['nodes', 'phase1', 'classic', 'fast'] as const;
 
 const help = `
 Exit status: 0 all states explored, no violation; 1 violation found; 2 stopped before all states were explored; 254 wrong usage;
@@ -95,61 +93,25 @@ Example: ballotproof explore --nodes 3 --phase1 2 --classic 2 --rounds 2 --crash
 export async function exploreCommand(options: ExploreOptions): Promise<number> {
   const scope = askedScope(options);
   const statesMax = wholeNumber('--states-max', options.statesMax, 1, 2_000_000_000);
-  const { timeLimit, out, json } = options;
+  const { timeLimit, out } = options;
   refuseWithoutFolder('--out', out);
   const limitMs =
     timeLimit === undefined
       ? Number.POSITIVE_INFINITY
       : durationMs('--time-limit', timeLimit, { bare: 'seconds', minMs: 100 });
-  const clock = new SystemClock();
-  const passedMs = (): number => clock.nowNs() / 1e6;
-  let saidAtMs = passedMs();
-  setInvariants(options.mutant === undefined);
-  using interrupts = new Interrupts(say, { clock, stopping: 'stopping' });
-  const found = await inTurns(scope, {
-    statesMax,
-    shouldStop: () => interrupts.stop.aborted || passedMs() >= limitMs,
-    progress: ({ states, waiting, depth }) => {
-      if (passedMs() - saidAtMs < 1_000) return;
-      saidAtMs = passedMs();
-      say(`${states} states, ${waiting} of them unexplored, depth ${depth}`);
-    },
-  });
-  setInvariants(true);
-  const took = { ms: Math.round(passedMs()), rssMB: Math.round(process.resourceUsage().maxRSS / 1024) };
-  process.stdout.write(
-    json === true ? `${JSON.stringify({ ...found, ...took })}\n` : explorationText(scope, found, took),
-  );
+  using interrupts = new Interrupts(say, { stopping: 'stopping' });
+  const isMutant = options.mutant !== undefined;
+  const found = await exploreWithin(scope, { statesMax, limitMs, isMutant, stop: interrupts.stop, say });
+  printResult(options, found, () => explorationText(scope, found, found));
   if (out !== undefined) writeScenario(out, scope.system, found, options);
-  return exitStatus[verdicts[found.end]];
+  return exitStatus[explorationVerdicts[found.end]];
 }
-
-/** Explores in slices, so that signals are handled between them. */
-async function inTurns(scope: ExploreScope, limits: ExploreLimits): Promise<Exploration> {
-  const steps = explorationSteps(scope, limits);
-  for (let step = steps.next(); ; step = steps.next()) {
-    if (step.done === true) return step.value;
-    await nextTurn();
-  }
-}
-
-function say(line: string): void {
-  process.stderr.write(`${line}\n`);
-}
-
-const verdicts = { complete: 'valid', violation: 'invalid', states: 'unknown', stopped: 'unknown' } as const;
 
 /** Parses the options into a scope. Starts nothing. @throws UsageError */
 export function askedScope(options: ExploreOptions): ExploreScope {
   const mutant =
     options.mutant === undefined ? null : mutants.get(oneOf('--mutant', options.mutant, [...mutants.keys()]));
-  const { nodes, phase1, classic, fast } = options;
-  const sizes = {
-    ...(nodes && { nodes }),
-    ...(phase1 && { phase1 }),
-    ...(classic && { classic }),
-    ...(fast && { fast }),
-  };
+  const sizes = Object.fromEntries(sizeNames.flatMap((name) => (options[name] ? [[name, options[name]]] : [])));
   const isOfMutant = mutant !== null && mutant !== undefined && Object.keys(sizes).length === 0;
   if (!isOfMutant) refuseWithoutSizes(options);
   const system = isOfMutant ? mutant.system : askedSystem(undefined, sizes);
@@ -205,15 +167,6 @@ function nodeNamed(option: string, name: string, names: readonly string[]): numb
 function writeScenario(file: string, system: QuorumSystem, { violation }: Exploration, options: ExploreOptions): void {
   if (violation === null || violation.path.length === 0) return;
   const because = `Found by exhaustive exploration: ${violation.message}.`;
-  writeFileSync(
-    file,
-    scenarioText(
-      pathScenario(violation.path, {
-        system,
-        protocol: askedVariants(options),
-        mutant: options.mutant ?? null,
-        because,
-      }),
-    ),
-  );
+  const setting = { system, protocol: askedVariants(options), mutant: options.mutant ?? null, because };
+  writeFileSync(file, scenarioText(pathScenario(violation.path, setting)));
 }

@@ -1,8 +1,6 @@
 import type { RunResults as AnyRunResults } from '#harness/report';
 import type { PaxosFacts, PaxosRunPlan } from '#systems';
 
-export type { MeasureResults } from './quorum/measure.ts';
-
 /** `results.json` of a run of the built-in node. */
 export type RunResults = AnyRunResults & Readonly<{ facts: PaxosFacts; plan: PaxosRunPlan }>;
 export { Interrupts } from './interrupts.ts';

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
-import { packageRoot, visibleText } from '#foundation';
+import { errorLine, packageRoot } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { sendResult } from '#harness/nightly';
 import { addWhenNamed } from './add-when-named.ts';
 import { exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
-import { errorLine, errorStatus } from './print-error.ts';
+import { say } from './print.ts';
+import { errorStatus } from './print-error.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
 import { withShippedFiles } from './shipped-files.ts';
 import { withVisibleText } from './visible-output.ts';
@@ -20,13 +22,12 @@ export async function main(argv: readonly string[]): Promise<number> {
     await program.parseAsync(withHelpLast(argv), { from: 'user' });
     return status;
   } catch (error) {
-    if (error instanceof CommanderError) {
-      if (error.exitCode === 0) return 0; // help and version
-      process.stderr.write(`${visibleText(usageLine(error))}\n`);
-      return exitStatus.usage;
-    }
-    process.stderr.write(`${visibleText(withShippedFiles(errorLine(error)))}\n`);
-    return errorStatus(error);
+    const isUsage = error instanceof CommanderError;
+    if (isUsage && error.exitCode === 0) return 0; // help and version
+    const sentence = isUsage ? usageLine(error) : withShippedFiles(errorLine(error));
+    say(sentence);
+    await sendResult({ kind: 'error', sentence });
+    return isUsage ? exitStatus.usage : errorStatus(error);
   }
 }
 
@@ -83,7 +84,7 @@ export function commandLine(end: (status: number) => void): Command {
     async (findings) => (await import('./findings.ts')).addFindings(findings, end),
   );
   addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and report what is new', async (nightly) =>
-    (await import('./nightly-options.ts')).addNightly(nightly, end),
+    (await import('./nightly.ts')).addNightly(nightly, end),
   );
   program
     .command('compare <run> <other>')

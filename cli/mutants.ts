@@ -1,14 +1,15 @@
-import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
-import { bugs, type Mutant, mutants } from '#cluster-node';
-import { oneOf, SystemClock, suggestion, UsageError, wholeNumber } from '#foundation';
+import { type Mutant, mutants } from '#cluster-node';
+import { askedWorkers, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { removeAllLeftOvers } from '#harness/runner';
 import { mutantReport, mutantText, tryMutants } from '#simulator';
-import { mutantsOnCluster, playedReport, playedText } from '#systems';
+import { mutantsOnCluster, playedText, wantedMutants } from '#systems';
 import { inLines, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
+import { printResult, say } from './print.ts';
+import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `mutants` as parsed by commander. */
 export type MutantsOptions = Readonly<{
@@ -77,8 +78,7 @@ export async function mutantsCommand(options: MutantsOptions): Promise<number> {
     clientSeeds: seedsOf('--client-seeds', options.clientSeeds),
     controlSeeds: seedsOf('--control-seeds', options.controlSeeds),
   };
-  const workers =
-    options.workers === undefined ? availableParallelism() : wholeNumber('--workers', options.workers, 1, workersMax);
+  const workers = askedWorkers(options.workers);
   const clock = new SystemClock();
   using interrupts = new Interrupts(say, { clock, stopping: 'stopping: the report covers what was tried' });
   let done = 0;
@@ -93,7 +93,7 @@ export async function mutantsCommand(options: MutantsOptions): Promise<number> {
     },
   });
   const report = mutantReport(tried, { wanted: list.length, durationMs: Math.round(clock.nowNs() / 1e6) });
-  process.stdout.write(options.json === true ? `${JSON.stringify(report)}\n` : mutantText(report));
+  printResult(options, report, () => mutantText(report));
   return exitStatus[report.verdict];
 }
 
@@ -102,54 +102,13 @@ async function onCluster(list: readonly Mutant[], name: string, options: Mutants
   const environment = oneOf('--environment', name, environmentNames);
   if (options.swarm === true) throw new UsageError('--swarm works only in the simulator; leave out --environment.');
   const tries = wholeNumber('--tries', options.tries, 1, 1_000);
-  const clock = new SystemClock();
   await removeAllLeftOvers({ store: options.store, environment, say });
-  using interrupts = new Interrupts(say, { clock, stopping: 'stopping' });
-  const played = await mutantsOnCluster(list, {
-    environment,
-    tries,
-    store: options.store,
-    interrupts,
-    observe: ({ mutant }) => say(`bug ${mutant.number}, ${mutant.name}: done`),
-  });
-  const report = playedReport(played, { environment, durationMs: Math.round(clock.nowNs() / 1e6) });
-  process.stdout.write(options.json === true ? `${JSON.stringify(report)}\n` : playedText(report));
-  return interrupts.stop.aborted ? exitStatus.unknown : exitStatus[report.verdict];
-}
-
-/** The mutants named by `--only`, or all of them if it is omitted. @throws UsageError with the nearest name */
-export function wantedMutants(only: string | undefined): readonly Mutant[] {
-  const all = [...mutants.values()];
-  if (only === undefined) return all;
-  const words = only.split(',').map((word) => word.trim());
-  for (const word of words) {
-    if (all.some((mutant) => isMeant(mutant, word))) continue;
-    const isNumber = /^\d+$/.test(word);
-    throw new UsageError(
-      isNumber
-        ? isBug(Number(word))
-          ? `--only ${word}: bug ${word} has no mutant; docs/paxos/protocol-bugs.md explains why.`
-          : `--only ${word}: there is no bug ${word}; docs/paxos/protocol-bugs.md lists ${bugs.length}.`
-        : `--only "${word}" is unknown; ${suggestion(word, [...mutants.keys()])}`,
-    );
-  }
-  return all.filter((mutant) => words.some((word) => isMeant(mutant, word)));
-}
-
-function isBug(wantedNumber: number): boolean {
-  return bugs.some(({ number }) => number === wantedNumber);
-}
-
-function isMeant({ name, number }: Mutant, word: string): boolean {
-  return name === word || String(number) === word;
+  using runner = terminalRunner(options.store, { stopping: 'stopping' });
+  const report = await mutantsOnCluster(list, { environment, tries, runner });
+  printResult(options, report, () => playedText(report));
+  return runner.stop.aborted ? exitStatus.unknown : exitStatus[report.verdict];
 }
 
 function seedsOf(option: string, text: string): number {
   return wholeNumber(option, text, 1, 1_000_000);
-}
-
-const workersMax = 256;
-
-function say(line: string): void {
-  process.stderr.write(`${line}\n`);
 }

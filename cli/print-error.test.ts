@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { OperatingError, UsageError } from '#foundation';
-import { errorLine, errorStatus } from './print-error.ts';
+import { errorLine, OperatingError, UsageError } from '#foundation';
+import { errorStatus } from './print-error.ts';
 
 test('an error and its causes are printed on one line', () => {
   const cause = new Error('connect\n  refused');

@@ -10,8 +10,6 @@ const usageCodes: readonly string[] = [
   'MODEL_REFUSES_OPERATION',
 ];
 
-export { errorLine } from '#foundation';
-
 /** The exit status of a command that ended with `error`. */
 export function errorStatus(error: unknown): number {
   const isUsage = error instanceof Error && 'code' in error && usageCodes.includes(String(error.code));

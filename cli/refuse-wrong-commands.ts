@@ -1,13 +1,13 @@
 import { type Command, CommanderError } from 'commander';
-import { UsageError } from '#foundation';
+import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import type { Suite, SuiteTest } from '#harness/nightly';
 import { commandWords } from '#harness/nightly';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
+import { type HuntOptions, planHunt } from '#systems';
 import { commandLine, usageLine } from './main.ts';
-import { errorLine, errorStatus } from './print-error.ts';
+import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { type HuntOptions, planHunt } from './simulation/hunt.ts';
 
 /**
  * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard.

@@ -1,11 +1,13 @@
-import { errorLine, UsageError, visibleText } from '#foundation';
+import { errorLine, UsageError } from '#foundation';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
+import { sendResult } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type TestRequest } from '#harness/runner';
 import { loadSystem } from '#systems';
 import { Interrupts } from './interrupts.ts';
+import { printResult, say } from './print.ts';
 import { runWithProgress } from './run-with-progress.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
@@ -42,21 +44,19 @@ async function runOnce(test: PlannedTest, { store, isJson, interrupts }: Output)
   say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
   try {
     const { judgement, files, results, summary } = await runWithProgress(test, { store, interrupts });
-    process.stdout.write(isJson ? `${JSON.stringify(results)}\n` : summary);
+    printResult({ json: isJson }, results, () => summary);
+    await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);
     return judgement.verdict;
   } catch (error) {
     if (error instanceof UsageError) throw error;
     say(errorLine(error));
+    await sendResult({ kind: 'error', sentence: errorLine(error) });
     return 'failed';
   }
 }
 
 /** A short summary for the log, used when the results go elsewhere. */
 function briefLines({ verdict, sentence, reproduce }: RunResults, { report }: RunFiles): readonly string[] {
-  return [`${verdict.toUpperCase()}: ${visibleText(sentence)}`, `page: ${report.html}`, `reproduce: ${reproduce}`];
-}
-
-function say(line: string): void {
-  process.stderr.write(`${line}\n`);
+  return [`${verdict.toUpperCase()}: ${sentence}`, `page: ${report.html}`, `reproduce: ${reproduce}`];
 }

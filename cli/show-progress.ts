@@ -1,6 +1,7 @@
 import { Listr, ListrLogger, ProcessOutput } from 'listr2';
 import { RunProgress } from '#harness/report';
 import { type RunEvent, type RunPhase, runPhases } from '#harness/run';
+import { say } from './print.ts';
 
 /** Shows the progress of a run until it is disposed. */
 export interface ProgressView extends AsyncDisposable {
@@ -76,8 +77,4 @@ class LiveView implements ProgressView {
   #endBefore(phase: RunPhase): void {
     for (const earlier of runPhases.slice(0, runPhases.indexOf(phase))) this.#ends.get(earlier)?.resolve();
   }
-}
-
-function say(line: string): void {
-  process.stderr.write(`${line}\n`);
 }

@@ -12,10 +12,14 @@ export const binDirectory = join(projectRoot, 'node_modules', '.bin');
 
 /**
  * Runs a program in the foreground, in the project's directory and on the project's Node, and resolves with its exit status (128 +
- * n after signal n; 255 when it cannot be started). Signals to this process are forwarded to the program.
+ * n after signal n; 255 when it cannot be started). Signals to this process are forwarded to the program, and its messages to
+ * the parent of this process.
  */
 export async function runProgram(file, args, { cwd = projectRoot, path = projectPath(), env = {} } = {}) {
-  const child = spawn(file, args, { cwd, stdio: 'inherit', env: { ...process.env, ...env, PATH: path } });
+  const stdio = ['inherit', 'inherit', 'inherit', ...(process.send === undefined ? [] : ['ipc'])];
+  const child = spawn(file, args, { cwd, stdio, env: { ...process.env, ...env, PATH: path } });
+  const sent = [];
+  child.on('message', (message) => sent.push(new Promise((resolve) => process.send(message, resolve))));
   const stopPassingSignals = passSignalsOn(child);
   try {
     return await new Promise((resolve) => {
@@ -23,9 +27,10 @@ export async function runProgram(file, args, { cwd = projectRoot, path = project
         console.error(`${file} could not be started: ${error.message}`);
         resolve(255);
       });
-      child.once('exit', (status, signal) => resolve(status ?? 128 + constants.signals[signal]));
+      child.once('close', (status, signal) => resolve(status ?? 128 + constants.signals[signal]));
     });
   } finally {
+    await Promise.all(sent);
     stopPassingSignals();
   }
 }

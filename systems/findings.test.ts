@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import { type Finding, findingArguments, findings } from './findings.ts';
+import { findingArguments, findings, type PublishedBug } from './findings.ts';
 import { knownSystems } from './known-systems.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
 
 /** The expected table row of a finding. The page adds how often it was seen, and after how many seconds. */
-function row({ name, sentence, published, kind, version }: Finding): string {
+function row({ name, sentence, published, kind, version }: PublishedBug): string {
   return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${kind}, ${version} |`;
 }
 
-function command(finding: Finding, isControl: boolean): string {
+function command(finding: PublishedBug, isControl: boolean): string {
   return ['npx ballotproof', ...findingArguments(finding, isControl).map(shellQuoted)].join(' ');
 }
 

@@ -2,7 +2,7 @@
 export type FindingOptions = Readonly<Record<string, string | readonly string[]>>;
 
 /** A published finding that one command reproduces: plain data. */
-export type Finding = Readonly<{
+export type PublishedBug = Readonly<{
   name: string;
   /** The problem, in one sentence. */
   sentence: string;
@@ -22,13 +22,13 @@ export type Finding = Readonly<{
   controlSentence: string;
 }>;
 
-const jepsen = (title: string, page: string): Finding['published'] => ({
+const jepsen = (title: string, page: string): PublishedBug['published'] => ({
   title: `Jepsen: ${title}`,
   url: `https://jepsen.io/analyses/${page}`,
 });
 
 /** All findings, in the order of `ballotproof findings`. */
-export const findings: readonly Finding[] = [
+export const findings: readonly PublishedBug[] = [
   {
     name: 'etcd-stale-reads',
     sentence: 'A node that is cut off answers serializable reads with stale data.',
@@ -224,12 +224,12 @@ export const findings: readonly Finding[] = [
 ];
 
 /** The options that reproduce a finding, or those of its control. */
-export function findingOptions({ options, control }: Finding, isControl: boolean): FindingOptions {
+export function findingOptions({ options, control }: PublishedBug, isControl: boolean): FindingOptions {
   return isControl ? { ...options, ...control } : options;
 }
 
 /** The command line that reproduces a finding, or that of its control. */
-export function findingArguments(finding: Finding, isControl: boolean): readonly string[] {
+export function findingArguments(finding: PublishedBug, isControl: boolean): readonly string[] {
   const given = Object.entries(findingOptions(finding, isControl)).flatMap(([name, values]) =>
     [values].flat().flatMap((value) => [`--${name}`, value]),
   );

@@ -1,85 +1,59 @@
 export { checkClaims } from './claims/check-claims.ts';
-export {
-  canRunInContainers,
-  type DefinedSystemParts,
-  definedSystem,
-  foreignNodes,
-} from './definition/defined-system.ts';
+export { canRunInContainers, definedSystem } from './definition/defined-system.ts';
 export type { SystemDefinition } from './definition/definition.ts';
-export { type LoadedDefinition, loadDefinition } from './definition/load-definition.ts';
+export { loadDefinition } from './definition/load-definition.ts';
 export { checkedDefinition } from './definition/module-definition.ts';
-export { neededQuorums } from './definition/needed-nodes.ts';
-export { ownFaultsOf } from './definition/own-faults.ts';
-export type { PlannedDefinition } from './definition/planned-definition.ts';
-export { type Finding, findingArguments, findingOptions, findings } from './findings.ts';
+export { findingsVerdict, findingText } from './finding-report.ts';
+export { findings, type PublishedBug } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
 export { loadSystem, systemOptions } from './load-system.ts';
 export { majorities } from './majority.ts';
-export { type PaxosStatus, roundText } from './paxos/ask-node.ts';
 export type { PaxosFacts } from './paxos/audit/paxos-facts.ts';
-export { SightingCollector } from './paxos/audit/witness/sightings.ts';
-export { sightingsFile, sightingsText } from './paxos/audit/witness/sightings-file.ts';
-export type { Answer, Certificate } from './paxos/certify/certificate.ts';
-export { answerOf } from './paxos/certify/certificate.ts';
-export { certificatePage } from './paxos/certify/certificate-page.ts';
-export { performTests } from './paxos/certify/perform-tests.ts';
-export { completionOf } from './paxos/completion-of.ts';
-export type { DiagramOptions } from './paxos/diagram/diagram-options.ts';
-export { parseDiagramOptions, rowsDefault } from './paxos/diagram/diagram-options.ts';
-export { drawDiagram } from './paxos/diagram/draw-diagram.ts';
-export { eventsBytes, eventsFile } from './paxos/diagram/events-file.ts';
-export { realRunEvents } from './paxos/diagram/real-run-events.ts';
+export type { CertifyOptions } from './paxos/certify/certify.ts';
+export { certifiedText, certify } from './paxos/certify/certify.ts';
+export { rowsDefault } from './paxos/diagram/diagram-options.ts';
+export { explorationVerdicts, exploreWithin } from './paxos/explore/explore-within.ts';
 export { findRun } from './paxos/hunt/find-run.ts';
-export { HuntStore, keptFiles, shownPath } from './paxos/hunt/hunt-store.ts';
-export { differenceFrom } from './paxos/hunt/kept-run.ts';
-export { readScenarioFile } from './paxos/hunt/scenario-file.ts';
+export type { HuntPlace } from './paxos/hunt/perform-hunt.ts';
+export { performHunt } from './paxos/hunt/perform-hunt.ts';
+export type { HuntOptions } from './paxos/hunt/plan-hunt.ts';
+export { huntDefaults, planHunt } from './paxos/hunt/plan-hunt.ts';
 export type { ScenarioOptions } from './paxos/hunt/scenario-options.ts';
-export { drawOptions, firstScenarioFlag, scenarioFlags, toFlags } from './paxos/hunt/scenario-options.ts';
-export type { AvailabilityRow } from './paxos/measure/compare-with-prediction.ts';
-export { compareWithPrediction, comparisonTable } from './paxos/measure/compare-with-prediction.ts';
+export { scenarioFlags } from './paxos/hunt/scenario-options.ts';
+export { changeQuorums } from './paxos/measure/change-quorums.ts';
 export { leaderAmong } from './paxos/measure/led-cluster.ts';
-export { measureAvailability } from './paxos/measure/measure-availability.ts';
-export { runningCluster } from './paxos/measure/running-cluster.ts';
-export { operationOf } from './paxos/operation-of.ts';
+export type { MeasureResults } from './paxos/measure/measure-quorums.ts';
+export { measuredText, measureQuorums } from './paxos/measure/measure-quorums.ts';
 export { paxosTest } from './paxos/paxos.ts';
-export { type PaxosFiles, readPaxosFiles } from './paxos/paxos-files.ts';
-export { type PaxosSettings, type PaxosSteering, paxosContact, paxosSystem } from './paxos/paxos-system.ts';
-export type { PaxosPlan, ProtocolName } from './paxos/plan/paxos-plan.ts';
-export { type PaxosRequest, paxosDefaults, paxosRunOptions } from './paxos/plan/paxos-request.ts';
+export { paxosContact, paxosSystem } from './paxos/paxos-system.ts';
+export { paxosRunOptions } from './paxos/plan/paxos-request.ts';
 export type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';
-export { planPaxos } from './paxos/plan/plan-paxos.ts';
-export { planQuorums } from './paxos/plan/plan-quorums.ts';
 export { preparePaxosRun } from './paxos/plan/prepare-paxos-run.ts';
 export type { VariantOptions } from './paxos/plan/protocol-variants.ts';
-export { askedVariants, variantFlags } from './paxos/plan/protocol-variants.ts';
-export { readQuorumSystem, readQuorums } from './paxos/plan/quorums-file.ts';
-export { readPaxosPlan } from './paxos/plan/stored-paxos-plan.ts';
-export { recordedOptions } from './paxos/recorded-node.ts';
-export type { BreakResult, BreakRun } from './paxos/replay/break/break-result.ts';
-export { breakResult, convictors } from './paxos/replay/break/break-result.ts';
+export { askedVariants, variantNames } from './paxos/plan/protocol-variants.ts';
+export { readQuorums } from './paxos/plan/quorums-file.ts';
+export { wantedMutants } from './paxos/plan/wanted-mutants.ts';
 export type { BreakTarget } from './paxos/replay/break/break-target.ts';
 export { printedTarget } from './paxos/replay/break/break-target.ts';
-export { evidenceOnDisk } from './paxos/replay/break/evidence-on-disk.ts';
-export { readBreakFile } from './paxos/replay/break/read-break-file.ts';
-export { scheduleSteps } from './paxos/replay/break/schedule-of-counterexample.ts';
-export type { SweepOptions } from './paxos/replay/break/sweep.ts';
+export {
+  breakResultText,
+  nothingToBreak,
+  sweepsText,
+  targetSvg,
+  targetsText,
+} from './paxos/replay/break/break-text.ts';
+export { targetInFile, targetsOf } from './paxos/replay/break/find-targets.ts';
+export { runTargets } from './paxos/replay/break/run-targets.ts';
+export type { Sweep } from './paxos/replay/break/sweep.ts';
 export { sweepUnsafeSettings } from './paxos/replay/break/sweep.ts';
-export type { FailingScenario } from './paxos/replay/index.ts';
-export { findFailingScenario, replayRun, replayText, resentCommands, scenarioOfRun } from './paxos/replay/index.ts';
-export { shrinkNearRun } from './paxos/replay/near-run/shrink-near-run.ts';
 export { mutantsOnCluster } from './paxos/replay/play/mutants-on-cluster.ts';
-export type { Played } from './paxos/replay/play/play-on-cluster.ts';
-export { playedLines, playOnCluster } from './paxos/replay/play/play-on-cluster.ts';
-export { playPlan } from './paxos/replay/play/play-plan.ts';
-export { playScript } from './paxos/replay/play/play-script.ts';
-export type { PlayedMutant, PlayedRun } from './paxos/replay/play/played-report.ts';
-export { playedReport, playedText } from './paxos/replay/play/played-report.ts';
-export { shrinkForNodes } from './paxos/replay/play/shrink-for-nodes.ts';
-export { unseenOnNodes } from './paxos/replay/play/simulate-as-on-nodes.ts';
-export { replayStoredRun } from './paxos/replay/replay-stored-run.ts';
-export { SimEnvironment } from './paxos/simulated/index.ts';
+export { playOnCluster, refuseUnplayable, triesText } from './paxos/replay/play/play-on-cluster.ts';
+export { playedText } from './paxos/replay/play/played-report.ts';
+export type { ReplayOptions } from './paxos/replay/replay.ts';
+export { replay } from './paxos/replay/replay.ts';
+export { shrinkRun } from './paxos/shrink/shrink-run.ts';
+export { shrunkReport, shrunkSvg, shrunkText, sizeText } from './paxos/shrink/shrunk-report.ts';
 export { paxosSimulation } from './paxos/simulated/paxos-simulation.ts';
-export { paxosSteering } from './paxos/steering/paxos-steering.ts';
 export { readRun } from './read-run.ts';
-export type { FindingReport, Try } from './reproduce-finding.ts';
-export { reproduceFinding } from './reproduce-finding.ts';
+export type { FindingReport } from './reproduce-finding.ts';
+export { tryFinding } from './try-finding.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { MeasureResults } from '../../cli/quorum/measure.ts';
+import type { MeasureResults } from '#systems';
 import { isShort, observe } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';

@@ -1,117 +1,15 @@
-import { isDeepStrictEqual } from 'node:util';
-import { UsageError, waitUntil } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import type { KnownQuorums, QuorumNode } from '#ports';
-import { nodeNames, type QuorumSystem, quorumObjection, systemJson, systemText } from '#quorums';
-import { runningCluster } from '#systems';
+import { changeQuorums } from '#systems';
+import { printResult, say } from '../print.ts';
 import { askedSystem } from './asked-system.ts';
 
 /** The options of `quorum change` as parsed by commander. */
 export type ChangeOptions = Readonly<{ node?: string; store: string; json?: boolean }>;
 
-/** The output of `quorum change --json`. */
-export type ChangeResults = Readonly<{
-  version: 1;
-  from: object;
-  to: object;
-  /** The number of quorum changes in the cluster, including this one. */
-  number: number;
-  /** The time from the request until a node led with the new quorums. */
-  inForceAfterMs: number;
-  /** The time until the old quorums were no longer needed. */
-  settledAfterMs: number;
-}>;
-
-const answerTimeoutMs = 2_000;
-/** Longer than a node waits for the log. */
-const requestTimeoutMs = 35_000;
-const settledTimeoutMs = 60_000;
-
-/**
- * Changes the quorums of a running cluster and waits until the change is complete. Returns 0 if it is, 1 if the change was refused and 2
- * if the outcome is unknown.
- */
+/** Returns 0 if the quorums were changed, 1 if the change was refused and 2 if the outcome is unknown. */
 export async function changeCommand(asked: string, options: ChangeOptions): Promise<number> {
-  const to = askedSystem(asked, {});
-  const objection = quorumObjection(to);
-  if (objection !== null) return refuse(`the ${objection}`);
-  const { name, nodes } = await runningCluster(options.node, options.store);
-  const [node] = nodes;
-  const before = (await node?.known(answerTimeoutMs)) ?? null;
-  if (node === undefined || before === null) throw new UsageError(`${name} no longer responds.`);
-  refuseOtherNodes(to, before.system);
-  if (before.isSettled && isDeepStrictEqual(to, before.system)) {
-    const results = resultsOf(before, { to, number: before.number, inForceAfterMs: 0, settledAfterMs: 0 });
-    return print(results, `The quorums are already ${systemText(to)}.`, options);
-  }
-  process.stderr.write(`changing the quorums of ${name} ...\n`);
-
-  const startMs = performance.now();
-  const change = await node.change(to, requestTimeoutMs);
-  if (change.kind !== 'changed') {
-    const { kind, reason } = change;
-    return kind === 'refused'
-      ? refuse(`the cluster refused the change: ${reason}.`)
-      : doubt(`the quorums may or may not have changed: ${reason}.`);
-  }
-  const { number } = change;
-  // a node that does not lead sees only that the change is complete
-  const isInForce = ({ numberInUse, leads, isSettled }: KnownQuorums): boolean =>
-    numberInUse >= number && (leads || isSettled);
-  const inForceAfterMs = await elapsedUntil(nodes, startMs, isInForce);
-  const settledAfterMs = await elapsedUntil(nodes, startMs, (known) => known.number >= number && known.isSettled);
-  if (inForceAfterMs === null || settledAfterMs === null) {
-    return doubt(
-      `the change was decided, but it is not complete after ${settledTimeoutMs / 1000} s: too few nodes are up.`,
-    );
-  }
-  return print(
-    resultsOf(before, { to, number, inForceAfterMs, settledAfterMs }),
-    `Changed the quorums from ${systemText(before.system)} to ${systemText(to)}.\nThey took effect after ${inForceAfterMs} ms, and the change was complete after ${settledAfterMs} ms.`,
-    options,
-  );
-}
-
-function resultsOf(
-  { system: from }: KnownQuorums,
-  { to, ...rest }: Omit<ChangeResults, 'version' | 'from' | 'to'> & Readonly<{ to: QuorumSystem }>,
-): ChangeResults {
-  return { version: 1, from: systemJson(from), to: systemJson(to), ...rest };
-}
-
-function print(results: ChangeResults, text: string, { json }: ChangeOptions): number {
-  process.stdout.write(`${json === true ? JSON.stringify(results) : text}\n`);
-  return exitStatus.valid;
-}
-
-/** @throws UsageError unless both systems have the same nodes. Plain sizes fit any cluster with that number of nodes. */
-function refuseOtherNodes(to: QuorumSystem, from: QuorumSystem): void {
-  const [wanted, present] = [nodeNames(to), nodeNames(from)];
-  if (wanted.length !== present.length) {
-    throw new UsageError(`${systemText(to)} has ${wanted.length} nodes, but the cluster has ${present.length}.`);
-  }
-}
-
-/** Whole milliseconds from `startMs` until `isTrue` holds for some node; null on timeout. */
-async function elapsedUntil(
-  nodes: readonly QuorumNode[],
-  startMs: number,
-  isTrue: (known: KnownQuorums) => boolean,
-): Promise<number | null> {
-  const look = async (): Promise<boolean> => {
-    const answers = await Promise.all(nodes.map((node) => node.known(answerTimeoutMs)));
-    return answers.some((known) => known !== null && isTrue(known));
-  };
-  const isReached = await waitUntil(look, { timeoutMs: settledTimeoutMs, everyMs: 5 });
-  return isReached ? Math.round(performance.now() - startMs) : null;
-}
-
-function refuse(sentence: string): number {
-  process.stderr.write(`${sentence}\n`);
-  return exitStatus.invalid;
-}
-
-function doubt(sentence: string): number {
-  process.stderr.write(`${sentence}\n`);
-  return exitStatus.unknown;
+  const { verdict, sentence, results } = await changeQuorums(askedSystem(asked, {}), { ...options, say });
+  if (results === undefined) say(sentence);
+  else printResult(options, results, () => `${sentence}\n`);
+  return exitStatus[verdict];
 }

@@ -3,6 +3,7 @@ import { UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import type { ExaminationLimits, QuorumExamination, QuorumSystem } from '#quorums';
 import { checkReport, checkText, intersectionSvg, type NextCommands, roundsReport, roundsText } from '#quorums/report';
+import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
 
@@ -12,7 +13,7 @@ export type CheckOptions = AskedSystem &
   Readonly<{ steps?: string; svg?: string; json?: boolean }>;
 
 /** The exit status for each answer. */
-export const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
+const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
   safe: exitStatus.valid,
   unsafe: exitStatus.invalid,
   undecided: exitStatus.unknown,
@@ -27,9 +28,7 @@ export function checkCommand(file: string | undefined, options: CheckOptions): n
 function checkSystem(system: QuorumSystem, file: string | undefined, options: CheckOptions): number {
   const report = checkReport(system, askedCircumstances(options, [system]), limitsOf(options));
   if (options.svg !== undefined) writeSvg(options.svg, intersectionSvg(system, report));
-  const text =
-    options.json === true ? `${JSON.stringify(report)}\n` : checkText(system, report, next(system, file, options));
-  process.stdout.write(text);
+  printResult(options, report, () => checkText(system, report, next(system, file, options)));
   return safetyStatus[report.safety];
 }
 
@@ -41,7 +40,7 @@ function checkRounds(rounds: readonly QuorumSystem[], options: CheckOptions): nu
     }
   }
   const report = roundsReport(rounds, limitsOf(options));
-  process.stdout.write(options.json === true ? `${JSON.stringify(report)}\n` : roundsText(report));
+  printResult(options, report, () => roundsText(report));
   return safetyStatus[report.safety];
 }
 

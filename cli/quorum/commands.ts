@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { environmentHelp, jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { askedFile } from './asked-system.ts';
 import type { BreakOptions } from './break.ts';
-import type { CertifyOptions } from './certify.ts';
+import type { CertifyCommandOptions } from './certify.ts';
 import type { ChangeOptions } from './change.ts';
 import type { CheckOptions } from './check.ts';
 import type { CompareOptions } from './compare.ts';
@@ -159,7 +159,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', certifyHelp)
-    .action(async (asked: string, options: CertifyOptions) =>
+    .action(async (asked: string, options: CertifyCommandOptions) =>
       end(await (await import('./certify.ts')).certifyCommand(asked, options)),
     );
 }

@@ -1,5 +1,6 @@
 import { exitStatus } from '#harness/judge';
 import { comparison, comparisonText } from '#quorums/report';
+import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { askedSystem } from './asked-system.ts';
 
@@ -10,8 +11,7 @@ export type CompareOptions = AskedCircumstances & Readonly<{ json?: boolean }>;
 export function compareCommand(a: string, b: string, options: CompareOptions): number {
   const [one, other] = [askedSystem(a, {}), askedSystem(b, {})];
   const compared = comparison(one, other, askedCircumstances(options, [one, other]));
-  const text = options.json === true ? `${JSON.stringify(compared)}\n` : comparisonText(one, other, compared);
-  process.stdout.write(text);
+  printResult(options, compared, () => comparisonText(one, other, compared));
   const safeties = [compared.a.safety, compared.b.safety];
   if (safeties.includes('unsafe')) return exitStatus.invalid;
   return safeties.includes('undecided') ? exitStatus.unknown : exitStatus.valid;

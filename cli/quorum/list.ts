@@ -2,6 +2,7 @@ import { oneOf, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { majority } from '#quorums';
 import { listText, type Preference, settingsList } from '#quorums/report';
+import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 
 /** The options of `quorum list` as parsed by commander. */
@@ -25,6 +26,6 @@ export function listCommand(nodes: string, options: ListOptions): number {
     { nodes: count, hasFastRounds, prefer, all: options.all === true },
     askedCircumstances(options, [{ kind: 'cardinality', ...majority(count) }]),
   );
-  process.stdout.write(options.json === true ? `${JSON.stringify(list)}\n` : listText(list));
+  printResult(options, list, () => listText(list));
   return exitStatus.valid;
 }

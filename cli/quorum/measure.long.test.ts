@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { MeasureResults } from '#systems';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
-import type { MeasureResults } from './measure.ts';
 
 let store = '';
 beforeEach(() => {

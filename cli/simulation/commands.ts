@@ -1,13 +1,15 @@
 import type { Command } from 'commander';
-import { rowsDefault, scenarioFlags } from '#systems';
+import { exitStatus } from '#harness/judge';
+import { huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#systems';
 import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
-import { type HuntOptions, huntCommand, huntDefaults } from './hunt.ts';
-import { type ReplayOptions, replayCommand } from './replay.ts';
+import { printResult } from '../print.ts';
+import { terminalRunner } from '../terminal-runner.ts';
+import { huntCommand } from './hunt.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
 
 /** Adds options and the action to the `hunt` command. */
-export function addHunt(hunt: Command, end: (status: number) => void): void {
-  hunt
+export function addHunt(command: Command, end: (status: number) => void): void {
+  command
     .argument('[scenario]', 'scenario file to run with each seed (default: each seed draws its own scenario)')
     .option('--seed <n>', 'first seed (default: random)')
     .option('--seeds <n>', 'number of seeds (default: as many as the time limit allows)')
@@ -22,31 +24,37 @@ export function addHunt(hunt: Command, end: (status: number) => void): void {
     )
     .option('--workers <n>', 'number of threads (default: one for each core)')
     .option('--continue', 'continue after a failure');
-  withScenarioOptions(hunt)
+  withScenarioOptions(command)
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', huntHelp)
-    .action(async (file: string | undefined, options: HuntOptions) => end(await huntCommand(file, options)));
+    .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1]) =>
+      end(await huntCommand(file, options)),
+    );
 }
 
 /** Adds options and the action to the `replay` command. */
-export function addReplay(replay: Command, end: (status: number) => void): void {
-  replay
+export function addReplay(command: Command, end: (status: number) => void): void {
+  command
     .argument('<run>', runHelp)
     .option('--until <event>', 'stop after this event number')
     .option('--around <what>', 'show only events near an instance (3), a time (1200ms) or a node (n1)')
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
     .option('--svg <file>', 'write the diagram as SVG');
-  withScenarioOptions(replay)
+  withScenarioOptions(command)
     .option('--json', jsonHelp)
     .addHelpText('after', replayHelp)
-    .action(async (run: string, options: ReplayOptions) => end(await replayCommand(run, options)));
+    .action(async (run: string, options: ReplayOptions & Readonly<{ json?: boolean }>) => {
+      const { verdict, result, text } = await replay(run, options, terminalRunner);
+      printResult(options, result, () => text);
+      end(exitStatus[verdict]);
+    });
 }
 
 /** Adds options and the action to the `shrink` command. */
-export function addShrink(shrink: Command, end: (status: number) => void): void {
-  shrink
+export function addShrink(command: Command, end: (status: number) => void): void {
+  command
     .argument('<run>', `${runHelp}; must be a failing run`)
     .option('--out <file>', 'file for the small scenario (default: STORE/shrunk/TIME/scenario.json)')
     .option(
@@ -62,7 +70,7 @@ export function addShrink(shrink: Command, end: (status: number) => void): void 
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')
     .option('--tries <n>', 'with --environment: number of attempts', shrinkDefaults.tries)
     .option('--svg <file>', 'write a diagram of the small scenario as SVG');
-  withScenarioOptions(shrink)
+  withScenarioOptions(command)
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', shrinkHelp)

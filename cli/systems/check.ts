@@ -8,6 +8,7 @@ import type { CheckFinding } from '#harness/trial';
 import { checkSystem } from '#harness/trial';
 import { canRunInContainers, loadDefinition } from '#systems';
 import { Interrupts } from '../interrupts.ts';
+import { say } from '../print.ts';
 import { planRuns } from '../run.ts';
 
 /** The options of `systems check` as parsed by commander. */
@@ -68,8 +69,4 @@ export async function checkSystemCommand(
   ];
   process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
   return 0;
-}
-
-function say(line: string): void {
-  process.stderr.write(`${line}\n`);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type NightResults, summarizeNight } from './classify.ts';
 import { fingerprintOfSentence } from './commands/fingerprint.ts';
-import type { Finding, NightRecord, NightSummary } from './night.ts';
+import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';
 
 const passed: NightRecord = {
@@ -25,7 +25,7 @@ function summarize(records: readonly NightRecord[], changes: Partial<NightResult
 }
 
 function earlier(...fingerprints: readonly string[]): Pick<NightSummary, 'findings'> {
-  return { findings: fingerprints.map((fingerprint) => ({ fingerprint }) as Finding) };
+  return { findings: fingerprints.map((fingerprint) => ({ fingerprint }) as NightlyFailure) };
 }
 
 describe('a nightly run', () => {

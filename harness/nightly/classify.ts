@@ -1,4 +1,4 @@
-import type { Finding, NightRecord, NightSummary } from './night.ts';
+import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { nightNotes } from './night-notes.ts';
 import type { KnownFinding, Suite } from './suite.ts';
 
@@ -18,7 +18,7 @@ export function summarizeNight(results: NightResults): NightSummary {
   const violations = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'invalid');
   const groups = Map.groupBy(violations, ({ fingerprint }) => fingerprint ?? '');
   const [last] = earlier;
-  const findings = Array.from(groups, ([fingerprint, [first, ...more]]): Finding | null => {
+  const findings = Array.from(groups, ([fingerprint, [first, ...more]]): NightlyFailure | null => {
     if (first === undefined) return null;
     const listed = suite.known.find((known) => known.fingerprint === fingerprint);
     const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
@@ -59,12 +59,12 @@ function quietVerdict(records: readonly NightRecord[]): NightSummary['verdict'] 
   return records.some(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown') ? 'green' : 'unknown';
 }
 
-function stateOf(wasInLast: boolean, wasInAny: boolean): Finding['state'] {
+function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state'] {
   if (wasInLast) return 'again';
   return wasInAny ? 'back' : 'new';
 }
 
-function stateOfKnown({ until }: KnownFinding, startedAt: string): Finding['state'] {
+function stateOfKnown({ until }: KnownFinding, startedAt: string): NightlyFailure['state'] {
   return until !== null && until < startedAt.slice(0, until.length) ? 'expired' : 'known';
 }
 
@@ -83,7 +83,7 @@ function failureReasons(records: readonly NightRecord[]): readonly string[] {
   return failed.map(({ command, sentence }) => `${command} failed: ${sentence}`);
 }
 
-function findingReasons(findings: readonly Finding[]): readonly string[] {
+function findingReasons(findings: readonly NightlyFailure[]): readonly string[] {
   return findings
     .filter(({ state }) => state !== 'known')
     .map(({ state, sentence, fingerprint }) => `${state} (${fingerprint}): ${sentence}`);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { escapedXml, visibleText } from '#foundation';
 import { htmlPage } from '../report/page/html-page.ts';
-import { type Finding, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
+import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 
 /**
  * A JUnit report for CI servers. It matches the schemas of Ant (JUnit.xsd) and Jenkins (junit-10.xsd); Ant's requires the
@@ -105,13 +105,13 @@ function nightSection({
   return `<section><h2>${escapedXml(minuteOf(startedAt))}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
 ${list(reasons.map(escapedXml))}
-${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
+${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>NightlyFailure</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
 ${gone.length === 0 ? '' : `<p>Gone since the previous night: ${escapedXml(gone.join(', '))}.</p>`}
 ${list(notes.map(escapedXml))}
 </section>`;
 }
 
-function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: Finding): string {
+function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: NightlyFailure): string {
   const path = pageOf(first);
   const page = path === null ? '' : `<a href="../${escapedXml(encodeURI(path))}">open</a>`;
   const texts = [`${state}${ticket === null ? '' : ` (${ticket})`}`, `${sentence} (${fingerprint})`, String(times)];

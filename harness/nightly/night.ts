@@ -13,7 +13,7 @@ export type NightRecord = CommandOutcome &
   }>;
 
 /** All records with the same fingerprint. */
-export type Finding = Readonly<{
+export type NightlyFailure = Readonly<{
   fingerprint: string;
   sentence: string;
   times: number;
@@ -41,7 +41,7 @@ export type NightSummary = Readonly<{
   shard?: Shard;
   /** The reasons why the night failed. */
   reasons: readonly string[];
-  findings: readonly Finding[];
+  findings: readonly NightlyFailure[];
   /** Fingerprints of the last night that were tried again and did not occur. */
   gone: readonly string[];
   records: readonly NightRecord[];

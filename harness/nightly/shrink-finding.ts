@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuoted } from '#foundation';
-import { runProgramOf } from './commands/adapters/run-command.ts';
+import { resultOfCommand } from './commands/adapters/run-command.ts';
 import type { NightRecord } from './night.ts';
 
 const secondsMax = 60;
@@ -18,7 +18,7 @@ export async function shrinkFinding(
   if (directory === null || seconds < 1) return;
   const run = join(store, directory);
   const options = ['--out', join(run, shrunkName), '--time-limit', String(seconds), '--store', store];
-  await runProgramOf(['shrink', run, ...options], { timeLimitMs: (seconds + aroundSeconds) * 1000, signal });
+  await resultOfCommand(['shrink', run, ...options], { timeLimitMs: (seconds + aroundSeconds) * 1000, signal });
 }
 
 /** The commands that repeat the small scenarios of these records, by fingerprint. */

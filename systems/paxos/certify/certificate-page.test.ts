@@ -27,7 +27,7 @@ const certificate: Certificate = {
   delaysFrom: null,
   environment: 'process',
   isInterrupted: false,
-  isBuiltIn: true,
+  takesQuorums: true,
   nodes: '',
   changeOver: '',
   notCovered: [],

@@ -9,7 +9,7 @@ const good = {
   trials: [trial],
   controls: [control],
   isInterrupted: false,
-  isBuiltIn: true,
+  takesQuorums: true,
 } as const;
 
 test('there is no objection if the tests found no violation and caught every broken control', () => {

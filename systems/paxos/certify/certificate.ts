@@ -41,8 +41,8 @@ export type Certificate = Readonly<{
   /** Where the nodes ran: `sim`, `process` or `docker`. Null: none was needed. */
   environment: string | null;
   isInterrupted: boolean;
-  /** Whether the request is about the built-in node. Other systems are not tested. */
-  isBuiltIn: boolean;
+  /** Whether the system can be given quorums. Only then its nodes are tested. */
+  takesQuorums: boolean;
   /** Which nodes were tested, as a sentence. */
   nodes: string;
   /** Whether nodes with the old and the new quorums may run at the same time. */
@@ -57,11 +57,11 @@ export type Answer = Readonly<{
   reason: string;
 }>;
 
-type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'controls' | 'isInterrupted' | 'isBuiltIn'>;
+type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'controls' | 'isInterrupted' | 'takesQuorums'>;
 
 /** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
-  const { safety, objection, trials, controls, isInterrupted, isBuiltIn } = certificate;
+  const { safety, objection, trials, controls, isInterrupted, takesQuorums } = certificate;
   const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
   const notEnough = (reason: string): Answer => ({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
   if (safety === 'unsafe') return doNot(objection ?? 'the quorums are unsafe');
@@ -69,7 +69,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const convicted = trials.find(({ verdict }) => verdict === 'invalid');
   if (convicted !== undefined) return doNot(`${convicted.what}: ${convicted.sentence}`);
   if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
-  if (!isBuiltIn) {
+  if (!takesQuorums) {
     return notEnough(
       'the quorums are safe, but they were not tested on the nodes of your system: --system cannot give them these quorums. Without --system, the built-in node is tested',
     );

@@ -1,10 +1,11 @@
 import { mutants } from '#cluster-node';
 import { shellQuoted } from '#foundation';
-import { runForJson } from '#harness/nightly';
-import type { Environment } from '#ports';
+import { resultOfCommand, verdictOfResult } from '#harness/nightly';
+import { type Environment } from '#ports';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
-import type { DelayTable } from '#quorums/report';
-import type { Certificate, Control, Trial } from './certificate.ts';
+import { type DelayTable } from '#quorums/report';
+import { type PaxosFacts } from '../audit/paxos-facts.ts';
+import { type Certificate, type Control, type Trial } from './certificate.ts';
 import { measureAnswerTimes } from './measure-answer-times.ts';
 import { runSeconds, runsWithin } from './runs-within.ts';
 
@@ -21,16 +22,6 @@ export type CertifiedTests = Readonly<{
   nowMs: () => number;
   signal: AbortSignal;
   say: (line: string) => void;
-}>;
-
-/** The fields of the `hunt` and `run` output that are used here. */
-type Printed = Readonly<{
-  verdict: Trial['verdict'];
-  sentence?: string;
-  facts?: Pick<Trial, 'tight'>;
-  seeds?: number;
-  operations?: number;
-  failures?: readonly Readonly<{ message: string }>[];
 }>;
 
 type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
@@ -137,39 +128,30 @@ async function control(
 ): Promise<Control> {
   const args = ['hunt', ...flags, '--seed', '1', '--seeds', String(controlSeeds), '--continue'];
   const limited = [...args, '--time-limit', seconds(timeLimitMs), '--store', store];
-  const { printed } = await runForJson<Printed>(limited, { timeLimitMs: timeLimitMs + aroundHuntMs, signal });
-  return {
-    what,
-    command: commandOf(args),
-    seeds: printed?.seeds ?? 0,
-    convicted: printed?.failures?.length ?? 0,
-  };
+  const result = await resultOfCommand(limited, { timeLimitMs: timeLimitMs + aroundHuntMs, signal });
+  const { seeds, failures } = result.kind === 'hunt' ? result.report : { seeds: 0, failures: [] };
+  return { what, command: commandOf(args), seeds, convicted: failures.length };
 }
 
 async function hunted({ candidate, store, signal }: CertifiedTests, forSeconds: number): Promise<Trial> {
   const args = ['hunt', ...flagsOf(candidate), '--time-limit', String(Math.max(1, Math.round(forSeconds)))];
   const limits = { timeLimitMs: forSeconds * 1000 + aroundHuntMs, signal };
-  const { printed, complaint } = await runForJson<Printed>([...args, '--store', store], limits);
-  const { seeds = 0, operations = 0, failures = [] } = printed ?? {};
-  return {
-    what: 'random clusters in the simulator',
-    command: commandOf(args),
-    verdict: printed?.verdict ?? 'failed',
-    sentence: failures[0]?.message ?? (printed === null ? complaint : `${seeds} clusters, ${operations} operations`),
-  };
+  const result = await resultOfCommand([...args, '--store', store], limits);
+  const trial = { what: 'random clusters in the simulator', command: commandOf(args), ...verdictOfResult(result) };
+  if (result.kind !== 'hunt' || result.report.failures.length > 0) return trial;
+  return { ...trial, sentence: `${result.report.seeds} clusters, ${result.report.operations} operations` };
 }
 
 /** The run is interrupted after `withinMs`, whatever it is doing. */
 async function ran(request: CertifiedTests, forSeconds: number, withinMs: number): Promise<Trial> {
   const args = runArgs(request, forSeconds);
   const limits = { timeLimitMs: withinMs, signal: request.signal };
-  const { printed, complaint } = await runForJson<Printed>([...args, '--store', request.store], limits);
-  const tight = printed?.facts?.tight;
+  const result = await resultOfCommand([...args, '--store', request.store], limits);
+  const tight = result.kind === 'run' ? (result.results.facts as Partial<PaxosFacts>).tight : undefined;
   return {
     what: nodesOf(request),
     command: commandOf(args),
-    verdict: printed?.verdict ?? 'failed',
-    sentence: printed?.sentence ?? complaint,
+    ...verdictOfResult(result),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
   };
 }

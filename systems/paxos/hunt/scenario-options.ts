@@ -2,11 +2,12 @@ import { type Mutant, mutants, type ReadMode } from '#cluster-node';
 import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type DrawOptions, protocols, simNodesMax } from '#simulator';
+import { paxosRunOptions } from '../plan/paxos-request.ts';
 import { planQuorums } from '../plan/plan-quorums.ts';
-import { askedVariants, type VariantOptions, variantFlags } from '../plan/protocol-variants.ts';
+import { askedVariants, type VariantOptions, variantNames } from '../plan/protocol-variants.ts';
 import { readQuorumSystem } from '../plan/quorums-file.ts';
 
-/** Options that fix properties which the seed would otherwise choose, as parsed by commander. */
+/** Options that fix properties which the seed would otherwise choose. */
 export type ScenarioOptions = Readonly<{
   nodes?: string;
   protocol?: string;
@@ -30,11 +31,7 @@ export const scenarioFlags: readonly (readonly [name: keyof ScenarioOptions, fla
   ['phase1', '--phase1 <n>', 'size of a phase-1 quorum, L (default: random safe quorum sizes)'],
   ['classic', '--classic <n>', 'size of a phase-2 quorum in a classic round, R'],
   ['fast', '--fast <n>', 'size of a phase-2 quorum in a fast round, F'],
-  [
-    'quorums',
-    '--quorums <N/L/R/F or file>',
-    'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; replaces --nodes and the three sizes',
-  ],
+  ['quorums', paxosRunOptions.quorums.flag, paxosRunOptions.quorums.help],
   ['unsafeQuorums', '--unsafe-quorums', 'allow quorums that can choose two values; does not change the verdict'],
   [
     'onBrokenPick',
@@ -42,7 +39,9 @@ export const scenarioFlags: readonly (readonly [name: keyof ScenarioOptions, fla
     'when a node finds two possible values: stop, or choose one and continue (default: stop; with --mutant: choose)',
   ],
   ['reads', '--reads <how>', 'log, index, lease or local (default: random, except local, which is unsafe)'],
-  ...variantFlags.map(([name, flags, help]) => [name, flags, `${help} (default: random)`] as const),
+  ...variantNames.map(
+    (name) => [name, paxosRunOptions[name].flag, `${paxosRunOptions[name].help} (default: random)`] as const,
+  ),
   ['operations', '--operations <n>', 'client operations in each run (default: 40; with leases 150)'],
   ['faults', '--faults <which>', 'all, or none, which also makes the network reliable (default: all)'],
   ['mutant', '--mutant <name>', 'break one protocol rule in every node, with settings that reveal it'],

@@ -1,39 +1,37 @@
-import type { Interrupts } from '#cli';
-import { runWithProgress } from '#cli';
 import { UsageError } from '#foundation';
 import { readObservations } from '#harness/run';
-import type { SimJudge, SimScenario } from '#simulator';
+import { type TestRunner } from '#harness/runner';
+import { type Shrunk, type SimScenario } from '#simulator';
 import { paxosTest } from '../../paxos.ts';
 import { convictors } from '../break/break-result.ts';
 import { playPlan } from './play-plan.ts';
 import { playScript } from './play-script.ts';
+import { type PlayedRun } from './played-report.ts';
 import { unseenOnNodes } from './simulate-as-on-nodes.ts';
 
 /** The result of one try. */
-export type Played = Readonly<{
-  verdict: string;
-  convictedBy: readonly string[];
-  happened: number;
-  of: number;
-  /** The first step that did not happen as written. null: all did. */
-  astray: string | null;
-  directory: string;
-}>;
+export type Played = PlayedRun &
+  Readonly<{
+    /** The first step that did not happen as written. null: all did. */
+    astray: string | null;
+  }>;
 
-/** The environment, the directory for stored runs, and the interrupts that end them. */
-export type PlayPlace = Readonly<{ environment: string; store: string; interrupts: Interrupts }>;
+export type PlayPlace = Readonly<{ environment: string; runner: TestRunner }>;
+
+/** @throws UsageError if real nodes cannot play the scenario */
+export function refuseUnplayable(scenario: SimScenario, environment: string): void {
+  const { objection } = playScript(scenario);
+  if (objection !== null) throw new UsageError(`this scenario cannot be played on ${environment}: ${objection}.`);
+}
 
 /** Plays a scenario on real nodes several times. @throws UsageError if real nodes cannot play it */
 export async function playOnCluster(
   scenario: SimScenario,
   { tries, ...place }: PlayPlace & Readonly<{ tries: number }>,
 ): Promise<readonly Played[]> {
-  const { objection } = playScript(scenario);
-  if (objection !== null) {
-    throw new UsageError(`this scenario cannot be played on ${place.environment}: ${objection}.`);
-  }
+  refuseUnplayable(scenario, place.environment);
   const played: Played[] = [];
-  for (let left = tries; left > 0 && !place.interrupts.stop.aborted; left -= 1) {
+  for (let left = tries; left > 0 && !place.runner.stop.aborted; left -= 1) {
     played.push(await playOnce(scenario, place));
   }
   return played;
@@ -42,11 +40,11 @@ export async function playOnCluster(
 /** Plays a scenario on real nodes once. `mutant`: the rule to break, instead of the scenario's mutant. */
 export async function playOnce(
   scenario: SimScenario,
-  { environment, store, interrupts }: PlayPlace,
+  { environment, runner }: PlayPlace,
   { mutant = scenario.mutant }: Readonly<{ mutant?: string | null }> = {},
 ): Promise<Played> {
   const plan = playPlan(scenario, { name: 'played', environment, mutant });
-  const { judgement, files } = await runWithProgress(paxosTest(plan), { store, interrupts });
+  const { judgement, files } = await runner.run(paxosTest(plan));
   const steps = readObservations(files)?.steps ?? [];
   return {
     verdict: judgement.verdict,
@@ -58,12 +56,9 @@ export async function playOnce(
   };
 }
 
-/** The results of all tries as text. `judges`: the oracles and checkers that found the violation in the simulator. */
-export function playedLines(
-  played: readonly Played[],
-  environment: string,
-  judges: readonly SimJudge[],
-): readonly string[] {
+/** The results of all tries as text. */
+export function triesText(played: readonly Played[], environment: string, { violation, outcome }: Shrunk): string {
+  const judges = [violation, outcome.violation].flatMap((one) => one?.judge ?? []);
   const reproduced = played.filter(({ verdict }) => verdict === 'invalid').length;
   const asWritten = played.filter(({ happened, of }) => happened === of).length;
   const blind = judges.map((judge) => unseenOnNodes.get(judge)).find((words) => words !== undefined);
@@ -75,5 +70,6 @@ export function playedLines(
       const by = convictedBy.length === 0 ? '' : ` by ${convictedBy.join(', ')}`;
       return `  ${verdict.toUpperCase()}${by}; ${happened} of ${of} steps happened as written${first}. Files: ${directory}`;
     }),
-  ];
+    '',
+  ].join('\n');
 }

@@ -1,39 +1,41 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Interrupts, runWithProgress } from '#cli';
-import { exitStatus, nemesisEvent, nemesisLines } from '#harness/judge';
-import type { RunEvent } from '#harness/run';
-import { type RunFiles, readObservations, runFiles } from '#harness/run';
-import { type ReportedRun } from '#harness/runner';
+import { nemesisEvent, nemesisLines } from '#harness/judge';
+import { type RunEvent, type RunFiles, readObservations, runFiles } from '#harness/run';
+import { type ReportedRun, type TestRunner } from '#harness/runner';
 import { RunRecorder, relevantEvents } from '#simulator';
-import type { DiagramRequest } from '../../diagram/diagram-options.ts';
+import { type DiagramRequest } from '../../diagram/diagram-options.ts';
 import { drawDiagram } from '../../diagram/draw-diagram.ts';
 import { paxosTest } from '../../paxos.ts';
-import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
-import { SimEnvironment } from '../../simulated/index.ts';
+import { type PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
+import { SimEnvironment } from '../../simulated/sim-environment.ts';
+import { type Replayed } from '../replayed.ts';
 import { differenceBetween, differenceInHistory } from './compare-runs.ts';
+
+/** Opens a runner that stores its runs in `store`. */
+export type OpenRunner = (store: string) => TestRunner & Disposable;
 
 type SimulatedRun = Readonly<{ before: RunFiles; plan: PaxosRunPlan }>;
 
 /**
  * Repeats a stored run of the simulator in a temporary directory, draws its events, and compares the history and the
- * traces and journals of all nodes byte by byte. Exit status: the verdict of the repetition, or 2 if something differs.
- * A run that ends early at an event gets no verdict: 1 if an oracle found a violation, otherwise 0.
+ * traces and journals of all nodes byte by byte.
+ * A run that ends early at an event is not judged: it counts as `invalid` only if an oracle found a violation.
  */
-export async function replaySimulatedRun(run: SimulatedRun, diagram: DiagramRequest, isJson: boolean): Promise<number> {
+export async function replaySimulatedRun(
+  run: SimulatedRun,
+  diagram: DiagramRequest,
+  openRunner: OpenRunner,
+): Promise<Replayed> {
   const store = mkdtempSync(join(tmpdir(), 'ballotproof-replay-'));
   try {
-    using interrupts = new Interrupts((line) => void process.stderr.write(`${line}\n`));
+    using runner = openRunner(store);
     const again = new Repetition(run, diagram);
-    const outcome = outcomeOf(run, await again.repeat(store, interrupts), interrupts.stop.aborted);
+    const { verdict, result, sentence } = outcomeOf(run, await again.repeat(runner), runner.stop.aborted);
     const title = `${run.plan.scenario}, seed ${run.plan.seed}`;
     const drawn = drawDiagram(again.recorder.events, diagram, { names: run.plan.nodes, title });
-    const { sentence, json } = outcome;
-    process.stdout.write(
-      isJson ? `${JSON.stringify({ version: 1, ...json })}\n` : `${[...drawn, sentence].join('\n')}\n`,
-    );
-    return outcome.exitStatus;
+    return { verdict, result: { version: 1, ...result }, text: `${[...drawn, sentence].join('\n')}\n` };
   } finally {
     rmSync(store, { recursive: true, force: true });
   }
@@ -71,12 +73,11 @@ class Repetition {
     });
   }
 
-  async repeat(store: string, { stop, abandon }: Interrupts): Promise<Repeated> {
-    const interrupts = { stop, abandon: AbortSignal.any([abandon, this.#past.signal]) };
+  async repeat(runner: TestRunner): Promise<Repeated> {
     const environment = new SimEnvironment(this.recorder);
     const observe = (event: RunEvent): void => this.#take(event);
     try {
-      const carried = await runWithProgress(paxosTest(this.#plan), { store, interrupts, environment, observe });
+      const carried = await runner.run(paxosTest(this.#plan), { abandon: this.#past.signal, environment, observe });
       return this.#ended() ?? { kind: 'whole', ...carried };
     } catch (error) {
       const ended = this.#ended();
@@ -107,7 +108,7 @@ class Repetition {
   }
 }
 
-type Outcome = Readonly<{ sentence: string; json: Readonly<Record<string, unknown>>; exitStatus: number }>;
+type Outcome = Omit<Replayed, 'text'> & Readonly<{ sentence: string }>;
 
 function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: boolean): Outcome {
   if (again.kind === 'ended') {
@@ -119,19 +120,19 @@ function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: 
         ? `As recorded: the same ${lines} lines of the history`
         : `This commit differs: ${difference}`;
     const objected = objection === null ? 'no oracle found a violation' : `an oracle found a violation: ${objection}`;
-    const status = objection === null ? exitStatus.valid : exitStatus.invalid;
+    const seen = objection === null ? 'valid' : 'invalid';
     return {
       sentence: `Ended after event ${until}, without a verdict; ${objected}. ${same}.`,
-      json: { difference, until, objection },
-      exitStatus: difference === null ? status : exitStatus.unknown,
+      result: { difference, until, objection },
+      verdict: difference === null ? seen : 'unknown',
     };
   }
-  const { verdict, exitStatus: judged } = again.judgement;
+  const { verdict } = again.judgement;
   const difference = differenceBetween(before, again.files, plan.nodes);
   return {
     sentence: `${comparison(before, difference, wasStopped)}; ${verdict}.`,
-    json: { difference, verdict },
-    exitStatus: difference === null ? judged : exitStatus.unknown,
+    result: { difference, verdict },
+    verdict: difference === null ? verdict : 'unknown',
   };
 }
 

@@ -1,0 +1,131 @@
+import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { decodedText, durationMs, errorLine } from '#foundation';
+import { summarizeNight } from '../classify.ts';
+import { runCommand } from '../commands/adapters/run-command.ts';
+import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
+import { NightFiles } from '../night-files.ts';
+import { performNight } from '../perform-night.ts';
+import { parseShard, readShards, testsOfShard } from '../shards.ts';
+import { shrinkFinding, shrunkCommands } from '../shrink-finding.ts';
+import { readSuite, type Suite, type SuiteTest } from '../suite.ts';
+
+/** The options of `nightly`, as unchecked text. */
+export type NightlyOptions = Readonly<{ store: string; timeLimit?: string; shard?: string }>;
+
+export type NightRequest = NightlyOptions &
+  Readonly<{
+    /** Checks all commands of the suite before the first one runs. `ownTests`: the tests of this shard. @throws UsageError */
+    refuseWrongCommands: (suite: Suite, ownTests: readonly SuiteTest[]) => Promise<void>;
+    signal: AbortSignal;
+    say: (line: string) => void;
+  }>;
+
+/** Runs a suite for a limited time, or continues its interrupted night. null: it was interrupted. @throws UsageError */
+export async function runNight(path: string, options: NightRequest): Promise<NightSummary | null> {
+  const { signal, say } = options;
+  const store = resolve(options.store);
+  const { suite, shard } = await beforeNight(store, say, () => planNight(path, options));
+  const started = new Date();
+  const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
+  const done = files.records;
+  if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
+  const spentMs = done.reduce((sum, { tookMs }) => sum + tookMs, 0);
+  const startMs = performance.now();
+  const nowMs = (): number => spentMs + performance.now() - startMs;
+
+  const records = await performNight({
+    suite,
+    done,
+    regressions: files.earlier[0]?.findings.map(({ first }) => first) ?? [],
+    nowMs,
+    newSeed: () => randomInt(2 ** 31),
+    run: (request) => runCommand({ ...request, store, signal }),
+    shrink: (record, leftMs) => {
+      say(`shrinking ${record.fingerprint}, for at most a minute`);
+      return shrinkFinding(record, { store, leftMs, signal });
+    },
+    record: (record) => {
+      if (signal.aborted) return; // interrupted; it will be run again
+      files.add(record);
+      say(progressLine(record, suite.timeLimitMs - nowMs()));
+    },
+    signal,
+  });
+  if (signal.aborted) return null;
+  return finishNight(files, records, { suite, store, started, shard });
+}
+
+/** Merges the latest nights of several stores into one. @throws UsageError */
+export async function mergeNights(
+  stores: readonly string[],
+  options: Pick<NightRequest, 'store' | 'say'>,
+): Promise<NightSummary> {
+  const store = resolve(options.store);
+  const read = (): ReturnType<typeof readShards> & Readonly<{ suite: Suite }> => {
+    const shards = readShards(stores, store);
+    return { ...shards, suite: readSuite(shards.suitePath) };
+  };
+  // In the store of a shard, a record of the failure would hide that shard's night from the next try.
+  const isShard = stores.some((path) => resolve(path) === store);
+  const { suite, suitePath, records } = isShard ? read() : await beforeNight(store, options.say, read);
+  const started = new Date();
+  const files = NightFiles.open(store, readFileSync(suitePath, 'utf8'), started);
+  return finishNight(files, records, { suite, store, started, shard: { part: 1, parts: 1 } });
+}
+
+type Ending = Readonly<{ suite: Suite; store: string; started: Date; shard: Shard }>;
+
+/** Writes the results of a night. */
+function finishNight(
+  files: NightFiles,
+  records: readonly NightRecord[],
+  { suite, store, started, shard }: Ending,
+): NightSummary {
+  const { earlier } = files;
+  const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
+  const shrunk = shrunkCommands(records, store);
+  const summary = {
+    ...summarizeNight({ suite, records, earlier, shrunk, startedAt: started.toISOString(), tookMs }),
+    shard,
+  };
+  files.finish(summary);
+  files.keepWithin(suite.keepBytes);
+  return summary;
+}
+
+/** Calls `prepare`. If it fails, the store records that the night did not start. */
+async function beforeNight<Prepared>(
+  store: string,
+  say: NightRequest['say'],
+  prepare: () => Prepared | Promise<Prepared>,
+): Promise<Prepared> {
+  try {
+    return await prepare();
+  } catch (error) {
+    try {
+      NightFiles.recordNotStarted(store, errorLine(error), new Date());
+    } catch (unwritten) {
+      say(`${store} still shows an earlier night: ${errorLine(unwritten)}`);
+    }
+    throw error;
+  }
+}
+
+/** The part of the suite that this machine runs. The commands of all parts are checked. @throws UsageError */
+async function planNight(path: string, options: NightRequest): Promise<Pick<Ending, 'suite' | 'shard'>> {
+  const shard = parseShard(options.shard ?? '1/1');
+  const suite = readSuite(path);
+  const { timeLimit } = options;
+  const timeLimitMs = timeLimit === undefined ? suite.timeLimitMs : durationMs('--time-limit', timeLimit);
+  const tests = testsOfShard(suite.tests, shard);
+  await options.refuseWrongCommands(suite, tests);
+  return { suite: { ...suite, tests, timeLimitMs }, shard };
+}
+
+function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {
+  const what = kind === 'test' ? '' : `${kind}: `;
+  const left = Math.max(0, Math.round(leftMs / 60_000));
+  return `${verdict.toUpperCase().padEnd(7)} ${what}${command} (${Math.round(tookMs / 1000)} s; ${left} min left)`;
+}

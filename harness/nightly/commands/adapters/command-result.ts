@@ -1,0 +1,32 @@
+import { type RunOutcome } from '../../../judge/exit-status.ts';
+import { type RunResults } from '../../../report/write-report.ts';
+
+/** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
+export type CommandResult =
+  | Readonly<{ kind: 'run'; results: RunResults }>
+  | Readonly<{ kind: 'hunt'; report: HuntResult }>
+  | Readonly<{ kind: 'error'; sentence: string }>;
+
+/** The part of a hunt's report that does not depend on the system. */
+type HuntResult = Readonly<{
+  verdict: RunOutcome;
+  seeds: number;
+  operations: number;
+  failures: readonly Readonly<{ fingerprint: string; message: string; directory: string | null; command: string }>[];
+}>;
+
+/** Set for a command whose parent waits for results. Other parents, such as test runners, use the channel for their own messages. */
+export const sendsResultsVariable = 'BALLOTPROOF_SENDS_RESULTS';
+
+/** Sends a result to the parent process, if it has asked for results. */
+export async function sendResult(result: CommandResult): Promise<void> {
+  if (process.env[sendsResultsVariable] === undefined) return;
+  await new Promise((resolve) => process.send?.(result, resolve) ?? resolve(null));
+}
+
+/** The verdict of a result, and the sentence that explains it. A hunt without failures has no sentence. */
+export function verdictOfResult(result: CommandResult): Readonly<{ verdict: RunOutcome; sentence: string }> {
+  if (result.kind === 'error') return { verdict: 'failed', sentence: result.sentence };
+  if (result.kind === 'run') return { verdict: result.results.verdict, sentence: result.results.sentence };
+  return { verdict: result.report.verdict, sentence: result.report.failures[0]?.message ?? '' };
+}

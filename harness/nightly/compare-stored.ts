@@ -1,0 +1,57 @@
+import { existsSync } from 'node:fs';
+import { type Op, readHistory } from '#checker';
+import { type MedianInterval, textTable, UsageError } from '#foundation';
+import { compareRuns } from '../report/compare-runs.ts';
+import { type RunResults } from '../report/write-report.ts';
+import { readJson, runFiles } from '../run/run-store.ts';
+import { compareNights } from './compare-nights.ts';
+import { readNight } from './night-files.ts';
+
+/** Two nights or two runs side by side. */
+export type StoredComparison =
+  | Readonly<{ version: 1; nights: readonly string[]; rows: ReturnType<typeof compareNights> }>
+  | Readonly<{
+      version: 1;
+      runs: readonly string[];
+      verdicts: readonly string[];
+      figures: ReturnType<typeof compareRuns>;
+    }>;
+
+/** Compares the two nights, or the two runs, in these directories. @throws UsageError */
+export async function compareStored(one: string, other: string): Promise<StoredComparison> {
+  const nights = [one, other].flatMap((directory) => readNight(directory) ?? []);
+  if (nights.length === 1)
+    throw new UsageError(`only one of ${one} and ${other} is a finished night; specify two nights or two runs.`);
+  if (nights.length === 2) return { version: 1, nights: [one, other], rows: compareNights(nights) };
+  const [first, second] = await Promise.all([storedRun(one), storedRun(other)]);
+  const verdicts = [first.verdict, second.verdict];
+  return { version: 1, runs: [one, other], verdicts, figures: compareRuns(first.ops, second.ops) };
+}
+
+/** The comparison as a table. */
+export function storedComparisonText(compared: StoredComparison): string {
+  if ('nights' in compared) return `${textTable([['', ...compared.nights], ...compared.rows]).join('\n')}\n`;
+  const { runs, verdicts, figures } = compared;
+  const rows = figures.map(({ name, unit, one: left, other: right, isDifferent }) => [
+    name,
+    intervalText(left, unit),
+    intervalText(right, unit),
+    isDifferent ? `${((right.median / left.median - 1) * 100).toFixed(0)} %` : 'no difference',
+  ]);
+  const table = textTable([['', ...runs, 'change'], ['verdict', ...verdicts, ''], ...rows]);
+  const note = 'Medians of the per-second values of each run, with their 95 % intervals.';
+  return `${[...table, '', note].join('\n')}\n`;
+}
+
+async function storedRun(directory: string): Promise<Readonly<{ ops: readonly Op[]; verdict: string }>> {
+  const files = runFiles(directory);
+  if (!existsSync(files.history))
+    throw new UsageError(`${directory} is not a run; specify a directory such as store/latest.`);
+  const { ops } = await readHistory(files.history);
+  return { ops, verdict: (readJson(files.results) as RunResults | undefined)?.verdict ?? 'not judged' };
+}
+
+function intervalText({ median, low, high }: MedianInterval, unit: string): string {
+  const digits = median < 10 ? 2 : 0;
+  return `${median.toFixed(digits)} ${unit} (${low.toFixed(digits)} to ${high.toFixed(digits)})`;
+}

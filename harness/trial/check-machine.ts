@@ -1,0 +1,147 @@
+import { execa } from 'execa';
+import { errorLine, isCheckout } from '#foundation';
+import { type Environment } from '#ports';
+import {
+  composeRemedy,
+  type Engine,
+  ensureNodeImage,
+  findCompose,
+  findEngine,
+  hasProc,
+  isEngine,
+  missingTunnels,
+  reachContainers,
+  workingPacketFilter,
+} from '../environments/index.ts';
+import { environments } from '../runner/environment-named.ts';
+
+/** `absent`: only some features need it. `missing`: nothing works without it. */
+export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent'; detail: string }>;
+
+const addresses = 'container addresses';
+
+/** Finds out which environments work on this machine and how to enable the others. `say` receives lines of progress. */
+export async function checkMachine(
+  simulation: Environment,
+  say: (line: string) => void,
+): Promise<readonly Requirement[]> {
+  const ofEngine = await checkEngine(say);
+  return [
+    { what: 'node', state: 'ok', detail: process.version },
+    checkProc(),
+    ...ofEngine,
+    checkRelay(),
+    await checkCompose(),
+    ...(await checkEnvironments(ofEngine, simulation)),
+    ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
+  ];
+}
+
+function checkProc(): Requirement {
+  const detail = 'processes of killed runs can be recognised';
+  return hasProc()
+    ? { what: '/proc', state: 'ok', detail }
+    : { what: '/proc', state: 'missing', detail: 'run on Linux' };
+}
+
+/** The container engine and its node image, which only `--environment docker` needs. */
+async function checkEngine(say: (line: string) => void): Promise<readonly Requirement[]> {
+  const found = await findEngine();
+  if (!isEngine(found))
+    return [{ what: 'container engine', state: 'absent', detail: `${found.reason}. ${found.remedy}` }];
+  const { version, apiVersion, kernel, architecture } = found;
+  const detail = `${version}, API ${apiVersion}, kernel ${kernel}, ${architecture}`;
+  return [{ what: 'container engine', state: 'ok', detail }, ...(await checkImage(found, say))];
+}
+
+/** Builds the image if necessary: only that shows whether this Node works in it, and the other checks need a container. */
+async function checkImage(engine: Engine, say: (line: string) => void): Promise<readonly Requirement[]> {
+  try {
+    const tag = await ensureNodeImage(engine, () => say('building the node image ...'));
+    return [
+      { what: 'node image', state: 'ok', detail: tag },
+      await checkPacketFilter(engine, tag),
+      await checkAddress(engine, tag),
+    ];
+  } catch (error) {
+    return [{ what: 'node image', state: 'absent', detail: errorLine(error) }];
+  }
+}
+
+async function checkPacketFilter({ docker }: Engine, image: string): Promise<Requirement> {
+  const what = 'packet filter';
+  try {
+    const isNft = (await workingPacketFilter(docker, image)) === 'nft';
+    return { what, state: 'ok', detail: isNft ? 'nftables' : 'legacy iptables, because nftables does not work here' };
+  } catch (error) {
+    return { what, state: 'absent', detail: errorLine(error) };
+  }
+}
+
+async function checkAddress({ docker }: Engine, image: string): Promise<Requirement> {
+  const what = addresses;
+  try {
+    await reachContainers(docker, { image });
+    return { what, state: 'ok', detail: 'this machine reaches containers at their addresses, as --system needs' };
+  } catch (error) {
+    return { what, state: 'absent', detail: errorLine(error) };
+  }
+}
+
+async function checkEnvironments(
+  ofEngine: readonly Requirement[],
+  simulation: Environment,
+): Promise<readonly Requirement[]> {
+  const lacking = ofEngine.find(({ state }) => state !== 'ok');
+  return Promise.all(
+    [...environments, simulation].map(async (environment): Promise<Requirement> => {
+      const { available, remedies, faults, missing } = await environment.capabilities();
+      const what = `environment ${environment.name}`;
+      if (available && environment.name === 'docker' && lacking !== undefined) {
+        const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
+        return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
+      }
+      return available
+        ? {
+            what,
+            state: 'ok',
+            detail: [`faults: ${faults.join(', ')}.`, ...remedies, ...missingText(missing)].join(' '),
+          }
+        : { what, state: 'absent', detail: remedies.join(' ') };
+    }),
+  );
+}
+
+/** Lists the unavailable faults, grouped by reason. */
+function missingText(missing: Readonly<Record<string, string>>): readonly string[] {
+  const byReason = Map.groupBy(Object.entries(missing), ([, reason]) => reason);
+  return Array.from(byReason, ([reason, words]) => `No ${words.map(([word]) => word).join(' and ')}: ${reason}.`);
+}
+
+function checkRelay(): Requirement {
+  const what = 'packet relay';
+  const missing = missingTunnels();
+  if (missing !== null) return { what, state: 'absent', detail: missing };
+  return { what, state: 'ok', detail: 'link faults and --link-delay work with --system' };
+}
+
+/** Only definitions with a Compose file need it. */
+async function checkCompose(): Promise<Requirement> {
+  const what = 'Compose';
+  const found = await findCompose();
+  if (found === null) return { what, state: 'absent', detail: `only needed to test Compose files. ${composeRemedy}` };
+  return { what, state: 'ok', detail: `${[found.file, ...found.args].join(' ')} ${found.version}` };
+}
+
+/** Only one benchmark needs etcd. */
+async function checkEtcd(): Promise<Requirement> {
+  const env = { ETCD_UNSUPPORTED_ARCH: process.arch }; // without it, etcd 3.4 exits on arm64
+  const version = await execa('etcd', ['--version'], { timeout: 5000, env }).catch(() => null);
+  if (version === null)
+    return {
+      what: 'etcd',
+      state: 'absent',
+      detail: 'only needed by "npm run bench -- node"; apt-get install etcd-server',
+    };
+  return { what: 'etcd', state: 'ok', detail: version.stdout.split('\n')[0] ?? '' };
+}

@@ -1,0 +1,37 @@
+import { type VerdictKind } from '#checker';
+import { type PublishedBug } from './findings.ts';
+import { type FindingReport } from './reproduce-finding.ts';
+
+/** The tries of a finding as text. */
+export function findingText(finding: PublishedBug, { name, shown, controls }: FindingReport): string {
+  const convicted = shown.filter(({ verdict }) => verdict === 'invalid');
+  const valid = controls.filter(({ verdict }) => verdict === 'valid');
+  const [first] = convicted;
+  const lines = [
+    `${name}: detected in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
+    `  ${finding.sentence}`,
+    ...(first === undefined ? [] : [`  ${first.sentence}`]),
+    `  Control: ${finding.controlSentence}`,
+    ...[
+      ...shown.filter(({ verdict }) => verdict !== 'invalid'),
+      ...controls.filter(({ verdict }) => verdict !== 'valid'),
+    ].map(
+      ({ verdict, sentence, directory }) => `  ${verdict}: ${sentence}${directory === null ? '' : ` (${directory})`}`,
+    ),
+    ...[...shown, ...controls].flatMap(({ repeated }) =>
+      repeated === undefined ? [] : [`  repeated once: ${repeated}`],
+    ),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+/** `valid`: every finding was detected and every control was valid. `invalid`: a control was invalid. */
+export function findingsVerdict(reports: readonly FindingReport[]): VerdictKind {
+  const controls = reports.flatMap((report) => report.controls);
+  const shown = reports.flatMap((report) => report.shown);
+  if (controls.some(({ verdict }) => verdict === 'invalid')) return 'invalid';
+  const isWhole = controls.length > 0 && controls.length === shown.length;
+  const isAllAsFound =
+    shown.every(({ verdict }) => verdict === 'invalid') && controls.every(({ verdict }) => verdict === 'valid');
+  return isWhole && isAllAsFound ? 'valid' : 'unknown';
+}

@@ -1,0 +1,34 @@
+import { systemText } from '#quorums';
+import { type SimOutcome, type SimScenario } from '#simulator';
+
+/** Description of the scenario. */
+export function headLines({
+  because,
+  seed,
+  system,
+  reads,
+  mutant,
+  operations,
+  faults,
+  messages,
+}: SimScenario): string[] {
+  const broken = mutant === null ? 'the correct protocol' : `the broken protocol ${mutant}`;
+  const safety = reads === 'local' ? ' (unsafe)' : '';
+  return [
+    because,
+    `${systemText(system)}, ${broken}, reads by ${reads}${safety}, seed ${seed}: ` +
+      `${operations.length} operations, ${faults.length} faults, ${messages.length} message rules`,
+  ];
+}
+
+/** Description of the outcome. */
+export function outcomeLines({ violation, events, endedAtMs, hash, operations }: SimOutcome): string[] {
+  const { ok, fail, info } = operations;
+  const size = `${events} events, ${endedAtMs.toFixed(3)} ms, operations ${ok} ok, ${fail} fail, ${info} info, hash ${hash}`;
+  if (violation === null) return [`No violation: ${size}`];
+  return [
+    `VIOLATION of ${violation.judge} at event ${violation.atEvent}, ${violation.atMs.toFixed(3)} ms: ${violation.message}`,
+    `Fingerprint: ${violation.fingerprint}`,
+    size,
+  ];
+}
