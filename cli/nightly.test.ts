@@ -19,7 +19,7 @@ function suiteWith(text: string): string {
 
 test.each([
   ['  - run bank --nemesys kill', "unknown option '--nemesys'"],
-  ['  - run bnak', 'unknown scenario "bnak"'],
+  ['  - run bnak', 'unknown preset "bnak"'],
   ['  - run bank --time-limit 2x', '--time-limit takes'],
   ['  - run bank --seed', 'argument missing'],
   ['  - run bank && run set', 'too many arguments'],
@@ -44,7 +44,7 @@ test('a shard checks the commands of other shards, but does not load their syste
     const suite = readSuite(suiteWith(`  - ${command}`));
     return refuseWrongCommands(suite, suite.tests.slice(0, 1));
   };
-  await expect(check('run bnak')).rejects.toThrow('unknown scenario');
+  await expect(check('run bnak')).rejects.toThrow('unknown preset');
   await expect(check('run --system ./elsewhere.yaml')).resolves.toBeUndefined();
 });
 

@@ -78,8 +78,8 @@ describe('a process-based system', () => {
   });
 
   test.each([
-    ['docker', 'specifies no image, such as "dockerfile: ./small"; use --environment process.'],
-    ['sim', 'sim runs only the built-in node'],
+    ['docker', 'small cannot run in containers. Add "dockerfile", "image" or "packages"'],
+    ['sim', 'small cannot be simulated'],
   ])('cannot run in the %s environment', async (environment, sentence) => {
     const { status, stderr } = await run(command, '--environment', environment);
     expect([status, stderr]).toEqual([254, expect.stringContaining(sentence)]);
@@ -88,5 +88,5 @@ describe('a process-based system', () => {
 
 test('a container-based system cannot run as processes', async () => {
   const { status, stderr } = await callBallotproof('run', '--system', 'etcd', '--environment', 'process');
-  expect([status, stderr]).toEqual([254, expect.stringContaining('etcd runs in containers only')]);
+  expect([status, stderr]).toEqual([254, expect.stringContaining('etcd cannot run as processes. Add "process"')]);
 });

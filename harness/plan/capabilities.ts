@@ -11,7 +11,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'cannot run in containers',
     'Add "dockerfile", "image" or "packages" to its definition, or use --environment process',
   ],
-  simulation: ['cannot be simulated', null],
+  simulation: ['cannot be simulated', 'No key of a definition supplies that; use --environment docker or process'],
   leader: ['does not report its leader', 'Add "leader" to its definition'],
   quorums: ['declares no quorums', null],
   'quorum-change': ['cannot change its quorums while it runs', null],

@@ -24,7 +24,7 @@ test('a run of a broken node fails, and reports the violation and how to reprodu
 
 test('an invalid option fails with its error message', async () => {
   const wrong = expectValid('regster', { timeLimitMs: 60_000, signal: new AbortController().signal });
-  await expect(wrong).rejects.toThrow('unknown scenario "regster"');
+  await expect(wrong).rejects.toThrow('unknown preset "regster"');
 });
 
 const write = { process: 0, f: 'write', value: 1 } as const;

@@ -168,7 +168,7 @@ describe('invalid options are rejected with a one-line error', () => {
     expect(() => plan(asked)).toThrow(/^[^\n]*$/);
   });
 
-  test('an unknown scenario', () => {
+  test('an unknown preset', () => {
     expect(() => preparePaxosRun('registr', { seed: '1' })).toThrow(
       /^unknown preset "registr"; did you mean "register"\? Known: register, append, .*, long\. Run "ballotproof list"\.$/,
     );

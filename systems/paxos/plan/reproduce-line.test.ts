@@ -4,6 +4,7 @@ import { counterexampleOf } from '#quorums';
 import { counterexampleScenario } from '#simulator';
 import { reproduceLine } from '../../../harness/report/reproduce-line.ts';
 import { paxosTest } from '../paxos.ts';
+import { paxosProfile } from '../paxos-profile.ts';
 import { playPlan } from '../replay/play/play-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from './prepare-paxos-run.ts';
 import { readQuorumSystem } from './quorums-file.ts';
@@ -40,7 +41,7 @@ test('a name that contains a quote or a command stays a single shell word', () =
   const nodes = ["it's", '$(touch x)', 'c'];
   const quorums = { kind: 'weighted', nodes, weights: [1, 1, 1], phase1: 2, classic: 2, fast: null } as const;
   const plan = { ...preparePaxosRun('register', { seed: '7' }), quorums };
-  const line = reproduceLine(paxosTest(plan), null);
+  const line = reproduceLine({ plan, profile: paxosProfile(plan) }, null);
   const [, word = ''] = /--quorums (.*) --on-broken-pick/.exec(line) ?? [];
   const read = execFileSync('bash', ['-c', `printf %s ${word}`], { encoding: 'utf8' });
   expect(JSON.parse(read)).toMatchObject({ weights: { "it's": 1, '$(touch x)': 1, c: 1 } });
