@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { SystemClock } from '#foundation';
-import type { ListeningLine } from '#ports';
+import type { ListeningLine } from '#systems';
 import { isShort, observe, test } from './testing/acceptance-test.ts';
 import { expectResults } from './testing/ballotproof.ts';
 import { JunkSenders } from './testing/junk-senders.ts';

@@ -21,8 +21,11 @@ export type StatusReport = Readonly<{
 /** A digest of the state after `applied` instances. Nodes with the same `applied` have the same digest. */
 export type StateDigest = Readonly<{ applied: number; digest: string }>;
 
-/** A node process exit that was not caused by an injected fault. */
-export type UnexpectedExit = Readonly<{ node: string; atNs: number; status: string; logTail: string }>;
+/** How a process ended. `signal` is a name, such as `SIGKILL`. */
+export type Exit = Readonly<{ code: number }> | Readonly<{ signal: string }>;
+
+/** The end of a node that no fault caused. `status` describes it in words. `exit` is absent if no process was seen to end. */
+export type UnexpectedExit = Readonly<{ node: string; atNs: number; exit?: Exit; status: string; logTail: string }>;
 
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{
@@ -45,8 +48,8 @@ export interface Cluster extends AsyncDisposable {
   status(node: string, timeoutMs: number): Promise<StatusReport | null>;
   /** The digest of the node's state; null when it does not answer, or when the system has none. */
   digest(node: string, timeoutMs: number): Promise<StateDigest | null>;
-  /** The host and ports on which the node listens; absent: the environment does not know them. */
-  listening?(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }>>;
+  /** The host and ports on which the node listens; absent or undefined: the environment does not know them. */
+  listening?(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }> | undefined>;
   /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   unexpectedExits(): readonly UnexpectedExit[];

@@ -12,7 +12,7 @@ export type {
 export type { Capability } from './capability.ts';
 export type { Attempt, Completion, Endpoint, OperationRules, Receipt } from './client.ts';
 export type { Clock } from './clock.ts';
-export type { Cluster, CollectedNode, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
+export type { Cluster, CollectedNode, Exit, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
 export type { Capabilities, Environment, RunPlace } from './environment.ts';
 export type {
   ActiveFault,
@@ -41,15 +41,18 @@ export type { HeldMessage, HeldMessages, PeerPart, Steering, SteeringSupport } f
 export type {
   Address,
   ClusterNode,
+  Command,
   ContainerSetup,
-  ForeignNodes,
+  ExternalNodes,
+  FailedStart,
   ImageSource,
   Installation,
-  ListeningLine,
   LocalNode,
   NodeAddress,
+  NodePorts,
   NodeStart,
   ProcessSetup,
+  ProcessStart,
   StartOccasion,
   System,
 } from './system.ts';

@@ -10,16 +10,20 @@ export type Address = Readonly<{ host: string; port: number }>;
 /** The paths of the Node binary and of this project's sources, as seen from a node. */
 export type Installation = Readonly<{ node: string; sources: string }>;
 
-/** The parameters for one start of a node. Port 0: the node chooses a port and prints it. */
+/** What a node is told at a start. All paths are as the node sees them. */
 export type NodeStart = Readonly<{
   node: string;
   installation: Installation;
+  /** The node's directory in the run, with its log and its data directory. */
+  directory: string;
+  logFile: string;
   dataDirectory: string;
-  traceFile: string;
-  listen: Readonly<{ host: string; peerPort: number; clientPort: number; adminPort: number }>;
-  /** The address at which this node reaches each other node, for example that of a proxy. */
+  /** The address at which this node reaches the peer port of each other node, for example that of a proxy. */
   peers: Readonly<Record<string, Address>>;
 }>;
+
+/** The ports of a node that serves peers, clients and administration separately. */
+export type NodePorts = Readonly<{ peer: number; client: number; admin: number }>;
 
 /**
  * A node of a cluster. Names resolve between nodes; the harness and its clients use `address`. `ports`: the ports that a
@@ -50,8 +54,8 @@ export type NodeAddress = Readonly<{
   client: Address;
   /** All known ports of the node; absent: it has only the client and admin ports. */
   ports?: readonly number[];
-  aliases?: ClusterNode['aliases'];
-  published?: ClusterNode['published'];
+  aliases?: readonly string[];
+  published?: Readonly<Record<number, number>>;
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
   /** The admin port on this machine; null: the node has not reported it yet, or has none. */
@@ -67,8 +71,27 @@ export interface System {
   readonly nodes: readonly string[];
   /** The sets of nodes that are enough to make progress. */
   readonly quorums: QuorumFamily;
-  /** The command for one start. The first line that it prints is a `ListeningLine`. */
-  command(start: NodeStart): Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
+  /** How its nodes run as processes of this machine; absent: they cannot. */
+  readonly process?: ProcessSetup;
+  /** How its nodes run in containers; absent: they cannot. */
+  readonly container?: ContainerSetup;
+  /** Time limit for a node to become ready after a start (default: that of the environment). */
+  readonly readyTimeoutMs?: number;
+  /** Values to hide in logs, by name (default: none). */
+  readonly secrets?: Readonly<Record<string, string>>;
+  /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
+  readonly stopCodes?: readonly number[];
+  /** Whether a node never has more than one process, which then gets all signals (default: false). */
+  readonly isOneProcess?: boolean;
+  /**
+   * The files in a node's directory in which it records its starts and its messages. The audit proves restarts and partitions with them.
+   * Absent: the harness watches the data directory and the traffic on cut links.
+   */
+  readonly records?: Readonly<{ journal: string; trace: string }>;
+  /** Called once, when all nodes are ready for the first time. */
+  prepare?(nodes: readonly ClusterNode[]): Promise<void>;
+  /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
+  failedStart?(failure: FailedStart): Error;
   /** Opens a client of a node. It connects on its first attempt. */
   connect(at: NodeAddress): Endpoint;
   /** Whether the node serves clients now. Applies its own timeout. */
@@ -87,23 +110,32 @@ export interface System {
   readonly ownFaults?: Readonly<Record<string, OwnFault>>;
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Absent: nodes run in the image of the built-in node. */
-  readonly container?: ContainerSetup;
-  /** Absent: `command` starts a process. */
-  readonly process?: ProcessSetup;
 }
 
-/** How the nodes of a defined system run as processes of this machine. */
+/** A node that did not become ready at its first start. */
+export type FailedStart = Readonly<{
+  node: string;
+  driver: 'process' | 'container' | 'external';
+  /** How the node ended, in words; null if it is running but not ready. */
+  exit: string | null;
+  readyTimeoutMs: number;
+  /** How often the engine has restarted its container (default: 0). */
+  restarts?: number;
+  /** The ports on which the node listens for other hosts; null: unknown. */
+  ports: readonly number[] | null;
+  log: Readonly<{ path: string; tail: string }>;
+}>;
+
+export type Command = Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
+
+/** A start of a local process. It has to listen on `listen`, unless it prints its ports. */
+export type ProcessStart = NodeStart & Readonly<{ isFirst: boolean; listen: Address }>;
+
+/** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
-  /** Time limit for a node to become ready after a start. */
-  readonly readyTimeoutMs: number;
-  environment(node: LocalNode): Readonly<Record<string, string>>;
-  /** Values to redact from logs, by name. */
-  readonly secrets: Readonly<Record<string, string>>;
-  /** The shell script that runs the node. */
-  script(node: LocalNode, occasion: 'first' | 'restart'): string;
-  /** Called once, when all nodes are ready for the first time. */
-  prepare(nodes: readonly ClusterNode[]): Promise<void>;
+  command(start: ProcessStart): Command;
+  /** For a node that chooses its ports and prints them: the ports in a line of its log; null for other lines. */
+  portsIn?(line: string): NodePorts | null;
 }
 
 /**
@@ -123,7 +155,7 @@ export type ImageSource =
  * `isList`: the definition lists the files, so no override file is added.
  * `containers`: the label, as `name=value`, of containers that are already running. `services` selects among them.
  */
-export type ForeignNodes = Readonly<{ services?: readonly string[] }> &
+export type ExternalNodes = Readonly<{ services?: readonly string[] }> &
   (
     | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>
     | Readonly<{ containers: string }>
@@ -131,32 +163,32 @@ export type ForeignNodes = Readonly<{ services?: readonly string[] }> &
 
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {
-  /** For foreign nodes, only `readyTimeoutMs` and `prepare` are used. */
-  readonly image: ImageSource | ForeignNodes;
+  /** `installation`: the image of the harness, with Node, libfaketime and the sources. For external nodes, all other fields are unused. */
+  readonly image: ImageSource | ExternalNodes | Readonly<{ installation: true }>;
+  /**
+   * The ports of a node that reaches its peers only at `NodeStart.peers`. Its links are then cut by port and can pass through proxies, and
+   * the controller reaches it on 127.0.0.1. Absent: nodes reach each other by name, on any port.
+   */
+  readonly ports?: NodePorts;
+  /** Whether a node runs without capabilities and with a read-only root (default: false). */
+  readonly isConfined?: boolean;
+  /** Whether a program that `script` gives as a list writes to `NodeStart.logFile` itself (default: false). */
+  readonly writesLog?: boolean;
   /** Whether the first node has to be ready before the others start. */
   readonly startsFirstAlone: boolean;
-  /** Time limit for a node to become ready after a start. */
-  readonly readyTimeoutMs: number;
   environment(node: ClusterNode): Readonly<Record<string, string>>;
-  /** Values to redact from logs, by name (default: none). */
-  readonly secrets?: Readonly<Record<string, string>>;
-  /** The data directories of a node. They lose unsynced data when the power fails. */
-  readonly data: readonly string[];
+  /** The data directories in the image. They lose unsynced data when the power fails. Absent: a node uses `NodeStart.dataDirectory`. */
+  readonly data?: readonly string[];
   /** Files that the container gets before its first start: path → text. */
   files(node: ClusterNode): Readonly<Record<string, string>>;
   /**
    * The shell script that runs the node. A list is a program with its arguments, which needs no shell and is the same for every occasion;
    * it may contain secrets. Null: use the image's default command.
    */
-  script(node: ClusterNode, occasion: StartOccasion): string | readonly string[] | null;
+  script(node: ClusterNode, occasion: StartOccasion, start: NodeStart): string | readonly string[] | null;
   /**
    * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.
    */
   progressScript(node: ClusterNode): string | null;
-  /** Called once, when all nodes are ready for the first time. */
-  prepare(nodes: readonly ClusterNode[]): Promise<void>;
 }
-
-/** The first line that a node prints on stdout, as JSON: the ports on which it listens. */
-export type ListeningLine = Readonly<{ event: 'listening'; peerPort: number; clientPort: number; adminPort: number }>;

@@ -25,6 +25,7 @@ export { leaderAmong } from './paxos/measure/led-cluster.ts';
 export type { MeasureResults } from './paxos/measure/measure-quorums.ts';
 export { measuredText, measureQuorums } from './paxos/measure/measure-quorums.ts';
 export { paxosTest } from './paxos/paxos.ts';
+export { type ListeningLine, paxosLaunch } from './paxos/paxos-launch.ts';
 export { paxosContact, paxosSystem } from './paxos/paxos-system.ts';
 export { paxosRunOptions } from './paxos/plan/paxos-request.ts';
 export type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';

@@ -1,6 +1,6 @@
-import { foreignNodeNames } from '#harness/environments';
+import { externalNodeNames } from '#harness/environments';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
-import { foreignNodes } from './definition/defined-system.ts';
+import { externalNodes } from './definition/defined-system.ts';
 import { type LoadedDefinition, loadDefinition } from './definition/load-definition.ts';
 import { readSecrets } from './definition/secrets.ts';
 import { definitionOptions, testedDefinition } from './definition/tested-definition.ts';
@@ -20,7 +20,8 @@ export async function optionsOfSystem(source: string = paxos.name): Promise<Test
 export async function loadSystem(source: string | LoadedDefinition = paxos.name): Promise<TestedSystem> {
   if (source === paxos.name) return paxos;
   const loaded = typeof source === 'string' ? await loadDefinition(source) : source;
-  const foreign = foreignNodes(loaded.definition);
-  const nodes = foreign === null ? null : await foreignNodeNames(foreign, readSecrets(loaded.name, loaded.definition));
+  const external = externalNodes(loaded.definition);
+  const nodes =
+    external === null ? null : await externalNodeNames(external, readSecrets(loaded.name, loaded.definition));
   return testedDefinition({ ...loaded, nodes });
 }

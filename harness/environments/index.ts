@@ -1,7 +1,7 @@
 export { adminPortsOf } from './admin-ports.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks } from './clock/index.ts';
-export { composeRemedy, findCompose, foreignNodeNames } from './compose/index.ts';
+export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
 export { DockerEnvironment } from './docker/docker-environment.ts';
 export type { Engine } from './docker/index.ts';
 export {
@@ -23,7 +23,6 @@ export { RestartFault } from './faults/restart-fault.ts';
 export { StarveFault } from './faults/starve-fault.ts';
 export { supportedFaults } from './faults/supported-faults.ts';
 export { waitOnClock } from './faults/wait-on-clock.ts';
-export { installedHere } from './installation.ts';
 export { hasProc } from './left-overs/index.ts';
 export { BadLinks } from './links/bad-links.ts';
 export type { CuttableLinks, LinkObservation } from './links/cuttable-links.ts';

@@ -1,35 +1,28 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode, NodeStart, System } from '#ports';
 
 /** The paths of the files of a process or container, all below the node's directory. */
 export class NodeFiles {
   readonly directory: string;
+  readonly data: string;
+  readonly log: string;
 
   constructor(directory: string) {
     this.directory = directory;
+    this.data = join(directory, 'data');
+    this.log = join(directory, 'node.log');
   }
 
-  get data(): string {
-    return join(this.directory, 'data');
-  }
-
-  get trace(): string {
-    return join(this.directory, 'trace.jsonl');
-  }
-
-  get log(): string {
-    return join(this.directory, 'node.log');
+  get forStart(): Pick<NodeStart, 'directory' | 'dataDirectory' | 'logFile'> {
+    return { directory: this.directory, dataDirectory: this.data, logFile: this.log };
   }
 
   /** The files that exist after the node has ended. */
-  collected(node: string): CollectedNode {
-    return {
-      node,
-      journal: pathIfThere(join(this.data, 'journal')),
-      trace: pathIfThere(this.trace),
-      log: pathIfThere(this.log),
-    };
+  collected(node: string, records: System['records']): CollectedNode {
+    const recorded = (name?: string): string | null =>
+      name === undefined ? null : pathIfThere(join(this.directory, name));
+    return { node, journal: recorded(records?.journal), trace: recorded(records?.trace), log: pathIfThere(this.log) };
   }
 }
 

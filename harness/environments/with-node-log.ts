@@ -16,7 +16,7 @@ export async function withNodeLog<Result>(
     if (!(error instanceof UsageError)) throw error;
     const [first] = await cluster.collect(signal);
     if (first === undefined || first.log === null) throw error;
-    const tail = hiddenSecrets(await logTail(first.log, linesMax), (system.container ?? system.process)?.secrets ?? {});
+    const tail = hiddenSecrets(await logTail(first.log, linesMax), system.secrets ?? {});
     const said = tail === '' ? 'is empty' : `ends with: ${tail.replaceAll('\n', ' / ')}`;
     throw new UsageError(`${error.message} The log of ${first.node} ${said} (${first.log})`);
   }

@@ -92,10 +92,10 @@ describe('an error of the harness ends in unknown', () => {
       ...(setup !== undefined && {
         process: {
           ...setup,
-          script: (node, occasion) => {
-            const data = `${node.data}-${occasion}`;
+          command: (start) => {
+            const data = `${start.dataDirectory}-${start.isFirst}`;
             mkdirSync(data);
-            return setup.script({ ...node, data }, occasion);
+            return setup.command({ ...start, dataDirectory: data });
           },
         },
       }),

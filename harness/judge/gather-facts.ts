@@ -15,6 +15,7 @@ import type { RunObservations } from '../run/run-observations.ts';
 import type { RunWorkload } from '../run/workloads.ts';
 import type { Believed } from './believed.ts';
 import { clockFacts } from './clock-facts.ts';
+import { withExitOfEarlierRelease } from './exits-of-earlier-releases.ts';
 import { faultCoverage } from './fault-coverage.ts';
 import { type FaultWindow, faultWindows, healingProblems, neverProbed } from './fault-windows.ts';
 import { listFacts } from './list-facts.ts';
@@ -66,7 +67,7 @@ export function gatherFacts(run: GatheredRun): Gathered {
     coverage: faultCoverage(plan, windows),
     notHealed: [...healingProblems(ops), ...(notReady === null ? [] : [notReady])],
     alarms: areAlarmsEvidence ? alarms : [],
-    unexpectedExits: observations?.unexpectedExits ?? [],
+    unexpectedExits: observations?.unexpectedExits.map(withExitOfEarlierRelease) ?? [],
     isExitViolation: audit.isExitViolation && areAlarmsEvidence,
     linkUnit: audit.linkUnit,
     digests: observations?.digests ?? null,

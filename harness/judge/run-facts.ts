@@ -1,5 +1,5 @@
 import type { ProgressPrediction } from '#nemesis';
-import type { FaultKind, NamedVerdict, SystemAudit } from '#ports';
+import type { FaultKind, NamedVerdict, SystemAudit, UnexpectedExit } from '#ports';
 import type { FaultCoverage } from './fault-coverage.ts';
 
 /** Successful operations. `writes` counts `write` and `cas`; a transaction may count as both. */
@@ -92,7 +92,7 @@ export type RunFacts = Readonly<{
   isExitViolation?: boolean;
   /** What link faults hit (default: messages). */
   linkUnit?: string;
-  unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
+  unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** The state digests of the nodes that answered after the final reads; null: not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   recorderLagP99Ms: number | null;

@@ -27,7 +27,10 @@ const cases: readonly Case[] = [
   ],
   [
     'crash of a node',
-    { isExitViolation: true, unexpectedExits: [{ node: 'n3', status: 'exited with status 2', logTail: 'panic\n' }] },
+    {
+      isExitViolation: true,
+      unexpectedExits: [{ node: 'n3', exit: { code: 2 }, status: 'exited with status 2', logTail: 'panic\n' }],
+    },
     'invalid',
     1,
     'n3 ended by itself (exited with status 2); last log line: panic',
@@ -36,7 +39,9 @@ const cases: readonly Case[] = [
     'unexpected exit of a node',
     {
       isExitViolation: false,
-      unexpectedExits: [{ node: 'n3', status: 'exited with status 1', logTail: 'the data is locked' }],
+      unexpectedExits: [
+        { node: 'n3', exit: { code: 1 }, status: 'exited with status 1', logTail: 'the data is locked' },
+      ],
     },
     'unknown',
     2,

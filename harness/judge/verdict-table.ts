@@ -297,8 +297,8 @@ function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): bool
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
-function isCrash({ status }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
-  return isExitViolation && /^exited with status|^was ended by SIG(?!KILL|TERM)/.test(status);
+function isCrash({ exit }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
+  return isExitViolation && exit !== undefined && ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal));
 }
 
 function exitSentence({ node, status, logTail }: UnexpectedExit): string {

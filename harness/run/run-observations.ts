@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { CollectedNode, StepOutcome } from '#ports';
+import type { CollectedNode, StepOutcome, UnexpectedExit } from '#ports';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';
@@ -23,7 +23,7 @@ export type RunObservations = Readonly<{
   alarms: readonly Readonly<{ node: string; message: string }>[];
   /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
-  unexpectedExits: readonly Readonly<{ node: string; status: string; logTail: string }>[];
+  unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
   receipts?: readonly ReceiptCount[];
   /** Kills and restarts that did not happen as planned, in sentences. Absent: none. */

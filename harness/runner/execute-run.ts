@@ -149,7 +149,6 @@ function timeoutsOf(execution: RunExecution): Readonly<Record<keyof typeof timeo
   if (execution.stop.aborted) return timeouts.interrupted;
   if (execution.profile.script !== undefined) return timeouts.steered;
   // A system that is slow to start may be equally slow to recover, unless it promises otherwise.
-  const { container, process: local } = execution.system;
-  const startMs = execution.profile.promisesRecovery ? 0 : ((container ?? local)?.readyTimeoutMs ?? 0);
+  const startMs = execution.profile.promisesRecovery ? 0 : (execution.system.readyTimeoutMs ?? 0);
   return { ...timeouts.whole, readyMs: Math.max(timeouts.whole.readyMs, startMs) };
 }

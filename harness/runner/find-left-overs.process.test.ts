@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { missingDisks, OwnDisk, removeDisks } from '../environments/disk/index.ts';
+import { missingDisks, NodeDisk, removeDisks } from '../environments/disk/index.ts';
 import { findLeftOvers } from './find-left-overs.ts';
 
 let store = '';
@@ -43,7 +43,7 @@ test('an orphaned process of a killed run is found, and clean reports it', async
 describe.skipIf(missingDisks() !== null)('the disk of a dead run', () => {
   test('is found as a mount and as a loop device', async () => {
     const mountPoint = join(store, 'register', 'run-1', 'nodes', 'n1', 'data');
-    await OwnDisk.create(mountPoint);
+    await NodeDisk.create(mountPoint);
     expect(await findLeftOvers(store)).toEqual(
       expect.arrayContaining([mountPoint, join(mountPoint, '..', 'disk.img')]),
     );

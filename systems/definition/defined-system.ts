@@ -2,8 +2,9 @@ import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type {
   ClusterNode,
   ContainerSetup,
-  ForeignNodes,
+  ExternalNodes,
   ImageSource,
+  LocalNode,
   NodeAddress,
   ProcessSetup,
   Receipt,
@@ -11,6 +12,7 @@ import type {
 } from '#ports';
 import { usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from './definition.ts';
+import { failedStart } from './failed-start.ts';
 import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
@@ -66,9 +68,10 @@ export function definedSystem(parts: DefinedSystemParts): System {
     name,
     nodes,
     quorums: neededQuorums(nodes.length, definition.needs),
-    command: () => {
-      throw new Error(`${name} has no command of the built-in node`);
-    },
+    readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
+    secrets,
+    prepare: ([first]) => prepareAt(first, parts, secrets),
+    failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
     connect: (address) =>
       new SessionEndpoint(
         address.node,
@@ -129,15 +132,13 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
   const inCommands = { ...chosen, ...secretMarks(secrets) };
   const inShell = (script: string): string => withSecretVariables(script, secrets);
   const { files, command, environment, progress, start } = definition;
-  const { startSeconds = startSecondsDefault, data = [], processes = {} } = definition;
+  const { data = [], processes = {} } = definition;
   const called = caller(name, secrets);
   return {
-    image: foreignNodes(definition) ?? imageSource(name, definition, image),
+    image: externalNodes(definition) ?? imageSource(name, definition, image),
     startsFirstAlone: start === 'first-alone',
-    readyTimeoutMs: startSeconds * 1000,
     environment: (node) =>
       called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, node) })),
-    secrets,
     data,
     files: (node) => called('files', () => files?.(node, settings) ?? {}),
     script: (node, occasion) => {
@@ -156,24 +157,33 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
     },
     progressScript: (node) =>
       called('progress', () => (progress === undefined ? null : inShell(progress(node, inCommands)))),
-    prepare: ([first]) => prepareAt(first, parts, secrets),
   };
 }
 
-function processSetup(parts: DefinedSystemParts, secrets: Secrets): ProcessSetup {
-  const { definition, settings: chosen } = parts;
-  const { process, environment, startSeconds = startSecondsDefault } = definition;
-  const settings = { ...chosen, ...secrets };
+function processSetup(
+  { name, definition, nodes, settings: chosen }: DefinedSystemParts,
+  secrets: Secrets,
+): ProcessSetup {
+  const { process, environment } = definition;
   const inCommands = { ...chosen, ...secretMarks(secrets) };
-  const called = caller(parts.name, secrets);
+  const called = caller(name, secrets);
   return {
-    readyTimeoutMs: startSeconds * 1000,
-    environment: (node) =>
-      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, node) })),
-    secrets,
-    script: (node, occasion) =>
-      called('process', () => withSecretVariables(process?.(node, inCommands, occasion) ?? '', secrets)),
-    prepare: ([first]) => prepareAt(first, parts, secrets),
+    command: ({ node, listen, peers, dataDirectory, isFirst }) => {
+      const at: LocalNode = {
+        name: node,
+        index: nodes.indexOf(node),
+        address: listen.host,
+        port: listen.port,
+        all: nodes,
+        peers: Object.fromEntries(Object.entries(peers).map(([peer, { host, port }]) => [peer, `${host}:${port}`])),
+        data: dataDirectory,
+      };
+      const script = called('process', () =>
+        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : 'restart') ?? '', secrets),
+      );
+      const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
+      return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };
+    },
   };
 }
 
@@ -213,7 +223,7 @@ export function canRunInContainers(definition: SystemDefinition): boolean {
 }
 
 /** The externally defined nodes of a definition; null if it provides an image. */
-export function foreignNodes({ compose, containers, profiles, services }: SystemDefinition): ForeignNodes | null {
+export function externalNodes({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
   const selected = services === undefined ? {} : { services };
   if (compose !== undefined)
     return {

@@ -122,14 +122,14 @@ function objectionTo(definition: unknown): string | null {
   if (wrongKey !== undefined) return wrongKey;
   const { packages, image, dockerfile, compose, containers, process, nodes, ready, workloads } =
     definition as Partial<SystemDefinition>;
-  const isForeign = compose !== undefined || containers !== undefined;
+  const isExternal = compose !== undefined || containers !== undefined;
   const origins = [packages, image, dockerfile, compose, containers].filter((origin) => origin !== undefined);
   if (origins.length === 0 && process === undefined) {
     return 'it specifies no image; add "packages", "image", "dockerfile", "compose" or "containers", or "process" to run without containers.';
   }
-  if (isForeign && origins.length > 1)
+  if (isExternal && origins.length > 1)
     return '"compose" and "containers" cannot be combined with an image or with each other.';
-  if (!isForeign && (!Number.isInteger(nodes) || Number(nodes) < 1))
+  if (!isExternal && (!Number.isInteger(nodes) || Number(nodes) < 1))
     return '"nodes" has to be a number, at least 1; write "nodes: 3".';
   if (typeof ready !== 'function') return '"ready" has to be a function that says whether a node serves clients.';
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {

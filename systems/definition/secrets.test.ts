@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { NodeStart } from '#ports';
 import { definedSystem } from './defined-system.ts';
 import type { Session, SystemDefinition } from './definition.ts';
 
@@ -34,7 +35,7 @@ function leaky(alarms: readonly string[] = []): ReturnType<typeof definedSystem>
 test('nodes get a secret as an environment variable, and the stored command contains only its name', () => {
   const { container } = leaky();
   expect(container?.environment(node)).toMatchObject({ [variable]: 'hunter2' });
-  expect(container?.script(node, 'first')).toBe(`server --password "\${${variable}}"`);
+  expect(container?.script(node, 'first', {} as NodeStart)).toBe(`server --password "\${${variable}}"`);
 });
 
 test('client, readiness and preparation errors do not leak the secret', async () => {
@@ -45,7 +46,7 @@ test('client, readiness and preparation errors do not leak the secret', async ()
   expect(await client.attempt(attempt, 1000)).toMatchObject({ error: hidden });
   expect(await system.isReady(address)).toBe(false);
   expect(system.refusal?.('n1')).toBe(hidden);
-  await expect(system.container?.prepare([node])).rejects.toThrow(hidden);
+  await expect(system.prepare?.([node])).rejects.toThrow(hidden);
 });
 
 test('an alarm that would be hidden in the logs is refused', () => {

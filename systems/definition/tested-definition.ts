@@ -11,7 +11,7 @@ import { clientsSender } from '#nemesis';
 import type { Capability } from '#ports';
 import { usualAliases } from '#workloads';
 import { definedProfile } from './defined-profile.ts';
-import { canRunInContainers, definedSystem, foreignNodes } from './defined-system.ts';
+import { canRunInContainers, definedSystem, externalNodes } from './defined-system.ts';
 import type { SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './load-definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
@@ -70,7 +70,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
 export function capabilitiesOf(definition: SystemDefinition, environment: string): ReadonlySet<Capability> {
   const { process, start, processes, leader, data = [] } = definition;
   const isInContainers = environment === 'docker' && canRunInContainers(definition);
-  const isOwn = foreignNodes(definition) === null;
+  const isOwn = externalNodes(definition) === null;
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: process !== undefined && start !== 'first-alone' && processes === undefined,
     container: canRunInContainers(definition),
@@ -87,9 +87,9 @@ export function capabilitiesOf(definition: SystemDefinition, environment: string
 
 function planned(
   given: Given,
-  { name, source, definition, nodes: foreign = null }: DefinitionToRun,
+  { name, source, definition, nodes: external = null }: DefinitionToRun,
 ): SystemPlan<DefinedFields> {
-  const nodes = foreign === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : asDefined(foreign, given);
+  const nodes = external === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : asDefined(external, given);
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
@@ -104,7 +104,7 @@ function planned(
     source,
     set,
     image: given.image ?? null,
-    ...(foreign !== null && { isForeign: true }),
+    ...(external !== null && { isForeign: true }),
     needs: needs ?? null,
     alarms,
     hasLeader: leader !== undefined,

@@ -43,9 +43,7 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     system,
     addresses,
     prepare: async () =>
-      system.process?.prepare([
-        { name: last.node, index: 0, address: '127.0.0.1', port: last.client.port, all: nodes },
-      ]),
+      system.prepare?.([{ name: last.node, index: 0, address: '127.0.0.1', port: last.client.port, all: nodes }]),
     /** Uses a new client of the last node, as a run does after an unknown outcome. */
     perform: async (f: string, value: unknown = null): Promise<Completion> => {
       seen.length = 0;

@@ -61,15 +61,15 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     .get('startSeconds')
     ?.durationMs({ bare: 'seconds', minMs: 1000, maxMs: 1000 * startSecondsMax });
   const zones = fields.get('zones')?.text();
-  const isForeign = refuseForForeign(fields);
-  const nodes = fields.get('nodes')?.wholeNumber(1, nodesMax) ?? (isForeign ? nodesMax : nodesDefault);
+  const isExternal = refuseForExternal(fields);
+  const nodes = fields.get('nodes')?.wholeNumber(1, nodesMax) ?? (isExternal ? nodesMax : nodesDefault);
   const fill = (templates: Settings, at: ClusterNode, s: Settings): Settings =>
     Object.fromEntries(
       Object.entries(templates).map(([name, text]) => [name, filled(text, valuesOf(at, port, s, 'first'))]),
     );
   return {
     ...originIn(file, fields, folder),
-    ...(!isForeign && { nodes }),
+    ...(!isExternal && { nodes }),
     ...(zones !== undefined && { zones }),
     settings,
     secrets,
@@ -159,10 +159,10 @@ function settingsIn(fields: Fields): Settings {
   );
 }
 
-/** The port of the clients; null: the first that the container of a foreign node publishes. @throws UsageError without one */
+/** The port of the clients; null: the first that the container of an external node publishes. @throws UsageError without one */
 export function portIn(file: YamlValue, fields: Fields): number | null {
   const port = fields.get('port')?.wholeNumber(1, 65_535);
-  if (port === undefined && (isAboutForeignNodes(fields) || runsAsProcessOnly(fields))) return null;
+  if (port === undefined && (isAboutExternalNodes(fields) || runsAsProcessOnly(fields))) return null;
   if (port === undefined) throw file.error('"port" is missing: the client port, such as "port: 8080".');
   return port;
 }
@@ -225,7 +225,7 @@ function placesOf({ name, port, peers, all }: LocalNode): Placeholders {
 /** These keys control how a node starts, so they do not apply to external nodes. */
 const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
 
-function isAboutForeignNodes(fields: Fields): boolean {
+function isAboutExternalNodes(fields: Fields): boolean {
   return fields.has('compose') || fields.has('containers');
 }
 
@@ -244,22 +244,22 @@ function refuseForProcesses(fields: Fields): void {
 }
 
 /** Whether the nodes are defined elsewhere. @throws UsageError for keys that have no effect on them, or only on them */
-function refuseForForeign(fields: Fields): boolean {
-  const isForeign = isAboutForeignNodes(fields);
+function refuseForExternal(fields: Fields): boolean {
+  const isExternal = isAboutExternalNodes(fields);
   const profiles = fields.get('profiles');
   if (profiles !== undefined && !fields.has('compose')) {
     throw profiles.error('"profiles" belong to "compose"; add it, or remove them.');
   }
-  for (const key of isForeign ? keysOfStart : (['services'] as const)) {
+  for (const key of isExternal ? keysOfStart : (['services'] as const)) {
     const value = fields.get(key);
     if (value === undefined) continue;
     throw value.error(
-      isForeign
+      isExternal
         ? `"${key}" has no effect on nodes that are defined elsewhere; remove it.`
         : '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.',
     );
   }
-  return isForeign;
+  return isExternal;
 }
 
 const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;

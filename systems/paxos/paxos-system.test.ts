@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
-import { type PaxosSettings, paxosSystem } from './paxos-system.ts';
+import { type PaxosSettings, paxosArguments } from './paxos-system.ts';
 
 const start = {
   node: 'n2',
   installation: { node: '/bin/node', sources: '/sources' },
   dataDirectory: '/run/nodes/n2/data',
-  traceFile: '/run/nodes/n2/trace.jsonl',
-  listen: { host: '127.0.0.1', peerPort: 0, clientPort: 0, adminPort: 0 },
+  directory: '/run/nodes/n2',
+  host: '127.0.0.1',
+  ports: { peer: 0, client: 0, admin: 0 },
   peers: { n1: { host: '127.0.0.1', port: 4001 }, n3: { host: '127.0.0.1', port: 4003 } },
 };
 
@@ -21,10 +22,7 @@ const settings: PaxosSettings = {
 };
 
 const argumentsFor = (changed: Partial<PaxosSettings>): string =>
-  paxosSystem({ ...settings, ...changed })
-    .command(start)
-    .args.slice(1)
-    .join(' ');
+  paxosArguments({ ...settings, ...changed }, start).join(' ');
 
 test('the command of a node has its addresses and the rules of the run', () => {
   expect(argumentsFor({})).toBe(
@@ -47,7 +45,7 @@ test('a quorum system is passed as JSON', () => {
 });
 
 test('nodes that start rounds on request may use unsafe quorums', () => {
-  const { args } = paxosSystem(settings, { roundsBy: 'request' }).command(start);
+  const args = paxosArguments(settings, start, { roundsBy: 'request' });
   expect(args.slice(-3)).toEqual(['--unsafe-quorums', '--rounds-by', 'request']);
 });
 

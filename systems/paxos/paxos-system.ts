@@ -8,10 +8,11 @@ import {
   type RulesVersion,
 } from '#cluster-node';
 import { fileAsRun } from '#foundation';
-import type { NodeStart, System } from '#ports';
+import type { System } from '#ports';
 import { type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { askDigest, askHealth, askStatus } from './ask-node.ts';
 import { PaxosEndpoint } from './paxos-client.ts';
+import { type PaxosStart, paxosLaunch, paxosRecords } from './paxos-launch.ts';
 import { variantOptions } from './plan/paxos-options.ts';
 import { paxosQuorumControl } from './quorum-control.ts';
 import { paxosSteering } from './steering/paxos-steering.ts';
@@ -36,25 +37,31 @@ export type PaxosSettings = Readonly<{
 export type PaxosSteering = Readonly<{ roundsBy: RoundsBy }>;
 
 /** The system under test: nodes of the Fast Flexible Paxos family with the settings of `plan`. */
-export function paxosSystem(plan: PaxosSettings, { roundsBy }: PaxosSteering = { roundsBy: 'timeouts' }): System {
-  const isSteered = roundsBy === 'request';
+export function paxosSystem(plan: PaxosSettings, steering?: PaxosSteering): System {
   return {
     name: 'paxos',
     nodes: plan.nodes,
     quorums: quorumFamily(plan.quorums),
     ...paxosContact,
-    command: (start) => ({
+    ...paxosLaunch((start) => ({
       file: start.installation.node,
       args: [
         posix.join(start.installation.sources, fileAsRun('cluster-node/main.ts')),
-        ...placeArguments(start, plan.nodes),
-        plan.takesSnapshots === true ? '--snapshots' : '--record-inputs',
-        ...ruleArguments(isSteered ? { ...plan, unsafeQuorums: true } : plan),
-        ...(isSteered ? ['--rounds-by', roundsBy] : []),
+        ...paxosArguments(plan, start, steering),
       ],
-      env: {},
-    }),
+    })),
   };
+}
+
+/** The options of a node for one start. */
+export function paxosArguments(plan: PaxosSettings, start: PaxosStart, steering?: PaxosSteering): readonly string[] {
+  const isSteered = steering?.roundsBy === 'request';
+  return [
+    ...placeArguments(start, plan.nodes),
+    plan.takesSnapshots === true ? '--snapshots' : '--record-inputs',
+    ...ruleArguments(isSteered ? { ...plan, unsafeQuorums: true } : plan),
+    ...(isSteered ? ['--rounds-by', 'request'] : []),
+  ];
 }
 
 /** The protocol that the harness and clients use with a built-in node. */
@@ -67,18 +74,18 @@ export const paxosContact: Pick<System, 'connect' | 'isReady' | 'status' | 'dige
   quorumControl: paxosQuorumControl,
 };
 
-function placeArguments(start: NodeStart, nodes: readonly string[]): readonly string[] {
-  const { node, listen, peers, dataDirectory, traceFile } = start;
+function placeArguments(start: PaxosStart, nodes: readonly string[]): readonly string[] {
+  const { node, ports, peers, directory, dataDirectory } = start;
   return [
     ...flags({ id: node, nodes: nodes.join(',') }),
     ...Object.entries(peers).flatMap(([peer, { host, port }]) => ['--peer', `${peer}=${host}:${port}`]),
     ...flags({
-      'listen-host': listen.host,
-      'peer-port': listen.peerPort,
-      'client-port': listen.clientPort,
-      'admin-port': listen.adminPort,
+      'listen-host': start.host,
+      'peer-port': ports.peer,
+      'client-port': ports.client,
+      'admin-port': ports.admin,
       data: dataDirectory,
-      trace: traceFile,
+      trace: posix.join(directory, paxosRecords.trace),
     }),
   ];
 }

@@ -11,6 +11,7 @@ import {
   type ReplayedBatch,
   replayLife,
 } from '#cluster-node';
+import type { System } from '#ports';
 import { type PaxosSettings, paxosSystem } from './paxos-system.ts';
 
 /** The journal of a real node, from which each of its incarnations is replayed. */
@@ -49,14 +50,21 @@ export class RecordedNode {
 
 /** The options of a node without its addresses, which do not affect its behaviour. */
 export function recordedOptions(plan: PaxosSettings, node: string): NodeOptions {
-  const nowhere = { host: '127.0.0.1', port: 0 };
-  const { args } = paxosSystem(plan).command({
+  return optionsOf(paxosSystem(plan), node);
+}
+
+/** The options that the command of `node` has, without real paths and addresses. */
+export function optionsOf({ process, nodes }: System, node: string): NodeOptions {
+  const nowhere = { host: '127.0.0.1', port: 1 };
+  const command = process?.command({
     node,
     installation: { node: 'node', sources: '.' },
+    directory: '.',
     dataDirectory: '.',
-    traceFile: 'trace.jsonl',
-    listen: { host: nowhere.host, peerPort: 0, clientPort: 0, adminPort: 0 },
-    peers: Object.fromEntries(plan.nodes.filter((peer) => peer !== node).map((peer) => [peer, nowhere])),
+    logFile: '',
+    isFirst: true,
+    listen: nowhere,
+    peers: Object.fromEntries(nodes.filter((peer) => peer !== node).map((peer) => [peer, nowhere])),
   });
-  return parseNodeOptions(args.slice(1));
+  return parseNodeOptions(command?.args.slice(1) ?? []);
 }

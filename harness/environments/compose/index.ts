@@ -1,2 +1,2 @@
 export { composeRemedy, findCompose } from './compose-command.ts';
-export { foreignNodeNames } from './foreign-node-names.ts';
+export { externalNodeNames } from './external-node-names.ts';

@@ -5,7 +5,6 @@ import type { Address, ClusterNode } from '#ports';
 import { FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';
-import { nodePorts } from '../docker/node-ports.ts';
 import { filterRights } from '../docker/packet-filter.ts';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { type LinkCounters, ruleNames } from '../docker/rule-set.ts';
@@ -70,7 +69,7 @@ export class NodeNetwork implements FilteredNetwork {
 
   get clientAddress(): Address {
     const host = this.#address === '' ? '' : (this.#sources[this.#clientIndex] ?? this.#address);
-    return { host, port: this.#names.ports[0] ?? nodePorts.client };
+    return { host, port: this.#names.ports[0] ?? 0 };
   }
 
   /** Sends clients to the address in the next network. A node may serve them in only one of its networks. */

@@ -1,2 +1,2 @@
 export { missingDisks } from './disk-remedy.ts';
-export { mountedBelow, OwnDisk, removeDisks } from './own-disk.ts';
+export { mountedBelow, NodeDisk, removeDisks } from './node-disk.ts';

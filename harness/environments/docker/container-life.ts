@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import type { Exit, System } from '#ports';
 import type { NodeLife } from '../faults/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
 
@@ -29,10 +30,28 @@ export async function containerState(container: Docker.Container): Promise<Conta
   return state;
 }
 
-/** As in a shell, a status over 128 means a signal. The two signals that the harness sends are named. */
-export function exitStatusText(status: number): string {
-  if (status === 137) return 'was ended by SIGKILL';
-  return status === 143 ? 'was ended by SIGTERM' : `exited with status ${status}`;
+/** Resolves when the running container ends. */
+export async function containerExit(container: Docker.Container): Promise<Exit> {
+  const { StatusCode } = (await container.wait()) as Readonly<{ StatusCode: number }>;
+  return exitOf(StatusCode);
+}
+
+/** As in a shell, a code over 128 means a signal. The two signals that the harness sends are named. */
+export function exitOf(code: number): Exit {
+  if (code === 137) return { signal: 'SIGKILL' };
+  return code === 143 ? { signal: 'SIGTERM' } : { code };
+}
+
+/** Does nothing if the container does not run. If a node may have several processes, a pause freezes all of them, not only the first. */
+export function signalContainer(
+  container: Docker.Container,
+  name: NodeJS.Signals,
+  { isOneProcess = false }: System,
+): Promise<void> {
+  return unlessRefused([404, 409, 500], () => {
+    if (isOneProcess || (name !== 'SIGSTOP' && name !== 'SIGCONT')) return container.kill({ signal: name });
+    return name === 'SIGSTOP' ? container.pause() : container.unpause();
+  });
 }
 
 /** The state that `ps` reports on the engine's machine; null when `ps` fails or the process has ended. */

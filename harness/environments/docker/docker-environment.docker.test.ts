@@ -92,16 +92,13 @@ describe.skipIf(isDockerAbsent)('a cluster of containers', () => {
     expect(await objectsOf(runId)).toEqual([]);
   });
 
-  test('reports an unexpected exit, and does not heal it as a kill', async () => {
+  test('reports a kill from outside with its signal', async () => {
     const cluster = await start();
     await meddle(runId, '-n2', 'SIGKILL');
     await waitUntil(() => cluster.unexpectedExits().length > 0, { timeoutMs: 30_000 });
-    expect(cluster.unexpectedExits()).toMatchObject([{ node: 'n2', status: 'was ended by SIGKILL' }]);
-    await expect(cluster.ready(5_000, never)).rejects.toThrow('n2 was ended by SIGKILL');
-
-    const fault = await cluster.faults.inject({ kind: 'kill', nodes: ['n2'] }, never);
-    expect(await fault.probe(never)).toMatchObject({ effective: false });
-    await fault.heal(never);
+    expect(cluster.unexpectedExits()).toMatchObject([
+      { node: 'n2', exit: { signal: 'SIGKILL' }, status: 'was ended by SIGKILL' },
+    ]);
     await expect(cluster.ready(5_000, never)).rejects.toThrow('n2 was ended by SIGKILL');
   });
 

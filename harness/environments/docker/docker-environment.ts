@@ -1,24 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { UsageError } from '#foundation';
-import type {
-  Capabilities,
-  Cluster,
-  ContainerSetup,
-  Environment,
-  ForeignNodes,
-  ImageSource,
-  RunPlace,
-  System,
-} from '#ports';
-import { ForeignCluster } from '../compose/foreign-cluster.ts';
+import { invariant, UsageError } from '#foundation';
+import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#ports';
+import { startCluster } from '../cluster.ts';
+import { ExternalCluster } from '../compose/external-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
+import type { ClusterDriver } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
-import { startedOrDisposed } from '../started-or-disposed.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
 import { engineOrThrow, findEngine, isEngine } from './engine.ts';
 import type { HeldImage } from './held-image.ts';
+import { labelsOf } from './labels.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { workingPacketFilter } from './packet-filter.ts';
 import { reachContainers, reachLabelled } from './reach-containers.ts';
@@ -75,29 +68,27 @@ export class DockerEnvironment implements Environment {
     const prepared = await this.prepare(signal);
     const directory = resolve(place.directory);
     await mkdir(directory, { recursive: true });
-    const parts = {
-      ...prepared,
-      name: `ballotproof-${place.runId}-${randomBytes(3).toString('hex')}`,
-      system,
-      place: { ...place, directory },
-    };
+    const { container: setup, readyTimeoutMs = this.#readyTimeoutMs } = system;
+    invariant(setup !== undefined, 'the plan has checked that the system runs in containers');
+    const name = `ballotproof-${place.runId}-${randomBytes(3).toString('hex')}`;
+    const labels = labelsOf({ runId: place.runId, runDirectory: directory, cluster: name });
+    const parts = { ...prepared, name, labels, system, place: { ...place, directory } };
+    const start = (driver: ClusterDriver): Promise<Cluster> =>
+      startCluster({ driver, system, runDirectory: directory, readyTimeoutMs }, signal);
     const { engine, holderImage } = prepared;
-    const { container: setup } = system;
-    const source = setup?.image;
-    if (source !== undefined) {
-      await ('containers' in source
-        ? reachLabelled(engine.docker, { image: holderImage, label: source.containers }, signal)
-        : reachContainers(engine.docker, { image: holderImage }, signal));
-    }
-    if (setup !== undefined && source !== undefined && isForeign(source)) {
-      return startedOrDisposed(new ForeignCluster({ ...parts, setup, source, announce: this.#announce }), signal);
+    const { image: source } = setup;
+    if ('containers' in source)
+      await reachLabelled(engine.docker, { image: holderImage, label: source.containers }, signal);
+    else if (setup.ports === undefined) await reachContainers(engine.docker, { image: holderImage }, signal);
+    if ('compose' in source || 'containers' in source) {
+      return start(new ExternalCluster({ ...parts, source, readyTimeoutMs, announce: this.#announce }));
     }
     const noTunnels = needsRelay(system, place) ? missingTunnels() : null;
     if (noTunnels !== null) throw new UsageError(`${noTunnels}.`);
     const held: HeldImage[] = [];
-    const hold = async (name: string, from: ImageSource): Promise<string> => {
+    const hold = async (of: string, from: ImageSource): Promise<string> => {
       const store = dirname(dirname(directory)); // a run is stored in STORE/SCENARIO/RUN
-      const image = await systemImage(engine, { system: name, source: from, store, announce: this.#announce }, signal);
+      const image = await systemImage(engine, { system: of, source: from, store, announce: this.#announce }, signal);
       held.push(image);
       return image.id;
     };
@@ -107,18 +98,12 @@ export class DockerEnvironment implements Environment {
     try {
       const tunnels = needsRelay(system, place) ? { packages: tunnelPackages } : null;
       const tunnelImage = tunnels === null ? null : await hold('the tunnels between nodes', tunnels);
-      const image = source === undefined || isForeign(source) ? holderImage : await hold(system.name, source);
+      const image = 'installation' in source ? holderImage : await hold(system.name, source);
       signal.throwIfAborted();
-      const readyTimeoutMs = setup?.readyTimeoutMs ?? this.#readyTimeoutMs;
-      const cluster = new DockerCluster({ ...parts, image, tunnelImage, releaseImages, readyTimeoutMs });
-      return await startedOrDisposed(cluster, signal);
+      return await start(new DockerCluster({ ...parts, setup, image, tunnelImage, releaseImages }));
     } catch (error) {
       await releaseImages();
       throw error;
     }
   }
-}
-
-function isForeign(source: ContainerSetup['image']): source is ForeignNodes {
-  return 'compose' in source || 'containers' in source;
 }

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import type Docker from 'dockerode';
+import { clearFilter, releaseAttached } from './attached-containers.ts';
 import { findEngine, isEngine } from './engine.ts';
 import { isFilterAgent } from './filter-agent.ts';
 import { clusterLabel } from './labels.ts';
 import { clustersOfThisHost } from './remove-docker-left-overs.ts';
-import { clearFilter, releaseVisited } from './visited-containers.ts';
 
 /**
  * Ends the partitions and pauses of a run whose controller has died, and restarts the containers that were running before
@@ -19,7 +19,7 @@ export async function endDockerFaults(runDirectory: string): Promise<void> {
     const label = `${clusterLabel}=${cluster.name}`;
     const running = await docker.listContainers({ filters: { label: [label] } });
     // One failure must not keep the other containers from healing.
-    await Promise.allSettled([releaseVisited(docker, label), ...running.map((listed) => endFaultsOf(docker, listed))]);
+    await Promise.allSettled([releaseAttached(docker, label), ...running.map((listed) => endFaultsOf(docker, listed))]);
   }
 }
 

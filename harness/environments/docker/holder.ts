@@ -1,9 +1,8 @@
 import type Docker from 'dockerode';
-import type { Address } from '#ports';
+import type { Address, NodePorts } from '#ports';
 import { FilterAgent, filterAgentOptions } from './filter-agent.ts';
 import type { DialOutcome, PacketFilter } from './holder/protocol.ts';
 import type { FilteredNetwork } from './link-filter.ts';
-import { nodePorts } from './node-ports.ts';
 import { filterRights } from './packet-filter.ts';
 import type { LinkCounters } from './rule-set.ts';
 
@@ -18,8 +17,8 @@ export type HolderParts = Readonly<{
   packetFilter: PacketFilter;
   /** The address of each node, so that names resolve before their node starts. */
   hosts: Readonly<Record<string, string>>;
-  /** Whether the client and the administration port are reachable on 127.0.0.1. Other nodes are reached at their own address. */
-  isPublished: boolean;
+  /** The client and the administration port are published on 127.0.0.1. Null: the node is reached at its own address and name. */
+  ports: NodePorts | null;
 }>;
 
 /** Ports on 127.0.0.1 for the node's client and administration ports. */
@@ -49,10 +48,10 @@ export class Holder implements FilteredNetwork {
     const agent = await FilterAgent.attach(parts.docker, container, parts.node);
     const holder = new Holder(parts, container, agent);
     await container.start();
-    if (parts.isPublished) {
+    if (parts.ports !== null) {
       const { NetworkSettings } = await container.inspect();
       const published = (port: number): number => Number(NetworkSettings.Ports[`${port}/tcp`]?.[0]?.HostPort);
-      holder.#ports = { client: published(nodePorts.client), admin: published(nodePorts.admin) };
+      holder.#ports = { client: published(parts.ports.client), admin: published(parts.ports.admin) };
     }
     return holder;
   }
@@ -61,11 +60,9 @@ export class Holder implements FilteredNetwork {
     return this.#container.id;
   }
 
-  /** The node's address for the controller and its clients. */
+  /** The node's address for the controller and its clients. Port 0: only the system knows it. */
   get clientAddress(): Address {
-    return this.#ports === null
-      ? { host: this.address, port: nodePorts.client }
-      : { host: '127.0.0.1', port: this.#ports.client };
+    return this.#ports === null ? { host: this.address, port: 0 } : { host: '127.0.0.1', port: this.#ports.client };
   }
 
   get adminPort(): number | null {
@@ -95,11 +92,11 @@ export class Holder implements FilteredNetwork {
 }
 
 function holderOptions(parts: HolderParts): Docker.ContainerCreateOptions {
-  const { node, name, image, network, address, labels, packetFilter, hosts, isPublished } = parts;
-  const published = isPublished ? [`${nodePorts.client}/tcp`, `${nodePorts.admin}/tcp`] : [];
+  const { node, name, image, network, address, labels, packetFilter, hosts, ports } = parts;
+  const published = ports === null ? [] : [`${ports.client}/tcp`, `${ports.admin}/tcp`];
   return {
     name,
-    ...(!isPublished && { Hostname: node }),
+    ...(ports === null && { Hostname: node }),
     Image: image,
     Labels: { ...labels },
     ...filterAgentOptions(packetFilter),

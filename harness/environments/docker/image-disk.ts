@@ -5,18 +5,18 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { invariant, OperatingError } from '#foundation';
-import type { OwnDisk } from '../disk/index.ts';
+import type { NodeDisk } from '../disk/index.ts';
 import { refusalStatus } from './engine.ts';
 import { removeContainer } from './remove-cluster.ts';
 
 /** The bind mounts that put each data directory of a container on the disk, in Docker's notation: `folder:path`. */
-export function diskBinds({ mountPoint }: OwnDisk, data: readonly string[]): readonly string[] {
+export function diskBinds({ mountPoint }: NodeDisk, data: readonly string[]): readonly string[] {
   return data.map((path, place) => `${folderOf(mountPoint, place)}:${path}`);
 }
 
 /** Copies the data directories of an image to a disk, with their owners and permissions. Missing directories are created. */
 export async function fillFromImage(
-  { mountPoint }: OwnDisk,
+  { mountPoint }: NodeDisk,
   { docker, image, data }: Readonly<{ docker: Docker; image: string; data: readonly string[] }>,
 ): Promise<void> {
   const container = await docker.createContainer({ Image: image, Cmd: ['true'], NetworkDisabled: true });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { UsageError, waitUntil } from '#foundation';
-import type { Cluster, ContainerSetup } from '#ports';
+import type { Cluster, ContainerSetup, System } from '#ports';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { buildImage } from './build-image.ts';
 import { DockerEnvironment } from './docker-environment.ts';
@@ -22,23 +22,26 @@ const serve = `require('http').createServer((_, response) => response.end()).lis
 let withShell = '';
 let directory = '';
 
-function start(image: string, setup: Partial<ContainerSetup>): Promise<Cluster> {
+function start(
+  image: string,
+  { secrets: hidden = {}, ...setup }: Partial<ContainerSetup> & Pick<System, 'secrets'>,
+): Promise<Cluster> {
   const container: ContainerSetup = {
     image: { name: image },
     startsFirstAlone: false,
-    readyTimeoutMs: 60_000,
-    environment: () => setup.secrets ?? {},
+    environment: () => hidden,
     data: [],
     files: () => ({ '/serve.cjs': serve, '/plain.txt': '' }),
     script: () => null,
     progressScript: () => null,
-    prepare: async () => {},
     ...setup,
   };
   const system = {
     ...standInSystem(['n1']),
     name: 'kv',
     container,
+    secrets: hidden,
+    readyTimeoutMs: 60_000,
     isReady: ({ client }: Readonly<{ client: Readonly<{ host: string }> }>) =>
       fetch(`http://${client.host}:8080`, { signal: AbortSignal.timeout(2_000) }).then(
         ({ ok }) => ok,

@@ -36,9 +36,9 @@ describe.skipIf(isDockerAbsent)('a packet filter in containers', () => {
         labels,
         packetFilter,
         hosts: {},
-        isPublished: true,
+        ports: null,
       });
-      await holder.setRules(ruleSet({ peers: { n2: nodeAddress(subnet, 1) }, cutSenders: [] }));
+      await holder.setRules(ruleSet({ peers: { n2: nodeAddress(subnet, 1) }, cutSenders: [], ports: null }));
       expect([...(await holder.counters()).keys()]).toEqual(['n2', 'clients']);
     } finally {
       await removeLabelled(docker, `${clusterLabel}=${name}`);

@@ -32,7 +32,7 @@ export function workingPacketFilter(docker: Docker, image: string): Promise<Pack
 
 async function tryPacketFilters(docker: Docker, image: string): Promise<PacketFilter> {
   const name = `ballotproof-packet-filter-${randomBytes(6).toString('hex')}`;
-  const rules = ruleSet({ peers: { n2: '198.18.0.11' }, cutSenders: ['n2'] });
+  const rules = ruleSet({ peers: { n2: '198.18.0.11' }, cutSenders: ['n2'], ports: { peer: 1, client: 2 } });
   try {
     const container = await docker.createContainer({
       name,

@@ -5,7 +5,6 @@ import type { Address } from '#ports';
 import type { LinkObservation } from '../links/cuttable-links.ts';
 import type { DialOutcome } from './holder/protocol.ts';
 import type { LinkFilter } from './link-filter.ts';
-import { nodePorts } from './node-ports.ts';
 import { type LinkCounters, probePort } from './rule-set.ts';
 
 const quietMs = 250;
@@ -55,11 +54,11 @@ export async function countersOf(
 
 async function dialLink({ from, to }: Link, filter: LinkFilter): Promise<DialOutcome> {
   const receiver = filter.holderOf(to);
-  const { hasKnownPorts } = filter;
+  const { ports } = filter;
   if (from !== clientsSender) {
-    return filter.holderOf(from).dial(receiver.address, hasKnownPorts ? nodePorts.peer : probePort, quietMs);
+    return filter.holderOf(from).dial(receiver.address, ports?.peer ?? probePort, quietMs);
   }
-  await knock({ ...receiver.clientAddress, ...(!hasKnownPorts && { port: probePort }) });
+  await knock({ ...receiver.clientAddress, ...(ports === null && { port: probePort }) });
   return 'silent'; // the engine accepts connections on published ports, so only the counters prove something
 }
 

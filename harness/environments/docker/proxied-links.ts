@@ -1,7 +1,7 @@
 import { OperatingError, waitUntil } from '#foundation';
+import type { NodePorts } from '#ports';
 import { ProxyNetwork, type ProxyNetworkOptions } from '../links/proxy-network.ts';
 import type { Holder } from './holder.ts';
-import { nodePorts } from './node-ports.ts';
 import { addressPool } from './run-network.ts';
 
 const dialTimeoutMs = 2_000;
@@ -13,13 +13,15 @@ const remedy = 'Steered and delayed links are routed through this machine. Use -
  */
 export async function openProxiedLinks(
   addresses: Readonly<Record<string, string>>,
-  { gateway, ...options }: Readonly<{ gateway: string }> & Pick<ProxyNetworkOptions, 'steering' | 'quality' | 'delays'>,
+  {
+    gateway,
+    ports,
+    ...options
+  }: Readonly<{ gateway: string; ports: NodePorts }> & Pick<ProxyNetworkOptions, 'steering' | 'quality' | 'delays'>,
 ): Promise<ProxyNetwork> {
   try {
     const links = await ProxyNetwork.open(Object.keys(addresses), { ...options, host: gateway, linksClients: false });
-    for (const [node, host] of Object.entries(addresses)) {
-      links.retarget(node, { host, peerPort: nodePorts.peer, clientPort: nodePorts.client });
-    }
+    for (const [node, host] of Object.entries(addresses)) links.retarget(node, host, ports);
     return links;
   } catch (error) {
     const what = `the controller cannot listen on ${gateway}, so the engine runs on another machine or without root`;

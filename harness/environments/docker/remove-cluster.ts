@@ -1,10 +1,27 @@
 import type Docker from 'dockerode';
+import { OperatingError } from '#foundation';
+import { releaseAttached } from './attached-containers.ts';
 import { unlessRefused } from './engine.ts';
+import { clusterLabel } from './labels.ts';
 import { removeNetwork } from './run-network.ts';
-import { releaseVisited } from './visited-containers.ts';
 
 /** Already removed, or being removed by another process. */
 const alreadyRemoved = [404, 409];
+
+/**
+ * Removes the objects of a cluster from the engine, and then calls `release` for the resources that they used.
+ * @throws OperatingError CLUSTER_NOT_REMOVED when that fails. `clean` finds the rest by its labels.
+ */
+export async function removeCluster(docker: Docker, name: string, release?: () => Promise<void>): Promise<void> {
+  try {
+    await removeLabelled(docker, `${clusterLabel}=${name}`);
+    await release?.();
+  } catch (cause) {
+    throw new OperatingError('CLUSTER_NOT_REMOVED', `${name} could not be removed. Run "ballotproof clean".`, {
+      cause,
+    });
+  }
+}
 
 /** Removes a container, running or not. A missing container is not an error. */
 export async function removeContainer(docker: Docker, id: string): Promise<void> {
@@ -17,7 +34,7 @@ export async function removeContainer(docker: Docker, id: string): Promise<void>
  */
 export async function removeLabelled(docker: Docker, label: string): Promise<void> {
   const filters = { label: [label] };
-  await releaseVisited(docker, label);
+  await releaseAttached(docker, label);
   const containers = await docker.listContainers({ all: true, filters });
   await Promise.all(containers.map(({ Id }) => removeContainer(docker, Id)));
   const networks = await docker.listNetworks({ filters });

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { linkCounters, ruleSet } from './rule-set.ts';
 
 const peers = { n2: '198.18.0.11', n3: '198.18.0.12' };
+const ports = { peer: 7100, client: 7200 };
 
 test('without a cut, traffic on every link passes and is counted', () => {
-  expect(ruleSet({ peers, cutSenders: [] })).toBe(
+  expect(ruleSet({ peers, cutSenders: [], ports })).toBe(
     `*filter
 :INPUT ACCEPT [0:0]
 :FORWARD ACCEPT [0:0]
@@ -19,7 +20,7 @@ COMMIT
 
 test('a cut link drops incoming packets before they are counted, and responses on the same connections', () => {
   expect(
-    ruleSet({ peers, cutSenders: ['n3'] })
+    ruleSet({ peers, cutSenders: ['n3'], ports })
       .split('\n')
       .slice(5, 8),
   ).toEqual([
@@ -30,7 +31,7 @@ test('a cut link drops incoming packets before they are counted, and responses o
 });
 
 test('cutting off clients does not affect peer or admin traffic', () => {
-  const rules = ruleSet({ peers, cutSenders: ['clients'] });
+  const rules = ruleSet({ peers, cutSenders: ['clients'], ports });
   expect(rules.match(/.* -j DROP/g)).toEqual([
     '-A INPUT -p tcp --dport 7200 -m comment --comment dropped:clients -j DROP',
     '-A OUTPUT -p tcp --sport 7200 -j DROP',
@@ -42,7 +43,7 @@ test('with unknown ports, a link covers all traffic from its sender, and every n
   const rules = ruleSet({ peers, cutSenders: ['n3'], ports: null });
   expect(rules.split('\n').slice(4, -2)).toEqual([
     '-A INPUT -s 198.18.0.11 -m comment --comment passed:n2 -j ACCEPT',
-    '-A INPUT -s 198.18.0.12 -p tcp --dport 9 -m comment --comment probes:n3 -j DROP',
+    '-A INPUT -s 198.18.0.12 -p tcp --dport 8:9 -m comment --comment probes:n3 -j DROP',
     '-A INPUT -s 198.18.0.12 -m comment --comment dropped:n3 -j DROP',
     '-A INPUT -s 198.18.0.12 -m comment --comment passed:n3 -j ACCEPT',
     '-A INPUT ! -i lo -m comment --comment passed:clients -j ACCEPT',

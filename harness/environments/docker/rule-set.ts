@@ -1,5 +1,4 @@
 import { clientsSender } from '#nemesis';
-import { nodePorts } from './node-ports.ts';
 
 export type RuleSetRequest = Readonly<{
   /** Address of each peer of the node; several are separated by commas. */
@@ -7,23 +6,25 @@ export type RuleSetRequest = Readonly<{
   /** Senders whose messages are dropped: peers, or `clients`. */
   cutSenders: readonly string[];
   /** The ports of the links; null: a link is everything that comes from its sender. */
-  ports?: Readonly<{ peer: number; client: number }> | null;
+  ports: Readonly<{ peer: number; client: number }> | null;
   /** The UDP port of a tunnel, whose packets come from the controller but not from clients. */
   tunnelPort?: number | null;
 }>;
 
-/** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that went to `probePort`. */
+/** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that were probes. */
 export type LinkCounters = Readonly<{ passed: number; dropped: number; probes?: number }>;
 
 /** Probes dial this port of nodes whose own ports are not known. It is the port of the discard service, which no server uses. */
 export const probePort = 9;
+/** Probes of bad links dial this unassigned port. A bad link disturbs them, unlike those to `probePort`. */
+export const badLinkProbePort = 8;
 
 /**
  * All rules of a node's packet filter, for `iptables-restore`. Each link to the node has a rule that counts passing packets. A cut
  * link has two more before it: they drop incoming packets, and the node's responses on the same connections, which are therefore
  * silent in both directions. Connections that the node itself dials belong to other links.
  */
-export function ruleSet({ peers, cutSenders, ports = nodePorts, tunnelPort = null }: RuleSetRequest): string {
+export function ruleSet({ peers, cutSenders, ports, tunnelPort = null }: RuleSetRequest): string {
   const rules = ports === null ? rulesByAddress(peers, cutSenders) : rulesByPort(peers, cutSenders, ports);
   const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
@@ -42,7 +43,7 @@ function rulesByAddress(peers: RuleSetRequest['peers'], cutSenders: readonly str
   return links.flatMap(({ sender, from }) => [
     ...(cutSenders.includes(sender)
       ? [
-          `-A INPUT ${from} -p tcp --dport ${probePort} -m comment --comment probes:${sender} -j DROP`,
+          `-A INPUT ${from} -p tcp --dport ${badLinkProbePort}:${probePort} -m comment --comment probes:${sender} -j DROP`,
           `-A INPUT ${from} -m comment --comment dropped:${sender} -j DROP`,
         ]
       : []),

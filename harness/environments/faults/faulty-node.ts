@@ -1,4 +1,4 @@
-import type { OwnDisk } from '../disk/index.ts';
+import type { NodeDisk } from '../disk/index.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
 export type NodeLife = Readonly<{
@@ -22,7 +22,7 @@ export interface FaultyNode {
   /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */
   openPorts?(): Promise<readonly number[]>;
   /** Null or absent: the node uses the disk of the machine. */
-  readonly disk?: OwnDisk | null;
+  readonly disk?: NodeDisk | null;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */
   readonly dataDirectory?: string | null;
   /** The process on this machine; null: the node is down. Absent: its process is not accessible. */

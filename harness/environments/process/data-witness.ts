@@ -1,33 +1,33 @@
 import { statSync } from 'node:fs';
-import type { Launch } from './launch.ts';
+import type { Command } from '#ports';
+import type { NodeFiles } from '../node-files.ts';
 
 /** Checks that each start of a node gets the data directory of the one before. It reads the command, and not the harness's own records. */
 export class DataWitness {
-  readonly #nodeDirectory: string;
-  #first: Readonly<{ data: string; paths: readonly string[] }> | null = null;
+  readonly #files: NodeFiles;
+  /** The paths in the node's directory that its first command names. */
+  #first: readonly string[] | null = null;
   #left: string | null = null;
 
-  constructor(nodeDirectory: string) {
-    this.#nodeDirectory = nodeDirectory;
+  constructor(files: NodeFiles) {
+    this.#files = files;
   }
 
   /** Notes the directory that the node leaves behind. Its own command may have replaced it. */
   nodeEnded(): void {
-    this.#left = this.#first === null ? null : identityOf(this.#first.data);
+    this.#left = identityOf(this.#files.data);
   }
 
   /** Whether this start gets the same directory. */
-  isSame({ data, args, env }: Launch): boolean {
-    const [, ...after] = [...args, ...Object.values(env)].join(' ').split(this.#nodeDirectory);
+  isSame({ args, env }: Command): boolean {
+    const [, ...after] = [...args, ...Object.values(env)].join(' ').split(this.#files.directory);
     const paths = after.map((text) => `${/^[^\s'";,]*/.exec(text)?.[0]}/`);
-    const first = (this.#first ??= { data, paths });
+    const first = (this.#first ??= paths);
     const left = this.#left;
     this.#left = null;
     // A command may name other files in the directory when it restarts.
-    const isShared = first.paths.some((one) => paths.some((other) => one.startsWith(other) || other.startsWith(one)));
-    return (
-      data === first.data && (left === null || left === identityOf(data)) && (isShared || first.paths.length === 0)
-    );
+    const isShared = first.some((one) => paths.some((other) => one.startsWith(other) || other.startsWith(one)));
+    return (left === null || left === identityOf(this.#files.data)) && (isShared || first.length === 0);
   }
 }
 

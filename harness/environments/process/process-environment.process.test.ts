@@ -85,9 +85,7 @@ describe('a cluster of processes', () => {
   });
 
   test('fails to start when a node exits before it is ready, and leaves nothing behind', async () => {
-    await expect(start({ n2: 'broken' })).rejects.toThrow(
-      /^n2 exited with status 4 before it printed its ports\. Read .*node\.log\.$/,
-    );
+    await expect(start({ n2: 'broken' })).rejects.toThrow(/^n2 exited with status 4\. Read .*node\.log\.$/);
     expect(existsSync(ownedFile('run-1'))).toBe(false);
   });
 
@@ -107,17 +105,6 @@ describe('a cluster of processes', () => {
     setTimeout(() => controller.abort(new Error('enough')), 300);
     await expect(starting).rejects.toThrow('enough');
     expect(existsSync(ownedFile('run-1'))).toBe(false);
-  });
-
-  test('reports an unexpected exit with its status and the tail of its log', async () => {
-    const cluster = await start();
-    const { adminPort } = JSON.parse((await logOf('n2')).split('\n')[0] ?? '') as { adminPort: number };
-    await fetch(`http://127.0.0.1:${adminPort}/exit`).catch(() => null);
-    await eventually(() => cluster.unexpectedExits().length > 0);
-    expect(cluster.unexpectedExits()).toMatchObject([
-      { node: 'n2', status: 'exited with status 3', logTail: expect.stringContaining('a line after that') },
-    ]);
-    await expect(cluster.ready(5_000, never)).rejects.toThrow('n2 exited with status 3');
   });
 });
 

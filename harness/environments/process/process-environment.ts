@@ -1,14 +1,11 @@
 import { mkdir } from 'node:fs/promises';
-import { OperatingError } from '#foundation';
+import { invariant, OperatingError } from '#foundation';
 import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#ports';
 import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary } from '../clock/index.ts';
+import { startCluster } from '../cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
-import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
-import { linkDelays } from '../links/link-delays.ts';
-import { linkQuality, linkSteering } from '../links/link-steering.ts';
-import { ProxyNetwork } from '../links/proxy-network.ts';
-import { startedOrDisposed } from '../started-or-disposed.ts';
+import { hasProc } from '../left-overs/index.ts';
 import { ProcessCluster } from './process-cluster.ts';
 
 const noProc =
@@ -49,27 +46,13 @@ export class ProcessEnvironment implements Environment {
 
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
     if (!hasProc()) throw new OperatingError('ENVIRONMENT_UNAVAILABLE', noProc);
+    const { process: setup } = system;
+    invariant(setup !== undefined, 'the plan has checked that the system runs as processes');
     const interposition = this.#interposition(place.clockMode ?? null);
     await mkdir(place.directory, { recursive: true });
-    const owned = new OwnedProcesses(place.directory, place.runId);
-    const steering = linkSteering(system, place);
-    const quality = linkQuality(system, place);
-    const cluster = new ProcessCluster({
-      system,
-      runDirectory: place.directory,
-      network: await ProxyNetwork.open(system.nodes, {
-        steering,
-        quality,
-        delays: linkDelays(system.nodes, place),
-      }),
-      badLinks: quality?.links ?? null,
-      hasOwnDisks: place.hasOwnDisks === true,
-      steering,
-      owned,
-      readyTimeoutMs: system.process?.readyTimeoutMs ?? this.#readyTimeoutMs,
-      interposition,
-    });
-    return startedOrDisposed(cluster, signal);
+    const driver = new ProcessCluster({ system, setup, place, interposition });
+    const { readyTimeoutMs = this.#readyTimeoutMs } = system;
+    return startCluster({ driver, system, runDirectory: place.directory, readyTimeoutMs }, signal);
   }
 
   #interposition(mode: ClockMode | null): ClockInterposition | null {

@@ -7,8 +7,7 @@ import { parseArgs } from 'node:util';
 /**
  * Stands in for a node of the system under test. It prints its ports, answers `/health`, `/status` and `/digest`, and sends its name
  * to every peer fifty times a second, over one connection each. `/status` has the number of messages from each peer with the
- * number of that peer's start, the node's clocks, and the largest step back of the monotonic one. `GET /exit` ends the node with
- * status 3.
+ * number of that peer's start, the node's clocks, and the largest step back of the monotonic one.
  */
 const { values } = parseArgs({
   options: {
@@ -51,16 +50,15 @@ const peerServer = createServer((socket) => {
 });
 const clientServer = createServer((socket) => socket.on('error', () => {}));
 const adminServer = createHttpServer((request, response) => {
-  if (request.url === '/exit') process.exit(3);
   if (request.url === '/health' && behaviour === 'sick') response.statusCode = 503;
   response.end(JSON.stringify(answerTo(request.url ?? '')));
 });
 
-const wanted = JSON.parse(values.listen) as { host: string; peerPort: number; clientPort: number; adminPort: number };
+const wanted = JSON.parse(values.listen) as { host: string; peer: number; client: number; admin: number };
 const [peerPort, clientPort, adminPort] = await Promise.all([
-  listen(peerServer, wanted.peerPort),
-  listen(clientServer, wanted.clientPort),
-  listen(adminServer, wanted.adminPort),
+  listen(peerServer, wanted.peer),
+  listen(clientServer, wanted.client),
+  listen(adminServer, wanted.admin),
 ]);
 console.log(JSON.stringify({ event: 'listening', peerPort, clientPort, adminPort }));
 console.log('a line after that');

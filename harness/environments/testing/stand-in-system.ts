@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { System } from '#ports';
-import { majorities, paxosContact } from '#systems';
+import { majorities, paxosContact, paxosLaunch } from '#systems';
 
 /** `broken` exits immediately, `sick` is never healthy, `stubborn` ignores SIGTERM. */
 export type Behaviour = 'broken' | 'sick' | 'stubborn';
@@ -14,7 +14,7 @@ export function standInSystem(nodes: readonly string[], behaviours: Readonly<Rec
     nodes,
     quorums: majorities(nodes.length),
     ...paxosContact,
-    command: ({ node, installation, dataDirectory, listen, peers }) => ({
+    ...paxosLaunch(({ node, installation, dataDirectory, host, ports, peers }) => ({
       file: installation.node,
       args: [
         '--input-type=module-typescript',
@@ -23,11 +23,10 @@ export function standInSystem(nodes: readonly string[], behaviours: Readonly<Rec
         '--',
         `--node=${node}`,
         `--data=${dataDirectory}`,
-        `--listen=${JSON.stringify(listen)}`,
+        `--listen=${JSON.stringify({ host, ...ports })}`,
         `--peers=${JSON.stringify(peers)}`,
         `--behaviour=${behaviours[node] ?? ''}`,
       ],
-      env: {},
-    }),
+    })),
   };
 }

@@ -1,7 +1,7 @@
-import { parseNodeOptions } from '#cluster-node';
-import { installedHere, supportedFaults } from '#harness/environments';
+import { supportedFaults } from '#harness/environments';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#ports';
 import type { SimObserver } from '#simulator';
+import { optionsOf } from '../recorded-node.ts';
 import { unsimulatedKinds } from './sim-fault-injector.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';
 
@@ -41,17 +41,7 @@ export class SimEnvironment implements Environment {
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
     signal.throwIfAborted();
     const [first = ''] = system.nodes;
-    const somewhere = { host: '127.0.0.1', port: 1 };
-    const { args } = system.command({
-      node: first,
-      installation: installedHere,
-      dataDirectory: place.directory,
-      traceFile: place.directory,
-      listen: { host: somewhere.host, peerPort: 0, clientPort: 0, adminPort: 0 },
-      peers: Object.fromEntries(system.nodes.filter((node) => node !== first).map((node) => [node, somewhere])),
-    });
-    const options = parseNodeOptions(args.slice(1));
-    const cluster = new SimRunCluster(options, place, this.#observer);
+    const cluster = new SimRunCluster(optionsOf(system, first), place, this.#observer);
     await cluster.ready(60_000, signal);
     return cluster;
   }

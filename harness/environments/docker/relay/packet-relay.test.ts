@@ -5,7 +5,7 @@ import { seededRng } from '#foundation';
 import type { LinkTrouble } from '#ports';
 import { BadLinks } from '../../links/bad-links.ts';
 import { noDelays } from '../../links/link-delays.ts';
-import { nodePorts } from '../node-ports.ts';
+import { badLinkProbePort, probePort } from '../rule-set.ts';
 import { PacketRelay, tunnelPort } from './packet-relay.ts';
 
 // Tunnels have a fixed port, so each process takes its own loopback addresses.
@@ -48,8 +48,8 @@ async function arrivals(
 }
 
 test('a lossy link drops packets, but not the probe of a partition', async () => {
-  const sent = [80, nodePorts.peer].map((port) => [1, packetTo(port)] as const);
-  expect(await arrivals({ lost: 1 }, sent, 1)).toEqual([nodePorts.peer]);
+  const sent = [80, badLinkProbePort, probePort].map((port) => [1, packetTo(port)] as const);
+  expect(await arrivals({ lost: 1 }, sent, 1)).toEqual([probePort]);
 });
 
 test('a packet on a good link overtakes a delayed one', async () => {

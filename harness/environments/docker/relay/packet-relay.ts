@@ -4,7 +4,7 @@ import type { Link } from '#nemesis';
 import type { Address } from '#ports';
 import type { BadLinks } from '../../links/bad-links.ts';
 import type { LinkDelays } from '../../links/link-delays.ts';
-import { nodePorts } from '../node-ports.ts';
+import { probePort } from '../rule-set.ts';
 import { destinationOf, opensConnectionTo } from './ip-packet.ts';
 
 /** The UDP port of each node's tunnel, above Linux's ephemeral port range. */
@@ -69,7 +69,7 @@ export class PacketRelay implements Disposable {
 
   #delaysOf(packet: Buffer, link: Link): readonly number[] {
     // The probe of a partition has to reach the packet filter of the receiver, also over a bad link.
-    if (opensConnectionTo(nodePorts.peer, packet)) return [0];
+    if (opensConnectionTo(probePort, packet)) return [0];
     const delays = this.#badLinks.delaysOf(link, () => packet.length, performance.now()) ?? [0];
     return delays.map((delayMs) => delayMs + this.#delays(link));
   }

@@ -9,6 +9,7 @@ import type { PacketLinks } from '../../links/link-fault.ts';
 import { containerOutput } from '../container-output.ts';
 import type { Holder } from '../holder.ts';
 import { filterRights } from '../packet-filter.ts';
+import { badLinkProbePort } from '../rule-set.ts';
 import { PacketRelay, tunnelPort } from './packet-relay.ts';
 
 /** The Debian packages in the image of a tunnel. */
@@ -25,7 +26,6 @@ export type TunnelParts = Readonly<{
 }>;
 
 const tunDevice = '/dev/net/tun';
-const discardPort = 9;
 const openTimeoutMs = 20_000;
 
 /** Arguments: the relay, the address of the node, and those of its peers. The MTU leaves room for the headers of the tunnel. */
@@ -43,10 +43,10 @@ export function missingTunnels(): string | null {
     : `link faults and --link-delay with --system need ${tunDevice}; on Linux, run "sudo modprobe tun"`;
 }
 
-/** The built-in node uses proxies instead, which parse its messages. */
+/** Nodes with known ports use proxies instead, which parse their messages. */
 export function needsRelay({ container, nodes }: System, place: RunPlace): boolean {
   const isSlowOrBad = place.hasBadLinks === true || linkDelays(nodes, place) !== noDelays;
-  return container !== undefined && nodes.length > 1 && isSlowOrBad;
+  return container?.ports === undefined && nodes.length > 1 && isSlowOrBad;
 }
 
 /**
@@ -78,7 +78,7 @@ export class RelayedLinks implements PacketLinks, Disposable {
   async sendPacket({ from, to }: Link): Promise<void> {
     const [sender, receiver] = [from, to].map((name) => this.#holders.find(({ node }) => node === name));
     invariant(sender !== undefined && receiver !== undefined, 'a fault names links that exist', { from, to });
-    await sender.dial(receiver.address, discardPort, 1);
+    await sender.dial(receiver.address, badLinkProbePort, 1);
   }
 
   [Symbol.dispose](): void {

@@ -3,6 +3,7 @@ import type { Rules } from '#cluster-node';
 import { UsageError } from '#foundation';
 import { NodeFiles } from '#harness/environments';
 import type { RunFiles } from '#harness/run';
+import { paxosRecords } from '../../paxos-launch.ts';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import { recordedOptions } from '../../recorded-node.ts';
 import { type NodeReplay, replayNode } from './replay-node.ts';
@@ -35,7 +36,7 @@ export function replayRun({ directory, nodes }: RunFiles, plan: PaxosRunPlan, ru
       options: recordedOptions(plan, node),
       ...(rules !== undefined && { rules }),
       dataDirectory: files.data,
-      traceFile: files.trace,
+      traceFile: join(files.directory, paxosRecords.trace),
     });
   });
   const isSame = replays.every(

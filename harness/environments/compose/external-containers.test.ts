@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chosenContainers, type ListedContainer, serviceLabel } from './foreign-containers.ts';
+import { chosenContainers, type ListedContainer, serviceLabel } from './external-containers.ts';
 
 function container(name: string, service?: string, State = 'running'): ListedContainer {
   return {

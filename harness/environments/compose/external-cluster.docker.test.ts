@@ -12,7 +12,7 @@ import { objectsOf } from '../docker/testing/engine-objects.ts';
 import { isDockerAbsent } from '../docker/testing/is-docker-absent.ts';
 
 const never = new AbortController().signal;
-const runId = `foreign-cluster-${process.pid}`;
+const runId = `external-cluster-${process.pid}`;
 const label = `ballotproof.test=${runId}`;
 const nodes = ['a', 'b', 'c'].map((letter) => `${runId}-${letter}`);
 const [a = '', b = '', c = ''] = nodes;
@@ -23,7 +23,7 @@ let engine: Engine;
 
 describe.skipIf(isDockerAbsent)('pre-existing containers', () => {
   beforeAll(async () => {
-    directory = mkdtempSync(join(tmpdir(), 'foreign-cluster-'));
+    directory = mkdtempSync(join(tmpdir(), 'external-cluster-'));
     engine = await engineOrThrow();
     const Image = await ensureNodeImage(engine);
     const Labels = { [label.split('=', 1)[0] ?? '']: runId };

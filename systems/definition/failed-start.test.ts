@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '#foundation';
-import { type FailedStart, failedStart } from './failed-start.ts';
+import { type FailedDefinedStart, failedStart } from './failed-start.ts';
 
-const start: FailedStart = {
+const start: FailedDefinedStart = {
+  driver: 'container',
   system: 'my-kv',
   node: 'n2',
   exit: null,

@@ -2,14 +2,14 @@ import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { missingDisks, OwnDisk, removeDisks } from './index.ts';
+import { missingDisks, NodeDisk, removeDisks } from './index.ts';
 
 describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
   let run = '';
-  let disk: OwnDisk;
+  let disk: NodeDisk;
   beforeAll(async () => {
     run = await mkdtemp(join(tmpdir(), 'own-disk-'));
-    disk = await OwnDisk.create(join(run, 'nodes', 'n1', 'data'));
+    disk = await NodeDisk.create(join(run, 'nodes', 'n1', 'data'));
   });
   afterAll(async () => {
     await removeDisks(run);

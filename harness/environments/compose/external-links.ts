@@ -3,7 +3,7 @@ import { LinkFilter } from '../docker/link-filter.ts';
 import type { LinkObservation } from '../links/cuttable-links.ts';
 
 /** The links between externally defined containers. A stopped container has no network, so its links cannot be dialled. */
-export class ForeignLinks extends LinkFilter {
+export class ExternalLinks extends LinkFilter {
   /** Nothing passes on a link of a stopped container. Its rules are restored when it starts. */
   override async observe(links: readonly Link[]): Promise<readonly LinkObservation[]> {
     const runs = (end: string): boolean => end === clientsSender || this.holderOf(end).address !== '';

@@ -1,7 +1,7 @@
 import type { Secrets } from '#foundation';
-import type { ForeignNodes } from '#ports';
+import type { ExternalNodes } from '#ports';
 import { engineOrThrow } from '../docker/engine.ts';
-import { containersLabelled } from './foreign-containers.ts';
+import { containersLabelled } from './external-containers.ts';
 import { projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
 
@@ -9,7 +9,7 @@ import { readProject } from './read-project.ts';
  * The names of externally defined nodes. Starts nothing.
  * @throws UsageError, without `secrets`, when they cannot be determined or used
  */
-export async function foreignNodeNames(source: ForeignNodes, secrets: Secrets = {}): Promise<readonly string[]> {
+export async function externalNodeNames(source: ExternalNodes, secrets: Secrets = {}): Promise<readonly string[]> {
   if ('compose' in source) return projectNodes(await readProject(source, secrets), source);
   const { docker } = await engineOrThrow();
   return [...(await containersLabelled(docker, source)).keys()];

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import { unlessRefused } from './engine.ts';
 
 /** Labels a container that joins the network of a pre-existing container. The value is that container's id. */
-export const visitedLabel = 'ballotproof.visits';
+export const attachedLabel = 'ballotproof.visits';
 
 const gone = [404];
 /** The container is already running, or already unpaused. */
@@ -12,13 +12,13 @@ const alreadyDone = [304, 409, 500];
  * Ends all faults in the pre-existing containers that a cluster used, so that they are running, unpaused and unfiltered.
  * `label` is the cluster's label. The containers were running when the cluster began to use them.
  */
-export async function releaseVisited(docker: Docker, label: string): Promise<void> {
-  const visitors = await docker.listContainers({ all: true, filters: { label: [label, visitedLabel] } });
-  const running = visitors.filter(({ State }) => State === 'running');
+export async function releaseAttached(docker: Docker, label: string): Promise<void> {
+  const helpers = await docker.listContainers({ all: true, filters: { label: [label, attachedLabel] } });
+  const running = helpers.filter(({ State }) => State === 'running');
   await Promise.all(running.map(({ Id }) => clearFilter(docker.getContainer(Id))));
-  const visited = [...new Set(visitors.map(({ Labels }) => Labels[visitedLabel] ?? ''))];
+  const attached = [...new Set(helpers.map(({ Labels }) => Labels[attachedLabel] ?? ''))];
   await Promise.all(
-    visited.map(async (id) => {
+    attached.map(async (id) => {
       const container = docker.getContainer(id);
       await unlessRefused([...gone, ...alreadyDone], () => container.unpause());
       await unlessRefused([...gone, 304], () => container.start());

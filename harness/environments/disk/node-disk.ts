@@ -37,7 +37,7 @@ for (;;) {
  * A disk for one node: an ext4 file system in a file, mounted on this machine. It can be full, slow or broken, and loses what was not synced
  * when its power fails. Needs root.
  */
-export class OwnDisk {
+export class NodeDisk {
   readonly mountPoint: string;
   readonly #file: string;
   /** Ends the slowdown. */
@@ -49,8 +49,8 @@ export class OwnDisk {
   }
 
   /** Makes an empty disk and mounts it on `mountPoint`. The backing file is next to the mount point. */
-  static async create(mountPoint: string): Promise<OwnDisk> {
-    const disk = new OwnDisk(mountPoint);
+  static async create(mountPoint: string): Promise<NodeDisk> {
+    const disk = new NodeDisk(mountPoint);
     await mkdir(mountPoint, { recursive: true });
     const file = await open(disk.#file, 'w');
     await file.truncate(sizeBytes);

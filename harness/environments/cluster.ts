@@ -1,0 +1,184 @@
+import { invariant, OperatingError, SystemClock } from '#foundation';
+import type {
+  Clock,
+  Cluster,
+  ClusterNode,
+  CollectedNode,
+  Endpoint,
+  FaultInjector,
+  StateDigest,
+  StatusReport,
+  Steering,
+  System,
+  UnexpectedExit,
+} from '#ports';
+import { AdminPorts } from './admin-ports.ts';
+import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
+import { NodeFaultInjector } from './faults/node-fault-injector.ts';
+import { Node } from './node.ts';
+import { StartOrder } from './start-order.ts';
+import { withNodeLog } from './with-node-log.ts';
+
+export type NodeClusterParts = Readonly<{
+  driver: ClusterDriver;
+  system: System;
+  runDirectory: string;
+  readyTimeoutMs: number;
+}>;
+
+const stopTimeoutMs = 5_000;
+
+/** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError, UsageError */
+export async function startCluster(parts: NodeClusterParts, signal: AbortSignal): Promise<Cluster> {
+  let cluster: NodeCluster | null = null;
+  try {
+    cluster = new NodeCluster(parts, await parts.driver.create(signal));
+    await cluster.start(signal);
+    return cluster;
+  } catch (error) {
+    await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove());
+    throw error;
+  }
+}
+
+/** A cluster of real nodes, for every driver. */
+class NodeCluster implements Cluster {
+  readonly nodes: readonly string[];
+  readonly clock: Clock = new SystemClock();
+  readonly faults: FaultInjector;
+  readonly steering: Steering | null;
+  readonly #parts: NodeClusterParts;
+  readonly #resources: ClusterResources;
+  readonly #members: readonly Node[];
+  readonly #order: StartOrder;
+  readonly #adminPorts: AdminPorts;
+  readonly #unexpectedExits: UnexpectedExit[] = [];
+  readonly #mishaps = new Set<string>();
+  #isRemoved = false;
+
+  constructor(parts: NodeClusterParts, resources: ClusterResources) {
+    const { system, runDirectory, readyTimeoutMs } = parts;
+    const { drivers, links, badLinks = null, packets = null, steering, startsFirstAlone = false } = resources;
+    this.#parts = parts;
+    this.#resources = resources;
+    this.nodes = system.nodes;
+    this.#adminPorts = new AdminPorts(runDirectory);
+    this.#members = drivers.map((driver) => this.#member(driver));
+    this.#order = new StartOrder(this.#members, { startsFirstAlone, timeoutMs: readyTimeoutMs });
+    this.faults = new NodeFaultInjector({
+      nodes: this.#members,
+      system,
+      places: () => this.#places,
+      links,
+      badLinks,
+      packets,
+      readyTimeoutMs,
+      clock: this.clock,
+      quorumNodes: drivers.flatMap((driver) => system.quorumControl?.nodeAt(driver.node, () => driver.address) ?? []),
+    });
+    const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
+    this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
+  }
+
+  async start(signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    for (const group of this.#order.firstGroups) await Promise.all(group.map((node) => this.#startFirst(node, signal)));
+    await this.#resources.proxies?.ready(readyTimeoutMs, signal);
+    await withNodeLog(this, async () => system.prepare?.(this.#places), { system, signal });
+  }
+
+  connect(node: string): Endpoint {
+    const { driver } = this.#named(node);
+    return driver.connect?.() ?? this.#parts.system.connect(driver.address);
+  }
+
+  status(node: string, timeoutMs: number): Promise<StatusReport | null> {
+    return this.#named(node).status(timeoutMs);
+  }
+
+  digest(node: string, timeoutMs: number): Promise<StateDigest | null> {
+    return this.#named(node).ask((at) => this.#parts.system.digest?.(at, timeoutMs));
+  }
+
+  async listening(node: string): ReturnType<NonNullable<Cluster['listening']>> {
+    return this.#named(node).driver.listening?.(node);
+  }
+
+  async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    await Promise.all(this.#members.map((node) => node.ready(timeoutMs, signal)));
+    await this.#resources.proxies?.ready(timeoutMs, signal);
+  }
+
+  unexpectedExits(): readonly UnexpectedExit[] {
+    return this.#unexpectedExits;
+  }
+
+  mishaps(): readonly string[] {
+    return [...this.#mishaps];
+  }
+
+  async collect(): Promise<readonly CollectedNode[]> {
+    await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
+    return this.#members.map(({ node, driver }) => driver.files.collected(node, this.#parts.system.records));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#isRemoved) return;
+    await Promise.all(this.#members.map((node) => node.close()));
+    this.#adminPorts[Symbol.dispose]();
+    await this.#parts.driver.remove();
+    this.#isRemoved = true;
+  }
+
+  async #startFirst(node: Node, signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    try {
+      await node.start(readyTimeoutMs, signal);
+    } catch (error) {
+      const isNotReady = error instanceof OperatingError && error.code === 'NODE_NOT_READY';
+      if (!isNotReady || signal.aborted || node.isClosed) throw error;
+      throw system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
+    }
+  }
+
+  #member(driver: NodeDriver): Node {
+    const member: Node = new Node({
+      driver,
+      system: this.#parts.system,
+      occasion: () => this.#order.occasionOf(member),
+      onReady: ({ node, adminPort }) => {
+        if (adminPort !== null) this.#adminPorts.add(node, adminPort);
+      },
+      onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
+      onMishap: (sentence) => void this.#mishaps.add(sentence),
+    });
+    return member;
+  }
+
+  /** A node may have another address after each start. */
+  get #places(): readonly ClusterNode[] {
+    return this.#members.map(({ driver }, index) => {
+      const { node: name, client, hasGivenPort, adminPort: _, ...names } = driver.address;
+      return {
+        name,
+        index,
+        address: client.host,
+        ...(hasGivenPort === true && { port: client.port }),
+        ...names,
+        all: this.nodes,
+      };
+    });
+  }
+
+  #named(name: string): Node {
+    const found = this.#members.find(({ node }) => node === name);
+    invariant(found !== undefined, 'a cluster has the requested node', { name });
+    return found;
+  }
+}
+
+/** Like `Promise.all`, but fails only after all tasks have ended, so that everything can be removed. */
+export async function allOrFirstFailure<T>(tasks: readonly Promise<T>[]): Promise<readonly T[]> {
+  await Promise.allSettled(tasks);
+  return Promise.all(tasks);
+}

@@ -1,0 +1,89 @@
+import { join } from 'node:path';
+import { invariant, UsageError } from '#foundation';
+import type { ExternalNodes } from '#ports';
+import { allOrFirstFailure } from '../cluster.ts';
+import { attachedLabel } from '../docker/attached-containers.ts';
+import type { EngineClusterParts } from '../docker/docker-cluster.ts';
+import { clusterLabel } from '../docker/labels.ts';
+import { reachLabelled } from '../docker/reach-containers.ts';
+import { recordImages } from '../docker/record-images.ts';
+import { removeCluster } from '../docker/remove-cluster.ts';
+import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import { NodeFiles } from '../node-files.ts';
+import { startProject } from './compose-project.ts';
+import { containersLabelled, serviceLabel } from './external-containers.ts';
+import { ExternalLinks } from './external-links.ts';
+import { ExternalNode } from './external-node.ts';
+import { NodeNetwork } from './node-network.ts';
+
+export type ExternalClusterParts = EngineClusterParts &
+  Readonly<{ source: ExternalNodes; readyTimeoutMs: number; announce(line: string): void }>;
+
+/** Externally defined nodes, from a Compose file that is started here, or in containers that are already running. */
+export class ExternalCluster implements ClusterDriver {
+  readonly #parts: ExternalClusterParts;
+
+  constructor(parts: ExternalClusterParts) {
+    this.#parts = parts;
+  }
+
+  /** Starts the project if there is one, and waits until each node is ready. @throws UsageError */
+  async create(signal: AbortSignal): Promise<ClusterResources> {
+    const {
+      engine: { docker },
+      name,
+      holderImage: image,
+      packetFilter,
+      system,
+      source,
+      place,
+      readyTimeoutMs,
+    } = this.#parts;
+    const runBeganAtSeconds = Math.floor(Date.now() / 1000);
+    const isAttached = 'containers' in source;
+    const containers = await this.#containers(signal);
+    signal.throwIfAborted();
+    const networks: readonly NodeNetwork[] = system.nodes.map((node) => {
+      const id = containers.get(node);
+      invariant(id !== undefined, 'each node has a container', { node });
+      const labels = { ...this.#parts.labels, ...(isAttached && { [attachedLabel]: id }) };
+      const container = docker.getContainer(id);
+      return new NodeNetwork({ docker, node, container, name, image, packetFilter, labels, all: () => networks });
+    });
+    const links = new ExternalLinks(networks, { ports: null });
+    const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
+    const shared = { system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
+    const drivers = networks.map(
+      (network) =>
+        new ExternalNode({ ...shared, network, files: new NodeFiles(join(place.directory, 'nodes', network.node)) }),
+    );
+    // A node's names include those that its peers give it, so all containers are inspected before any is asked.
+    await Promise.all(networks.map((network) => network.locate()));
+    try {
+      await allOrFirstFailure(drivers.map((driver) => driver.settle(readyTimeoutMs, signal)));
+    } catch (error) {
+      // The route was tried with another subnet. A VPN or a firewall may block only that of the Compose file.
+      if (error instanceof UsageError) await reachLabelled(docker, { image, label: `${clusterLabel}=${name}` }, signal);
+      throw error;
+    }
+    await recordImages(place.directory, drivers);
+    return { drivers, links };
+  }
+
+  remove(): Promise<void> {
+    return removeCluster(this.#parts.engine.docker, this.#parts.name);
+  }
+
+  /** The id of each node's container. */
+  async #containers(signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
+    const { engine, source, name, labels, holderImage: toolImage, place, announce } = this.#parts;
+    const { docker, variables } = engine;
+    if ('containers' in source) return containersLabelled(docker, source);
+    const run = { runId: place.runId, directory: place.directory };
+    const { secrets = {} } = this.#parts.system;
+    await startProject({ docker, variables, source, secrets, name, labels, toolImage, run, announce, signal });
+    const label = [`${clusterLabel}=${name}`, serviceLabel];
+    const listed = await docker.listContainers({ all: true, filters: { label } });
+    return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));
+  }
+}

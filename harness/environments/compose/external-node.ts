@@ -1,0 +1,146 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { hiddenSecrets, OperatingError, waitUntil } from '#foundation';
+import type { Endpoint, NodeAddress, System } from '#ports';
+import { NodeClocks } from '../clock/index.ts';
+import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
+import { containerOutput } from '../docker/container-output.ts';
+import { unlessRefused } from '../docker/engine.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
+import type { NodeDriver, Started } from '../drivers.ts';
+import { exitText } from '../exit.ts';
+import type { NodeLife } from '../faults/faulty-node.ts';
+import { savedLogTail } from '../node.ts';
+import type { NodeFiles } from '../node-files.ts';
+import { FollowingEndpoint } from './following-endpoint.ts';
+import type { NodeNetwork } from './node-network.ts';
+
+export type ExternalNodeParts = Readonly<{
+  network: NodeNetwork;
+  system: System;
+  files: NodeFiles;
+  isAttached: boolean;
+  /** The prefix of this run's keys, because an attached container may hold data from earlier runs. */
+  keyPrefix: string;
+  /** Unix time. Earlier output of the container is left out of its log. */
+  runBeganAtSeconds: number;
+  /** Reapplies the rules of all nodes, because this node's address may have changed. */
+  renewRules(): Promise<void>;
+}>;
+
+/** The driver of a node in an externally defined container. */
+export class ExternalNode implements NodeDriver {
+  readonly kind = 'external';
+  /** The engine restarts a container with a `restart` policy. */
+  readonly restartTimeoutMs = 15_000;
+  readonly node: string;
+  readonly isAttached: boolean;
+  readonly files: NodeFiles;
+  readonly clocks: NodeClocks;
+  readonly #network: NodeNetwork;
+  readonly #parts: ExternalNodeParts;
+
+  constructor(parts: ExternalNodeParts) {
+    this.#parts = parts;
+    this.#network = parts.network;
+    this.node = parts.network.node;
+    this.isAttached = parts.isAttached;
+    this.files = parts.files;
+    this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
+  }
+
+  /** Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it. */
+  async settle(readyTimeoutMs: number, signal: AbortSignal): Promise<void> {
+    const { system } = this.#parts;
+    const seen: { exit: string | null; restarts: number } = { exit: null, restarts: 0 };
+    const isSettled = await waitUntil(
+      async () => {
+        const { Running, Restarting, ExitCode, restartCount } = await this.#network.locate();
+        seen.restarts = restartCount;
+        if (!Running && !Restarting) seen.exit = exitText(exitOf(ExitCode));
+        if (seen.exit !== null || (this.isReachable() && (await system.isReady(this.address)))) return true;
+        this.#network.tryNextAddress();
+        return false;
+      },
+      { timeoutMs: readyTimeoutMs, everyMs: 200, signal },
+    );
+    if (isSettled && seen.exit === null) return;
+    const log = { path: this.files.log, tail: await savedLogTail(this) };
+    const failure = { node: this.node, driver: this.kind, ...seen, readyTimeoutMs, ports: null, log } as const;
+    throw (
+      system.failedStart?.(failure) ??
+      new OperatingError('NODE_NOT_READY', `${this.node} did not start. Read ${log.path}.`)
+    );
+  }
+
+  get address(): NodeAddress {
+    const { clientAddress: client, names } = this.#network;
+    return { node: this.node, client, ...names, adminPort: null };
+  }
+
+  isReachable(): boolean {
+    return this.#network.address !== '';
+  }
+
+  connect(): Endpoint {
+    const { system, keyPrefix } = this.#parts;
+    return new FollowingEndpoint({
+      node: this.node,
+      address: () => this.address,
+      connect: (at) => system.connect(at),
+      keyPrefix,
+    });
+  }
+
+  life(): Promise<NodeLife | null> {
+    return containerLife(this.#network.container);
+  }
+
+  openPorts(): Promise<readonly number[]> {
+    return this.#network.listeningPorts();
+  }
+
+  async listening(): Promise<Readonly<{ host: string; ports: readonly number[] }>> {
+    const open = await this.openPorts();
+    // Ports from the Compose file come first: clients use the first port if the definition names none.
+    const known = this.#network.names.ports.filter((port) => open.includes(port));
+    return { host: this.#network.clientAddress.host, ports: [...new Set([...known, ...open])] };
+  }
+
+  /** The digest of the image. */
+  async image(): Promise<string> {
+    return (await this.#network.container.inspect()).Image;
+  }
+
+  runBeside(script: string): Promise<string> {
+    return runInContainer(this.#network.container, script, this.#parts.system.secrets ?? {});
+  }
+
+  signal(name: NodeJS.Signals): Promise<void> {
+    return signalContainer(this.#network.container, name, this.#parts.system);
+  }
+
+  async start(): Promise<Started> {
+    const { container } = this.#network;
+    await unlessRefused([304], () => container.start());
+    return { exited: containerExit(container).finally(() => this.#network.left()) };
+  }
+
+  /** Starts filtering the packets of the new network. */
+  async afterStart(): Promise<void> {
+    await this.#network.join();
+    await this.#parts.renewRules();
+    await this.#network.prove();
+  }
+
+  /** Stops the node as the engine does, with its own signal. */
+  stop(timeoutMs: number): Promise<void> {
+    return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
+  }
+
+  /** Writes the container's output since the run began to the node's log. */
+  async saveLog(): Promise<void> {
+    await mkdir(this.files.directory, { recursive: true });
+    const printed = await containerOutput(this.#network.container, { since: this.#parts.runBeganAtSeconds });
+    await writeFile(this.files.log, hiddenSecrets(printed, this.#parts.system.secrets ?? {}));
+  }
+}

@@ -1,0 +1,170 @@
+import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type Docker from 'dockerode';
+import type { ClockMode, NodeAddress, StartOccasion } from '#ports';
+import { faketimeInImage, NodeClocks } from '../clock/index.ts';
+import type { NodeDisk } from '../disk/index.ts';
+import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeLife } from '../faults/faulty-node.ts';
+import { NodeFiles } from '../node-files.ts';
+import { progressIn } from '../revival.ts';
+import { imageId } from './build-image.ts';
+import { containerExit, containerLife, containerState, signalContainer } from './container-life.ts';
+import { directoryInside, engineKeepsOutput, scriptOf, writeScript } from './container-start.ts';
+import {
+  type ContainerParts,
+  createContainer,
+  diskFor,
+  explainedRefusal,
+  type NodeResources,
+  replaceContainer,
+} from './create-container.ts';
+import type { Engine } from './engine.ts';
+import { runInContainer } from './run-in-container.ts';
+import { SavedOutput } from './saved-output.ts';
+import { pulledImage } from './system-image.ts';
+
+export type ContainerDriverParts = ContainerParts &
+  Readonly<{
+    engine: Engine;
+    /** The run's directory. The node can access only `nodes/<node>/` below it. */
+    runDirectory: string;
+    /** How the node's clocks can be changed; null: they cannot. */
+    clockMode: ClockMode | null;
+    /** Whether the node has a dedicated disk, which can lose power. */
+    hasDisk: boolean;
+  }>;
+
+const answerName = 'answer.txt';
+/** Shell lines that pass on only the last line, and only if it is a number: other output may contain secrets. */
+const lastNumber =
+  'last=; while read -r line || [ -n "$line" ]; do [ -z "$line" ] || last=$line; done; case $last in *[!0-9-]*) ;; *) echo "$last" ;; esac';
+
+/**
+ * A node in an unprivileged container, which uses the network of its holder and is kept for all starts. The node is the first
+ * process of the container, without an init, so that it receives the signals to the container.
+ */
+export class ContainerDriver implements NodeDriver {
+  readonly kind = 'container';
+  readonly node: string;
+  readonly files: NodeFiles;
+  readonly clocks: NodeClocks;
+  readonly disk: NodeDisk | null;
+  readonly dataDirectory: string | null;
+  readonly #parts: ContainerDriverParts;
+  #container: Docker.Container;
+  /** Null: the node writes its log itself. */
+  readonly #output: SavedOutput | null;
+
+  private constructor(
+    parts: ContainerDriverParts,
+    { files, clocks, disk }: NodeResources,
+    container: Docker.Container,
+  ) {
+    this.#parts = parts;
+    this.node = parts.holder.node;
+    this.files = files;
+    this.clocks = clocks;
+    this.disk = disk;
+    this.dataDirectory = parts.setup.data === undefined ? files.data : (disk?.mountPoint ?? null);
+    this.#container = container;
+    this.#output = engineKeepsOutput(parts) ? new SavedOutput(files.log, parts.secrets) : null;
+  }
+
+  /** Creates the container without starting it. */
+  static async create(parts: ContainerDriverParts): Promise<ContainerDriver> {
+    const {
+      holder: { node },
+      clockMode: mode,
+    } = parts;
+    const files = new NodeFiles(join(parts.runDirectory, 'nodes', node));
+    await mkdir(files.data, { recursive: true });
+    const interposition = mode === null ? null : { mode, library: faketimeInImage };
+    const clocks = new NodeClocks({ node, interposition, directory: files.directory, directoryInside });
+    const resources = { files, clocks, disk: parts.hasDisk ? await diskFor(parts, files) : null };
+    return new ContainerDriver(parts, resources, await createContainer(parts, resources));
+  }
+
+  get address(): NodeAddress {
+    const { clientAddress: client, adminPort, address } = this.#parts.holder;
+    return { node: this.node, client, adminPort, ...(address !== client.host && { aliases: [address] }) };
+  }
+
+  /** The digest of the image. */
+  async image(): Promise<string> {
+    return (await this.#container.inspect()).Image;
+  }
+
+  async hasFirstImage(): Promise<boolean> {
+    return (await this.image()) === (await imageId(this.#parts.docker, this.#parts.image));
+  }
+
+  async prepareImage(name: string | null): Promise<() => Promise<void>> {
+    const image = name === null ? this.#parts.image : await pulledImage(this.#parts.engine, name);
+    return async () => {
+      this.#container = await replaceContainer(this.#container, { ...this.#parts, image }, this);
+    };
+  }
+
+  runBeside(script: string): Promise<string> {
+    return runInContainer(this.#container, script, this.#parts.secrets);
+  }
+
+  life(): Promise<NodeLife | null> {
+    return containerLife(this.#container);
+  }
+
+  async pid(): Promise<number | null> {
+    const state = await containerState(this.#container);
+    return state?.Running === true ? state.Pid : null;
+  }
+
+  openPorts(): Promise<readonly number[]> {
+    return this.#parts.holder.listeningPorts();
+  }
+
+  async listening(): Promise<Readonly<{ host: string; ports: readonly number[] }>> {
+    return { host: this.#parts.holder.address, ports: await this.openPorts() };
+  }
+
+  signal(name: NodeJS.Signals): Promise<void> {
+    return signalContainer(this.#container, name, this.#parts.system);
+  }
+
+  async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
+    if ((await this.pid()) === null) await this.#run(scriptOf(this.#parts, await occasion()));
+    // The clocks of the engine and of this machine have to agree.
+    const startedAtMs = Date.parse((await containerState(this.#container))?.StartedAt ?? '');
+    this.clocks.processBegan(Number.isNaN(startedAtMs) ? 0 : Math.max(0, Date.now() - startedAtMs));
+    return { exited: containerExit(this.#container) };
+  }
+
+  /** Runs the script of the system in the container. Its errors go to the node's log. */
+  async progress(timeoutMs: number): Promise<number | null> {
+    const script = this.#parts.setup.progressScript(this.#parts.place);
+    if (script === null) return null;
+    const answer = join(this.files.directory, answerName);
+    await writeFile(answer, '');
+    await chmod(answer, 0o666); // for any user of the container
+    await this.#run(`{ ${script}\n} | { ${lastNumber}; } >${directoryInside}/${answerName}`);
+    const timer = setTimeout(() => void this.signal('SIGKILL'), timeoutMs);
+    try {
+      await this.#container.wait();
+    } finally {
+      clearTimeout(timer);
+    }
+    return progressIn(await readFile(answer, 'utf8'));
+  }
+
+  async saveLog(): Promise<void> {
+    await this.#output?.save(this.#container);
+  }
+
+  async #run(script: ReturnType<typeof scriptOf>): Promise<void> {
+    const { secrets } = this.#parts;
+    if (typeof script === 'string') await writeScript(this.#container, { secrets, files: this.files, script });
+    await this.#container.start().catch((error: unknown) => {
+      throw explainedRefusal(error, this.#parts);
+    });
+  }
+}

@@ -1,0 +1,67 @@
+import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, StartOccasion } from '#ports';
+import type { NodeClocks } from './clock/index.ts';
+import type { FaultyNode } from './faults/faulty-node.ts';
+import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
+import type { ProxyNetwork } from './links/proxy-network.ts';
+import type { LinkSteering } from './links/steered-link.ts';
+import type { NodeFiles } from './node-files.ts';
+
+/** A running process. `exited` rejects if the process can no longer be watched. `mishap`: what did not happen as planned. */
+export type Started = Readonly<{ exited: Promise<Exit>; mishap?: string }>;
+
+/** All that differs between a process, a container and an external container. `Node` owns the life cycle. */
+export interface NodeDriver
+  extends Pick<
+    FaultyNode,
+    'node' | 'life' | 'signal' | 'disk' | 'dataDirectory' | 'pid' | 'runBeside' | 'hasFirstImage'
+  > {
+  readonly kind: FailedStart['driver'];
+  readonly files: NodeFiles;
+  readonly clocks: NodeClocks;
+  readonly address: NodeAddress;
+  /** Whether the node ran before the cluster, and has to keep running (default: false). */
+  readonly isAttached?: boolean;
+  /** How long somebody else may take to restart the node after a crash; absent: nobody does. */
+  readonly restartTimeoutMs?: number;
+  /** Starts the node with its old data, or takes over one that somebody else started. `occasion` resolves when the node may start. */
+  start(occasion: () => Promise<StartOccasion>): Promise<Started>;
+  /** Completes a start, while the exit is already watched. */
+  afterStart?(): Promise<void>;
+  /** Whether `address` leads to the node now (default: true). */
+  isReachable?(): boolean | Promise<boolean>;
+  /** The ports on which its server accepts connections. */
+  openPorts(): Promise<readonly number[]>;
+  /** The host and ports of its server, for a proxy in front of it. */
+  listening?: NonNullable<Cluster['listening']>;
+  /** Opens a client (default: the client of the system, at `address`). */
+  connect?(): Endpoint;
+  /** Asks the node to end, and kills it after `timeoutMs` (default: with SIGTERM). */
+  stop?(timeoutMs: number): Promise<void>;
+  /** Brings `files.log` up to date, without secrets. */
+  saveLog(): Promise<void>;
+  /** How far the data of the stopped node has advanced; null: the system has no such measure. */
+  progress?(timeoutMs: number): Promise<number | null>;
+  /** Fetches an image; null: the first one. The result gives it to the stopped node. */
+  prepareImage?(name: string | null): Promise<() => Promise<void>>;
+  /** Ends the processes that the removal of the cluster would leave. */
+  close?(): Promise<void>;
+}
+
+/** The nodes of a cluster before their first start, and the links between them. */
+export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks' | 'packets'> &
+  Readonly<{
+    drivers: readonly NodeDriver[];
+    /** The proxies between nodes; null or absent: there are none. */
+    proxies?: ProxyNetwork | null;
+    /** Holds the messages between nodes; null or absent: the cluster is not steered. */
+    steering?: LinkSteering | null;
+    /** Whether the first node has to be ready before the others start (default: false). */
+    startsFirstAlone?: boolean;
+  }>;
+
+/** Creates and removes what the nodes of one cluster need. */
+export interface ClusterDriver {
+  create(signal: AbortSignal): Promise<ClusterResources>;
+  /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */
+  remove(): Promise<void>;
+}

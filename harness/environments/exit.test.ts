@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { isAskedEnd } from './exit.ts';
+
+test('an unrequested exit is always unexpected', () => {
+  expect(isAskedEnd('none', { code: 0 })).toBe(false);
+  expect(isAskedEnd('none', { signal: 'SIGKILL' })).toBe(false);
+});
+
+test('a system may limit the codes with which a node answers SIGTERM', () => {
+  expect(isAskedEnd('stop', { code: 0 }, [0])).toBe(true);
+  expect(isAskedEnd('stop', { code: 1 }, [0])).toBe(false);
+  expect(isAskedEnd('stop', { signal: 'SIGTERM' }, [0])).toBe(true);
+});
+
+test.each([1, 143, 130, 255])('a server may answer SIGTERM with the code %i', (code) => {
+  expect(isAskedEnd('stop', { code })).toBe(true);
+});
+
+test('a crash during shutdown is unexpected for any node', () => {
+  expect(isAskedEnd('stop', { code: 139 })).toBe(false);
+  expect(isAskedEnd('stop', { signal: 'SIGSEGV' })).toBe(false);
+  expect(isAskedEnd('kill', { code: 1 })).toBe(false);
+});

@@ -1,0 +1,37 @@
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe } from 'vitest';
+import { findCompose } from './compose/index.ts';
+import { DockerEnvironment } from './docker/docker-environment.ts';
+import { engineOrThrow } from './docker/engine.ts';
+import { ensureNodeImage } from './docker/node-image.ts';
+import { isDockerAbsent } from './docker/testing/is-docker-absent.ts';
+import { contractServer, nodeContract, secretName } from './testing/node-contract.ts';
+
+const command = ['node', '/server.mjs', '8080', '/tmp/starts'];
+
+describe.skipIf(isDockerAbsent)('in Docker', async () => {
+  nodeContract('containers', new DockerEnvironment(), async () => {
+    const image = await ensureNodeImage(await engineOrThrow());
+    const files = JSON.stringify({ '/server.mjs': readFileSync(contractServer, 'utf8') });
+    return {
+      yaml: { image, nodes: 2, port: 8080, files: { '/server.mjs': { from: contractServer } }, command },
+      module: `image: '${image}', nodes: 2, files: () => (${files}), command: () => 'exec ${command.join(' ')}'`,
+    };
+  });
+
+  describe.skipIf(isDockerAbsent || (await findCompose()) === null)('with Compose', () => {
+    nodeContract('services', new DockerEnvironment(), async (folder) => {
+      const image = await ensureNodeImage(await engineOrThrow());
+      const service = {
+        image,
+        entrypoint: command,
+        environment: [secretName],
+        volumes: ['./server.mjs:/server.mjs:ro'],
+      };
+      copyFileSync(contractServer, join(folder, 'server.mjs'));
+      writeFileSync(join(folder, 'compose.yaml'), JSON.stringify({ services: { n1: service, n2: service } }));
+      return { yaml: { compose: 'compose.yaml', port: 8080 }, module: "compose: 'compose.yaml'" };
+    });
+  });
+});

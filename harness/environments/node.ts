@@ -1,0 +1,263 @@
+import { existsSync } from 'node:fs';
+import { OperatingError, waitUntil } from '#foundation';
+import type { FailedStart, NodeAddress, StartOccasion, StatusReport, System, UnexpectedExit } from '#ports';
+import type { NodeClocks, StatedNode } from './clock/index.ts';
+import type { NodeDisk } from './disk/index.ts';
+import type { NodeDriver, Started } from './drivers.ts';
+import { type AskedEnd, exitText, isAskedEnd } from './exit.ts';
+import type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
+import { logTail } from './log-file.ts';
+
+export type NodeParts = Readonly<{
+  driver: NodeDriver;
+  system: System;
+  /** The reason for the next start. Resolves when the node may start. */
+  occasion(): Promise<StartOccasion>;
+  /** Called after each start, when the node is ready. */
+  onReady(address: NodeAddress): void;
+  onUnexpectedExit(end: Omit<UnexpectedExit, 'atNs'>): void;
+  /** Called when a kill or a restart did not happen as planned. */
+  onMishap(sentence: string): void;
+}>;
+
+/** One start of a node. `end` is null while it runs. */
+type Incarnation = { askedEnd: AskedEnd; end: Pick<UnexpectedExit, 'exit' | 'status'> | null };
+
+const endTimeoutMs = 2_000;
+const replaceTimeoutMs = 10_000;
+const statusTimeoutMs = 1_000;
+
+/** The life cycle of a node, for every driver: starts, readiness, kills, stops and unexpected exits. */
+export class Node implements FaultyNode, StatedNode {
+  readonly node: string;
+  readonly driver: NodeDriver;
+  readonly clocks: NodeClocks;
+  readonly pid?: NonNullable<FaultyNode['pid']>;
+  readonly runBeside?: NonNullable<FaultyNode['runBeside']>;
+  readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
+  readonly replaceImage?: NonNullable<FaultyNode['replaceImage']>;
+  readonly #parts: NodeParts;
+  #current: Incarnation | null = null;
+  /** The current or last start; never rejects. Starts of a node run in sequence, and its ends wait for them. */
+  #starting: Promise<unknown> = Promise.resolve();
+  #startsPending = 0;
+  /** The current or last reading of the log, which must not overlap with another. */
+  #reading: Promise<unknown> = Promise.resolve();
+  /** Whether the log is complete, because the node has not been started since it was stopped. */
+  #isLogSaved = false;
+  #isClosed = false;
+  #mayEnd = false;
+
+  constructor(parts: NodeParts) {
+    const { driver } = parts;
+    this.#parts = parts;
+    this.driver = driver;
+    this.node = driver.node;
+    this.clocks = driver.clocks;
+    if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
+    if (driver.runBeside !== undefined) this.runBeside = driver.runBeside.bind(driver);
+    if (driver.hasFirstImage !== undefined) this.hasFirstImage = driver.hasFirstImage.bind(driver);
+    const prepareImage = driver.prepareImage?.bind(driver);
+    if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
+  }
+
+  get disk(): NodeDisk | null {
+    return this.driver.disk ?? null;
+  }
+
+  get dataDirectory(): string | null {
+    return this.driver.dataDirectory ?? null;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  get hasStarted(): boolean {
+    return this.#current !== null;
+  }
+
+  /** Whether the node has started, and its exit has not been seen. */
+  get isRunning(): boolean {
+    return this.#current?.end === null;
+  }
+
+  /** Whether a caller is waiting for the node to start. */
+  get isStarting(): boolean {
+    return this.#startsPending > 0;
+  }
+
+  life(): Promise<NodeLife | null> {
+    return this.driver.life();
+  }
+
+  signal(name: NodeJS.Signals): void | Promise<void> {
+    return this.driver.signal(name);
+  }
+
+  openPorts(): Promise<readonly number[]> {
+    return this.driver.openPorts();
+  }
+
+  expectEnd(isExpected: boolean): void {
+    this.#mayEnd = isExpected;
+  }
+
+  /** Asks the node something; null while it has no address. */
+  async ask<Answer>(question: (at: NodeAddress) => Promise<Answer> | undefined): Promise<Answer | null> {
+    return (await this.driver.isReachable?.()) === false ? null : ((await question(this.driver.address)) ?? null);
+  }
+
+  async isHealthy(): Promise<boolean> {
+    return (await this.ask((at) => this.#parts.system.isReady(at))) === true;
+  }
+
+  status(timeoutMs: number = statusTimeoutMs): Promise<StatusReport | null> {
+    return this.ask((at) => this.#parts.system.status(at, timeoutMs));
+  }
+
+  async start(timeoutMs: number, signal: AbortSignal, as: 'restart' | 'replacement' = 'restart'): Promise<void> {
+    signal.throwIfAborted();
+    this.#startsPending += 1;
+    try {
+      await this.#inSequence(() => this.#startUnlessRunning(as));
+    } finally {
+      this.#startsPending -= 1;
+    }
+    await this.ready(timeoutMs, signal);
+    if (!this.#isClosed) this.#parts.onReady(this.driver.address);
+  }
+
+  async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    const isOver = (): boolean => !this.isRunning || this.#isClosed;
+    const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), { timeoutMs, signal });
+    if (isReady && !isOver()) return;
+    const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
+    const what =
+      this.#current?.end?.status ?? `was not ready within ${timeoutMs} ms${refusal === null ? '' : ` (${refusal})`}`;
+    if (!this.#isClosed) await this.#logTail();
+    const { directory, log } = this.driver.files;
+    const advice = existsSync(log)
+      ? `Read ${log}.`
+      : `It wrote no log, so its container may be unable to write to ${directory}: use another --store, or --environment process.`;
+    throw new OperatingError('NODE_NOT_READY', `${this.node} ${what}. ${advice}`);
+  }
+
+  /** The facts about a first start that failed. */
+  async failedStart(readyTimeoutMs: number): Promise<FailedStart> {
+    const { node, driver } = this;
+    const exit = this.#current?.end?.status ?? null;
+    const listening = await driver.listening?.(node).catch(() => undefined);
+    const log = { path: driver.files.log, tail: await this.#logTail() };
+    return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
+  }
+
+  async kill(): Promise<void> {
+    await this.#starting;
+    const ports = this.isRunning ? await this.openPorts() : [];
+    this.#askForEnd('kill');
+    await this.signal('SIGKILL');
+    await this.#waitForEnd(endTimeoutMs);
+    // Another container may share the network of a node, and keep a port of its own.
+    const hasClosedPort = async (): Promise<boolean> => {
+      const open = this.#isClosed || this.isStarting ? [] : await this.openPorts();
+      return ports.some((port) => !open.includes(port));
+    };
+    if (ports.length === 0 || (await waitUntil(hasClosedPort, { timeoutMs: endTimeoutMs }))) return;
+    this.#parts.onMishap(
+      `${this.node} was killed, but its port stayed open. Its command must run the server in the foreground, and in the same process group`,
+    );
+  }
+
+  /** Asks the node to end, kills it after `timeoutMs`, and saves its log. An attached node keeps running. */
+  async stop(timeoutMs: number): Promise<void> {
+    const { driver } = this;
+    await this.#starting;
+    if (driver.isAttached !== true) {
+      this.#askForEnd('stop');
+      await this.signal('SIGCONT');
+      await (driver.stop === undefined ? this.signal('SIGTERM') : driver.stop(timeoutMs));
+      if (!(await this.#waitForEnd(timeoutMs))) await this.signal('SIGKILL');
+      await this.#waitForEnd(endTimeoutMs);
+    }
+    await this.#reading; // so that a crash during the stop has been reported
+    await driver.saveLog();
+    this.#isLogSaved = true;
+  }
+
+  /** Prevents further starts, expects the node's exit, and saves the log of a node that was not stopped. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#starting;
+    await this.driver.close?.();
+    if (!this.#isLogSaved) await this.#logTail();
+    this.#isLogSaved = true;
+  }
+
+  #inSequence(act: () => Promise<void>): Promise<void> {
+    const done = this.#starting.then(act);
+    this.#starting = done.catch(() => null);
+    return done;
+  }
+
+  async #whileStopped(act: () => Promise<void>): Promise<void> {
+    await this.stop(replaceTimeoutMs);
+    if (!this.#isClosed) await this.#inSequence(act);
+  }
+
+  async #startUnlessRunning(as: 'restart' | 'replacement'): Promise<void> {
+    if (this.#isClosed)
+      throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
+    if (this.isRunning && (await this.life()) !== null) return;
+    await this.#waitForEnd(endTimeoutMs);
+    this.#isLogSaved = false;
+    const started = await this.driver.start(async () => (as === 'replacement' ? as : this.#parts.occasion()));
+    this.#current = { askedEnd: 'none', end: null };
+    void this.#watch(this.#current, started);
+    if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
+    await this.driver.afterStart?.();
+  }
+
+  /** Waits for the node to exit, and reports an unexpected exit. */
+  async #watch(current: Incarnation, { exited }: Started): Promise<void> {
+    const end: NonNullable<Incarnation['end']> = await exited.then(
+      (exit) => ({ exit, status: exitText(exit) }),
+      (error: unknown) => ({
+        status: `is no longer watched: ${error instanceof Error ? error.message : String(error)}`,
+      }),
+    );
+    current.end = end;
+    if (this.#isClosed || this.#mayEnd) return;
+    if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
+    this.#parts.onUnexpectedExit({ node: this.node, ...end, logTail: await this.#logTail() });
+    const { restartTimeoutMs } = this.driver;
+    if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
+  }
+
+  /** Takes over the node if somebody else restarts it. */
+  async #followRestart(timeoutMs: number): Promise<void> {
+    const isBack = async (): Promise<boolean> => this.#isClosed || (await this.life()) !== null;
+    if (await waitUntil(isBack, { timeoutMs, everyMs: 100 }))
+      await this.start(timeoutMs, AbortSignal.timeout(timeoutMs));
+  }
+
+  #logTail(): Promise<string> {
+    const tail = this.#reading.then(() => savedLogTail(this.driver));
+    this.#reading = tail;
+    return tail;
+  }
+
+  #askForEnd(end: 'kill' | 'stop'): void {
+    if (this.#current?.end === null) this.#current.askedEnd = end;
+  }
+
+  #waitForEnd(timeoutMs: number): Promise<boolean> {
+    return waitUntil(() => !this.isRunning, { timeoutMs });
+  }
+}
+
+/** Saves the log of a node, and returns its last lines; empty when it cannot be read. */
+export async function savedLogTail(driver: Pick<NodeDriver, 'saveLog' | 'files'>): Promise<string> {
+  await driver.saveLog().catch(() => null);
+  return logTail(driver.files.log, 5).catch(() => '');
+}

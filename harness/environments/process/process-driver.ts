@@ -1,0 +1,181 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { waitUntil } from '#foundation';
+import type { NodeAddress, ProcessSetup, System } from '#ports';
+import { type ClockInterposition, NodeClocks, removeFaketimeMemory } from '../clock/index.ts';
+import { NodeDisk } from '../disk/index.ts';
+import type { NodeDriver, Started } from '../drivers.ts';
+import type { NodeLife } from '../faults/faulty-node.ts';
+import { installedHere } from '../installation.ts';
+import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
+import type { ProxyNetwork } from '../links/proxy-network.ts';
+import { NodeFiles } from '../node-files.ts';
+import { DataWitness } from './data-witness.ts';
+import { freePort, isPortOpen, localHost } from './local-ports.ts';
+import { nodePids, nodeVariable } from './node-pids.ts';
+import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
+
+export type ProcessDriverParts = Readonly<{
+  node: string;
+  system: System;
+  setup: ProcessSetup;
+  /** The run's directory. The node's files are in `nodes/<node>/` below it. */
+  runDirectory: string;
+  network: ProxyNetwork;
+  owned: OwnedProcesses;
+  /** How the node's clocks can be changed; null: they cannot. */
+  interposition: ClockInterposition | null;
+  /** Whether the node's data is on a dedicated disk. */
+  hasDisk: boolean;
+}>;
+
+type Ports = Readonly<{ peer: number; client: number; admin?: number }>;
+
+/** One process of a node. */
+type Process = {
+  readonly spawned: SpawnedNode;
+  /** Null when the process ended before it could be identified. */
+  readonly identity: ProcessIdentity | null;
+  /** Null until the process has printed them. */
+  ports: Ports | null;
+  hasExited: boolean;
+  /** Whether its port was seen closed after its end. Another program may get the port then. */
+  isPortClosed: boolean;
+};
+
+const endTimeoutMs = 2_000;
+
+/** A node as a child process. All its starts have the same data directory, and each has new ports. */
+export class ProcessDriver implements NodeDriver {
+  readonly kind = 'process';
+  readonly node: string;
+  readonly files: NodeFiles;
+  readonly dataDirectory: string;
+  readonly clocks: NodeClocks;
+  disk: NodeDisk | null = null;
+  readonly #parts: ProcessDriverParts;
+  /** Identifies the processes of the node in their environment, until their pid is recorded and after they have left its session. */
+  readonly #mark = randomUUID();
+  readonly #dataWitness: DataWitness | null;
+  #latest: Process | null = null;
+
+  constructor(parts: ProcessDriverParts) {
+    this.#parts = parts;
+    this.node = parts.node;
+    this.files = new NodeFiles(join(parts.runDirectory, 'nodes', parts.node));
+    this.dataDirectory = this.files.data;
+    this.#dataWitness = parts.system.records === undefined ? new DataWitness(this.files) : null;
+    this.clocks = new NodeClocks({ ...parts, directory: this.files.directory });
+  }
+
+  /** The latest process if it is alive, running or stopped. */
+  get living(): ProcessIdentity | null {
+    const identity = this.#latest?.identity ?? null;
+    return identity !== null && isAlive(identity) ? identity : null;
+  }
+
+  async pid(): Promise<number | null> {
+    return this.living?.pid ?? null;
+  }
+
+  /** All its processes, also those that have left the session of its command. */
+  pids(): readonly number[] {
+    return nodePids({ session: this.living?.pid ?? null, mark: this.#mark });
+  }
+
+  async life(): Promise<NodeLife | null> {
+    const { living } = this;
+    if (living === null) return null;
+    const { pid, startTicks } = living;
+    return { key: `${pid}/${startTicks}`, process: `pid ${pid}`, state: readProcessStat(pid)?.state ?? null };
+  }
+
+  get address(): NodeAddress {
+    const { network, node } = this.#parts;
+    const [client, ports] = [network.clientAddress(node), this.#latest?.ports];
+    // Its peers may send a client to any of these ports.
+    const known = [...network.portsTo(node), ports?.client ?? client.port];
+    const published = Object.fromEntries(known.map((port) => [port, client.port]));
+    return { node, client, adminPort: ports?.admin ?? null, hasGivenPort: true, published };
+  }
+
+  async start(): Promise<Started> {
+    const { node, system, setup, network, owned, hasDisk } = this.#parts;
+    if (hasDisk) this.disk ??= await NodeDisk.create(this.files.data);
+    await mkdir(this.files.data, { recursive: true });
+    const port = setup.portsIn === undefined ? await freePort() : 0;
+    const command = setup.command({
+      node,
+      installation: installedHere,
+      ...this.files.forStart,
+      peers: network.peersOf(node),
+      isFirst: this.#latest === null,
+      listen: { host: localHost, port },
+    });
+    const hasSameData = this.#dataWitness?.isSame(command) ?? true;
+    const spawned = await spawnNode({
+      ...command,
+      node,
+      env: { ...command.env, ...owned.environment, ...this.clocks.variables, [nodeVariable]: this.#mark },
+      secrets: system.secrets ?? {},
+      logPath: this.files.log,
+      isGroup: system.isOneProcess !== true,
+    });
+    this.clocks.processBegan(0);
+    const identity = owned.add(node, spawned.pid);
+    const latest: Process = { spawned, identity, ports: null, hasExited: false, isPortClosed: false };
+    this.#latest = latest;
+    if (setup.portsIn === undefined) this.#link(latest, { peer: port, client: port });
+    return {
+      exited: spawned.exited.finally(() => this.#onExit(latest)),
+      ...(!hasSameData && { mishap: `${node} was restarted with another data directory than the one it had before` }),
+    };
+  }
+
+  /** Looks for the ports in the log, if the node prints them. */
+  async isReachable(): Promise<boolean> {
+    const latest = this.#latest;
+    if (latest?.ports !== null) return latest !== null;
+    const lines = await latest.spawned.lines();
+    const [ports] = lines.flatMap((line) => this.#parts.setup.portsIn?.(line) ?? []);
+    if (ports === undefined || latest.hasExited) return false;
+    this.#link(latest, ports);
+    return true;
+  }
+
+  async openPorts(): Promise<readonly number[]> {
+    const [latest, port] = [this.#latest, this.#latest?.ports?.client];
+    if (latest === null || port === undefined) return [];
+    if (this.living === null) latest.isPortClosed ||= !(await isPortOpen(port));
+    return latest.isPortClosed ? [] : [port];
+  }
+
+  signal(name: NodeJS.Signals): void {
+    this.#latest?.spawned.signal(name);
+  }
+
+  async saveLog(): Promise<void> {
+    if (this.#latest?.hasExited === true) await this.#latest.spawned.logged;
+  }
+
+  async close(): Promise<void> {
+    this.signal('SIGKILL');
+    await waitUntil(() => this.#latest?.hasExited !== false, { timeoutMs: endTimeoutMs });
+    for (const pid of this.#parts.system.isOneProcess === true ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
+  }
+
+  #link(process: Process, ports: Ports): void {
+    process.ports = ports;
+    this.#parts.network.retarget(this.node, localHost, ports);
+    removeFaketimeMemory(process.spawned.pid);
+  }
+
+  #onExit(process: Process): void {
+    process.hasExited = true;
+    removeFaketimeMemory(process.spawned.pid);
+    if (process !== this.#latest) return;
+    this.#parts.network.disconnect(this.node);
+    if (this.disk === null) this.#dataWitness?.nodeEnded();
+  }
+}
