@@ -39,6 +39,12 @@ export type ClusterNode = Readonly<{
   aliases?: readonly string[];
   /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
   published?: Readonly<Record<number, number>>;
+  /** The ports that the definition names in `ports`. A command has to listen on them, and a client reaches them at `address`. */
+  namedPorts?: Readonly<Record<string, number>>;
+  /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
+  advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** For clients: all nodes that have an address now, including this one. */
+  cluster?: readonly ClusterNode[];
   all: readonly string[];
 }>;
 
@@ -58,6 +64,10 @@ export type NodeAddress = Readonly<{
   published?: Readonly<Record<number, number>>;
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
+  /** The ports at which clients reach the named ports of a local process. */
+  namedPorts?: Readonly<Record<string, number>>;
+  /** The addresses of all nodes, including this one. */
+  cluster?: readonly NodeAddress[];
   /** The admin port on this machine; null: the node has not reported it yet, or has none. */
   adminPort: number | null;
 }>;
@@ -88,8 +98,8 @@ export interface System {
    * Absent: the harness watches the data directory and the traffic on cut links.
    */
   readonly records?: Readonly<{ journal: string; trace: string }>;
-  /** Called once, when all nodes are ready for the first time. */
-  prepare?(nodes: readonly ClusterNode[]): Promise<void>;
+  /** Called once with the first node, when all nodes are ready for the first time. */
+  prepare?(at: NodeAddress): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
   failedStart?(failure: FailedStart): Error;
   /** Opens a client of a node. It connects on its first attempt. */
@@ -129,11 +139,15 @@ export type FailedStart = Readonly<{
 export type Command = Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
 
 /** A start of a local process. It has to listen on `listen`, unless it prints its ports. */
-export type ProcessStart = NodeStart & Readonly<{ isFirst: boolean; listen: Address }>;
+export type ProcessStart = NodeStart &
+  Pick<ClusterNode, 'namedPorts' | 'advertised'> &
+  Readonly<{ isFirst: boolean; listen: Address }>;
 
 /** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
   command(start: ProcessStart): Command;
+  /** The names of further ports on which a node listens (default: none). */
+  readonly portNames?: readonly string[];
   /** For a node that chooses its ports and prints them: the ports in a line of its log; null for other lines. */
   portsIn?(line: string): NodePorts | null;
 }

@@ -84,12 +84,12 @@ class NodeCluster implements Cluster {
     const { system, readyTimeoutMs } = this.#parts;
     for (const group of this.#order.firstGroups) await Promise.all(group.map((node) => this.#startFirst(node, signal)));
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
-    await withNodeLog(this, async () => system.prepare?.(this.#places), { system, signal });
+    await withNodeLog(this, async () => system.prepare?.(this.#named(this.nodes[0] ?? '').address), { system, signal });
   }
 
   connect(node: string): Endpoint {
-    const { driver } = this.#named(node);
-    return driver.connect?.() ?? this.#parts.system.connect(driver.address);
+    const member = this.#named(node);
+    return member.driver.connect?.(() => member.address) ?? this.#parts.system.connect(member.address);
   }
 
   status(node: string, timeoutMs: number): Promise<StatusReport | null> {
@@ -145,6 +145,7 @@ class NodeCluster implements Cluster {
     const member: Node = new Node({
       driver,
       system: this.#parts.system,
+      all: this.#resources.drivers,
       occasion: () => this.#order.occasionOf(member),
       onReady: ({ node, adminPort }) => {
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
@@ -158,7 +159,7 @@ class NodeCluster implements Cluster {
   /** A node may have another address after each start. */
   get #places(): readonly ClusterNode[] {
     return this.#members.map(({ driver }, index) => {
-      const { node: name, client, hasGivenPort, adminPort: _, ...names } = driver.address;
+      const { node: name, client, hasGivenPort, adminPort: _, cluster: _all, ...names } = driver.address;
       return {
         name,
         index,

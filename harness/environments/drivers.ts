@@ -34,7 +34,7 @@ export interface NodeDriver
   /** The host and ports of its server, for a proxy in front of it. */
   listening?: NonNullable<Cluster['listening']>;
   /** Opens a client (default: the client of the system, at `address`). */
-  connect?(): Endpoint;
+  connect?(address: () => NodeAddress): Endpoint;
   /** Asks the node to end, and kills it after `timeoutMs` (default: with SIGTERM). */
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */

@@ -11,6 +11,8 @@ import { logTail } from './log-file.ts';
 export type NodeParts = Readonly<{
   driver: NodeDriver;
   system: System;
+  /** The drivers of all nodes of the cluster. */
+  all: readonly NodeDriver[];
   /** The reason for the next start. Resolves when the node may start. */
   occasion(): Promise<StartOccasion>;
   /** Called after each start, when the node is ready. */
@@ -61,6 +63,10 @@ export class Node implements FaultyNode, StatedNode {
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
 
+  get address(): NodeAddress {
+    return { ...this.driver.address, cluster: this.#parts.all.map(({ address }) => address) };
+  }
+
   get disk(): NodeDisk | null {
     return this.driver.disk ?? null;
   }
@@ -105,7 +111,7 @@ export class Node implements FaultyNode, StatedNode {
 
   /** Asks the node something; null while it has no address. */
   async ask<Answer>(question: (at: NodeAddress) => Promise<Answer> | undefined): Promise<Answer | null> {
-    return (await this.driver.isReachable?.()) === false ? null : ((await question(this.driver.address)) ?? null);
+    return (await this.driver.isReachable?.()) === false ? null : ((await question(this.address)) ?? null);
   }
 
   async isHealthy(): Promise<boolean> {

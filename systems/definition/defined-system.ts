@@ -13,6 +13,7 @@ import type {
 import { usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from './definition.ts';
 import { failedStart } from './failed-start.ts';
+import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
@@ -42,17 +43,18 @@ export function definedSystem(parts: DefinedSystemParts): System {
   refuseHiddenAlarms(parts, secrets);
   const settings = { ...parts.settings, ...secrets };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
-  const at = ({ node, client, ports, aliases, published, hasGivenPort }: NodeAddress): ClusterNode => {
+  const at = (address: NodeAddress): ClusterNode => {
+    const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
     // Drivers connect to localhost when they get no address.
     if (client.host === '') throw new Error(`${node} has no address`);
     return {
       name: node,
       index: nodes.indexOf(node),
       address: client.host,
-      ...(ports !== undefined && { ports }),
-      ...(aliases !== undefined && { aliases }),
-      ...(published !== undefined && { published }),
+      ...(definition.ports !== undefined && { namedPorts: definition.ports }),
+      ...known,
       ...(hasGivenPort === true && { port: client.port }),
+      ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(at) }),
       all: nodes,
     };
   };
@@ -70,7 +72,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
     quorums: neededQuorums(nodes.length, definition.needs),
     readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
     secrets,
-    prepare: ([first]) => prepareAt(first, parts, secrets),
+    prepare: (first) => prepareAt(at(first), parts, secrets),
     failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
     connect: (address) =>
       new SessionEndpoint(
@@ -134,21 +136,22 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
   const { files, command, environment, progress, start } = definition;
   const { data = [], processes = {} } = definition;
   const called = caller(name, secrets);
+  const at = (node: ClusterNode): ClusterNode => inContainer(node, definition.ports);
   return {
     image: externalNodes(definition) ?? imageSource(name, definition, image),
     startsFirstAlone: start === 'first-alone',
     environment: (node) =>
-      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, node) })),
+      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, at(node)) })),
     data,
-    files: (node) => called('files', () => files?.(node, settings) ?? {}),
+    files: (node) => called('files', () => files?.(at(node), settings) ?? {}),
     script: (node, occasion) => {
       if (command === undefined) return null;
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) =>
-          launchScript(process, inShell(commandOf(node, inCommands))),
+          launchScript(process, inShell(commandOf(at(node), inCommands))),
         ),
       );
-      const main = called('command', () => command(node, inCommands, occasion));
+      const main = called('command', () => command(at(node), inCommands, occasion));
       if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
       if (launches.length > 0 || progress !== undefined) {
         throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
@@ -156,7 +159,7 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
       return main.map((word) => withSecretValues(word, secrets));
     },
     progressScript: (node) =>
-      called('progress', () => (progress === undefined ? null : inShell(progress(node, inCommands)))),
+      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands)))),
   };
 }
 
@@ -168,7 +171,8 @@ function processSetup(
   const inCommands = { ...chosen, ...secretMarks(secrets) };
   const called = caller(name, secrets);
   return {
-    command: ({ node, listen, peers, dataDirectory, isFirst }) => {
+    portNames: Object.keys(definition.ports ?? {}),
+    command: ({ node, listen, peers, dataDirectory, isFirst, namedPorts = {}, advertised = {} }) => {
       const at: LocalNode = {
         name: node,
         index: nodes.indexOf(node),
@@ -177,6 +181,8 @@ function processSetup(
         all: nodes,
         peers: Object.fromEntries(Object.entries(peers).map(([peer, { host, port }]) => [peer, `${host}:${port}`])),
         data: dataDirectory,
+        namedPorts,
+        advertised,
       };
       const script = called('process', () =>
         withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : 'restart') ?? '', secrets),
@@ -203,11 +209,11 @@ function caller(name: string, secrets: Secrets): <T>(key: string, call: () => T)
 
 /** @throws UsageError when the definition cannot prepare the node */
 async function prepareAt(
-  first: ClusterNode | undefined,
+  first: ClusterNode,
   { name, definition: { prepare }, settings }: DefinedSystemParts,
   secrets: Secrets,
 ): Promise<void> {
-  if (first === undefined || prepare === undefined) return;
+  if (prepare === undefined) return;
   try {
     await prepare(first, { ...settings, ...secrets });
   } catch (error) {

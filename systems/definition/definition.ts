@@ -52,6 +52,11 @@ export type SystemDefinition = Readonly<{
   nodes?: number;
   /** The zones of the nodes, such as `2,1` or `a=n1,n2;b=n3`; `--zones` overrides them. Faults can target zones. */
   zones?: string;
+  /**
+   * Further ports of a node by name, such as `{ raft: 2380 }`. Commands and clients read them from `namedPorts` of their `ClusterNode`,
+   * because a local process gets free ports instead. Nodes reach each other at the addresses in `advertised`.
+   */
+  ports?: Readonly<Record<string, number>>;
   /** The settings and their defaults. Others are refused. */
   settings?: Settings;
   /** The values that a setting may have; `number`: whole numbers from 0. A setting that is not named here may have any value. */

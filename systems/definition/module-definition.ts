@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
 import type { SystemDefinition } from './definition.ts';
 import { inFolder } from './in-folder.ts';
+import { portsObjection } from './named-ports.ts';
 import { processNameObjection } from './process-name.ts';
 import { textOf } from './session-endpoint.ts';
 
@@ -85,6 +86,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, tru
   services: true,
   nodes: true,
   zones: true,
+  ports: true,
   settings: true,
   choices: true,
   secrets: true,
@@ -151,6 +153,7 @@ function keyObjection(key: string, value: unknown): string | null {
     return `"${key}" exists only in YAML; in a module, "ready" and the clients in "workloads" open their own connections.`;
   }
   if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
+  if (key === 'ports' && value !== undefined) return portsObjection(value);
   const example = functionExamples[key];
   if (example === undefined || value === undefined || typeof value === 'function') return null;
   return `"${key}" has to be a function, such as ${example}.`;

@@ -46,7 +46,7 @@ test('client, readiness and preparation errors do not leak the secret', async ()
   expect(await client.attempt(attempt, 1000)).toMatchObject({ error: hidden });
   expect(await system.isReady(address)).toBe(false);
   expect(system.refusal?.('n1')).toBe(hidden);
-  await expect(system.prepare?.([node])).rejects.toThrow(hidden);
+  await expect(system.prepare?.(address)).rejects.toThrow(hidden);
 });
 
 test('an alarm that would be hidden in the logs is refused', () => {

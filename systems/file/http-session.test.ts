@@ -42,8 +42,7 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     seen,
     system,
     addresses,
-    prepare: async () =>
-      system.prepare?.([{ name: last.node, index: 0, address: '127.0.0.1', port: last.client.port, all: nodes }]),
+    prepare: async () => system.prepare?.(last),
     /** Uses a new client of the last node, as a run does after an unknown outcome. */
     perform: async (f: string, value: unknown = null): Promise<Completion> => {
       seen.length = 0;

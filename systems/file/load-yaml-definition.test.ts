@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
 import type { SystemDefinition } from '../definition/definition.ts';
+import { inContainer } from '../definition/named-ports.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
 
@@ -45,6 +46,18 @@ describe('the nodes of a definition', () => {
     expect(load(`process: run {data}/a "{data}"\n${register}`).process?.(local, {}, 'first')).toContain(
       String.raw`run '/my $dir'/a "/my \$dir"`,
     );
+  });
+
+  test('may have named ports', () => {
+    const yaml = (command: string, ports = '{ raft: 2380 }'): string =>
+      `image: x\nport: 80\nports: ${ports}\ncommand: run ${command}\n${register}`;
+    const { command, ports } = load(yaml('{port:raft} {address:raft} {peers:raft} {nodes:raft:#=http://@} {peers:@}'));
+    expect(command?.(inContainer(at, ports), {}, 'first')).toBe(
+      'run 2380 n2:2380 n1:2380,n3:2380 n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380 n1,n3',
+    );
+    for (const typo of ['{port:rafft}', '{peers:rafft}'])
+      expect(() => load(yaml(typo))).toThrow('"ports" has no port "rafft"; did you mean "raft"?');
+    expect(() => load(yaml('it', '[2380]'))).toThrow('such as "ports: { raft: 2380 }"');
   });
 
   test('may have a Dockerfile next to the definition', () => {

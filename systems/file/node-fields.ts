@@ -7,7 +7,8 @@ import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
 import { fileText } from './file-text.ts';
-import { eachName, filled, type PlaceholderValue, placeholderObjection } from './template.ts';
+import { namedPortsIn, type Places, placeValues, portPlaceholders } from './port-placeholders.ts';
+import { filled, type PlaceholderValue, placeholderObjection } from './template.ts';
 
 /** The keys of a definition file that describe the nodes. */
 export const nodeKeys = [
@@ -21,6 +22,7 @@ export const nodeKeys = [
   'nodes',
   'zones',
   'port',
+  'ports',
   'command',
   'process',
   'processes',
@@ -46,7 +48,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const settings = settingsIn(fields);
   const secrets = secretsIn(fields);
   const port = portIn(file, fields);
-  const known = [...nodePlaceholders, ...Object.keys(settings), ...secrets];
+  const known = [...nodePlaceholders, ...portPlaceholders(fields), ...Object.keys(settings), ...secrets];
   refuseForProcesses(fields);
   const command = fields.get('command');
   const template = command === undefined ? null : commandIn(command, known);
@@ -71,6 +73,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     ...originIn(file, fields, folder),
     ...(!isExternal && { nodes }),
     ...(zones !== undefined && { zones }),
+    ...(fields.has('ports') && { ports: namedPortsIn(fields) }),
     settings,
     secrets,
     environment: (s, at) => fill(environment, at, s),
@@ -192,34 +195,29 @@ function valuesOf(
   settings: Settings,
   occasion: StartOccasion,
 ): Placeholders {
-  const { name, index, address, all } = at;
-  const list = (names: readonly string[]) => (form: string | null) => eachName(names, form ?? `@:${port}`);
+  const { name, index, all } = at;
+  const containers = {
+    port: String(port),
+    hosts: Object.fromEntries(all.map((node) => [node, node])),
+    form: `@:${port}`,
+  };
   return {
     ...settings,
     node: name,
     index: String(index),
     number: String(index + 1),
-    address,
-    port: String(port),
-    nodes: list(all),
-    peers: list(all.filter((other) => other !== name)),
     occasion,
-    ...('peers' in at && placesOf(at)),
+    ...placeValues(at, 'peers' in at ? placesOf(at) : containers),
+    ...('peers' in at && { data: dataMark }),
   };
 }
 
 /** Stands for the data directory until the quotes around it are known: its path may contain any character. */
 const dataMark = '\0data';
 
-/** The placeholders that differ for a local process: `@` is the address of a node, with its port. */
-function placesOf({ name, port, peers, all }: LocalNode): Placeholders {
-  const own = `127.0.0.1:${port}`;
-  const list = (names: readonly string[]) => (form: string | null) =>
-    eachName(
-      names.map((other) => (other === name ? own : (peers[other] ?? ''))),
-      form ?? '@',
-    );
-  return { port: String(port), nodes: list(all), peers: list(all.filter((other) => other !== name)), data: dataMark };
+/** For a local process, `@` is the address of a node with its port. */
+function placesOf({ name, address, port, peers }: LocalNode): Places {
+  return { port: String(port), hosts: { ...peers, [name]: `${address}:${port}` }, form: '@' };
 }
 
 /** These keys control how a node starts, so they do not apply to external nodes. */

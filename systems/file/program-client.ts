@@ -7,6 +7,7 @@ import { secretMarks, secretsAmong, withSecretVariables } from '../definition/se
 import { answersInTime } from './answers-in-time.ts';
 import { clientPort } from './client-port.ts';
 import { namesIn, portIn, secretsIn, templateIn } from './node-fields.ts';
+import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
 import { tryRegister } from './try-register.ts';
@@ -19,8 +20,17 @@ type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'dedu
 /** Parses the client program fields of a definition file. @throws UsageError */
 export function programClient(file: YamlValue, client: YamlValue, fields: Fields, folder: string): ClientPart {
   const port = portIn(file, fields);
-  const template = templateIn(client, ['node', 'address', 'port', 'workload', ...namesIn(fields)]);
-  if (!template.includes('{address}')) {
+  const template = templateIn(client, [
+    'node',
+    'address',
+    'port',
+    'nodes',
+    'peers',
+    ...portPlaceholders(fields),
+    'workload',
+    ...namesIn(fields),
+  ]);
+  if (!/\{(address|nodes)[:}]/.test(template)) {
     throw client.error(
       'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
     );
@@ -31,7 +41,7 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
   const secretsOf = secretsAmong(secretsIn(fields));
   const hasNumberKeys = fields.get('keys')?.oneOf(['strings', 'numbers']) === 'numbers';
   const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => {
-    const place = { node: at.name, address: at.address, port: String(clientPort(port, at)) };
+    const place = { node: at.name, ...clientPlaceValues(at, (node) => clientPort(port, node)) };
     const secrets = secretsOf(s);
     const command = withSecretVariables(
       filled(template, { workload, ...s, ...secretMarks(secrets), ...place }),

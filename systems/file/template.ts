@@ -35,14 +35,27 @@ export function placeholderObjection(template: string, known: readonly string[])
     if (!known.includes(name)) return `unknown placeholder {${name}}; ${suggestion(name, known)}`;
     if (groups?.['number'] !== undefined && name !== 'key') return `only {key} takes "|number"; write {${name}}.`;
     const form = groups?.['form'];
-    if (form !== undefined && name !== 'nodes' && name !== 'peers') {
-      return `only {nodes} and {peers} take a format; remove ":${form}" from {${name}:${form}}.`;
-    }
+    if (form === undefined || known.includes(`${name}:${form}`)) continue;
+    const ports = known.filter((other) => other.startsWith('port:')).map((other) => other.slice('port:'.length));
+    const isList = name === 'nodes' || name === 'peers';
+    const [port = ''] = form.split(':');
+    const namesPort = isList ? !form.includes('@') && !ports.includes(port) : name === 'port' || name === 'address';
+    if (namesPort && ports.length > 0)
+      return `"ports" has no port "${isList ? port : form}"; ${suggestion(port, ports)}`;
+    if (!isList) return `only {nodes} and {peers} take a format; remove ":${form}" from {${name}:${form}}.`;
   }
   return null;
 }
 
-/** One text for each name: `form` with `@` replaced. Options are separated by spaces, all else by commas. */
+/** One text for each name: `form` with `@` replaced. */
 export function eachName(names: readonly string[], form: string): string {
-  return names.map((name) => form.replaceAll('@', name)).join(form.startsWith('-') ? ' ' : ',');
+  return listed(
+    names.map((name) => form.replaceAll('@', name)),
+    form,
+  );
+}
+
+/** Joins texts that were made from `form`. Options are separated by spaces, all else by commas. */
+export function listed(texts: readonly string[], form: string): string {
+  return texts.join(form.startsWith('-') ? ' ' : ',');
 }

@@ -60,7 +60,7 @@ export class ExternalCluster implements ClusterDriver {
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.
     await Promise.all(networks.map((network) => network.locate()));
     try {
-      await allOrFirstFailure(drivers.map((driver) => driver.settle(readyTimeoutMs, signal)));
+      await allOrFirstFailure(drivers.map((driver) => driver.settle(drivers, readyTimeoutMs, signal)));
     } catch (error) {
       // The route was tried with another subnet. A VPN or a firewall may block only that of the Compose file.
       if (error instanceof UsageError) await reachLabelled(docker, { image, label: `${clusterLabel}=${name}` }, signal);

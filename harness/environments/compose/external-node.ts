@@ -49,7 +49,7 @@ export class ExternalNode implements NodeDriver {
   }
 
   /** Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it. */
-  async settle(readyTimeoutMs: number, signal: AbortSignal): Promise<void> {
+  async settle(all: readonly ExternalNode[], readyTimeoutMs: number, signal: AbortSignal): Promise<void> {
     const { system } = this.#parts;
     const seen: { exit: string | null; restarts: number } = { exit: null, restarts: 0 };
     const isSettled = await waitUntil(
@@ -57,7 +57,8 @@ export class ExternalNode implements NodeDriver {
         const { Running, Restarting, ExitCode, restartCount } = await this.#network.locate();
         seen.restarts = restartCount;
         if (!Running && !Restarting) seen.exit = exitText(exitOf(ExitCode));
-        if (seen.exit !== null || (this.isReachable() && (await system.isReady(this.address)))) return true;
+        const at = { ...this.address, cluster: all.map(({ address }) => address) };
+        if (seen.exit !== null || (this.isReachable() && (await system.isReady(at)))) return true;
         this.#network.tryNextAddress();
         return false;
       },
@@ -81,11 +82,11 @@ export class ExternalNode implements NodeDriver {
     return this.#network.address !== '';
   }
 
-  connect(): Endpoint {
+  connect(address: () => NodeAddress): Endpoint {
     const { system, keyPrefix } = this.#parts;
     return new FollowingEndpoint({
       node: this.node,
-      address: () => this.address,
+      address,
       connect: (at) => system.connect(at),
       keyPrefix,
     });

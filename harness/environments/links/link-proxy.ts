@@ -53,7 +53,7 @@ export class LinkProxy implements AsyncDisposable {
     this.#quality = quality;
     this.#steered = steering === null ? null : new SteeredLink(link, steering);
     this.#server = createServer({ pauseOnConnect: true, allowHalfOpen: true, noDelay: true }, (socket) =>
-      this.#accept(socket),
+      this.accept(socket),
     );
   }
 
@@ -69,6 +69,10 @@ export class LinkProxy implements AsyncDisposable {
     const bound = this.#server.address();
     invariant(typeof bound === 'object' && bound !== null, 'an open link listens', { link: this.link });
     return { host: this.#host, port: bound.port };
+  }
+
+  get isCut(): boolean {
+    return this.#isCut;
   }
 
   get counters(): LinkCounters {
@@ -114,22 +118,8 @@ export class LinkProxy implements AsyncDisposable {
     for (const connection of this.#connections) connection.reset();
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    for (const connection of this.#connections) connection.reset();
-    if (!this.#server.listening) return;
-    this.#server.close();
-    await once(this.#server, 'close');
-  }
-
-  /** The handler that receives a connection's data instead of its target. */
-  get #reader(): ProxiedConnectionParts['reader'] {
-    const steered = this.#steered;
-    if (steered !== null) return (connection) => steered.reader(connection);
-    const quality = this.#quality;
-    return quality === null ? null : (connection) => readerOfBadLink(this.link, quality, connection);
-  }
-
-  #accept(socket: Socket): void {
+  /** Takes a paused connection of the link's sender. */
+  accept(socket: Socket): void {
     if (this.#isCut) {
       this.#refused += 1;
       turnAway(socket);
@@ -154,9 +144,25 @@ export class LinkProxy implements AsyncDisposable {
     });
     this.#connections.add(connection);
   }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const connection of this.#connections) connection.reset();
+    if (!this.#server.listening) return;
+    this.#server.close();
+    await once(this.#server, 'close');
+  }
+
+  /** The handler that receives a connection's data instead of its target. */
+  get #reader(): ProxiedConnectionParts['reader'] {
+    const steered = this.#steered;
+    if (steered !== null) return (connection) => steered.reader(connection);
+    const quality = this.#quality;
+    return quality === null ? null : (connection) => readerOfBadLink(this.link, quality, connection);
+  }
 }
 
-function turnAway(socket: Socket): void {
+/** Resets a new connection. */
+export function turnAway(socket: Socket): void {
   socket.on('error', () => {}); // the other side may reset it first
   socket.resetAndDestroy();
 }

@@ -10,12 +10,8 @@ export function directConnections(pidsByNode: ReadonlyMap<string, readonly numbe
   const owners = new Map(
     [...pidsByNode].flatMap(([node, pids]) => pids.flatMap(socketsOf).map((inode) => [inode, node] as const)),
   );
-  const tables = ['tcp', 'tcp6'].map((name) => readProcFile(`/proc/net/${name}`) ?? '').join('\n');
   const ends = new Map(
-    Array.from(tables.matchAll(established), ([, local, remote, inode = '']) => [
-      `${local} ${remote}`,
-      owners.get(inode),
-    ]),
+    establishedConnections().map(({ local, remote, inode }) => [`${local} ${remote}`, owners.get(inode)]),
   );
   return [...ends].flatMap(([addresses, from]) => {
     const to = ends.get(addresses.split(' ').toReversed().join(' '));
@@ -23,8 +19,18 @@ export function directConnections(pidsByNode: ReadonlyMap<string, readonly numbe
   });
 }
 
+/** The ends of all TCP connections on this machine. An address is hexadecimal: `0100007F:1F90`. */
+export function establishedConnections(): readonly Readonly<Record<'local' | 'remote' | 'inode', string>>[] {
+  const tables = ['tcp', 'tcp6'].map((name) => readProcFile(`/proc/net/${name}`) ?? '').join('\n');
+  return Array.from(tables.matchAll(established), ([, local = '', remote = '', inode = '']) => ({
+    local,
+    remote,
+    inode,
+  }));
+}
+
 /** The inodes of the sockets of a process; none if it has ended. */
-function socketsOf(pid: number): readonly string[] {
+export function socketsOf(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`;
   return orElse([], () => readdirSync(folder)).flatMap(
     (name) => /^socket:\[(\d+)\]$/.exec(orElse('', () => readlinkSync(`${folder}/${name}`)))?.[1] ?? [],

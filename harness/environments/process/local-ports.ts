@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 
 export const localHost = '127.0.0.1';
 const connectTimeoutMs = 500;
@@ -14,11 +14,20 @@ export async function isPortOpen(port: number): Promise<boolean> {
   return promise.finally(() => socket.destroy());
 }
 
+/** The ports that were handed out last. Their nodes may not listen yet. */
+const recentPorts: number[] = [];
+const recentPortsMax = 256;
+
 /** A port on which nothing listens now. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, localHost);
   await once(server, 'listening');
-  const address = server.address();
-  await once(server.close(), 'close');
-  return typeof address === 'object' ? (address?.port ?? 0) : 0;
+  const { port } = server.address() as AddressInfo;
+  try {
+    if (recentPorts.includes(port)) return await freePort(); // while this one is taken
+    if (recentPorts.push(port) > recentPortsMax) recentPorts.shift();
+    return port;
+  } finally {
+    await once(server.close(), 'close');
+  }
 }

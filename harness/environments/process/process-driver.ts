@@ -13,6 +13,7 @@ import type { ProxyNetwork } from '../links/proxy-network.ts';
 import { NodeFiles } from '../node-files.ts';
 import { DataWitness } from './data-witness.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
+import type { NamedPort } from './named-port.ts';
 import { nodePids, nodeVariable } from './node-pids.ts';
 import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
@@ -23,6 +24,8 @@ export type ProcessDriverParts = Readonly<{
   /** The run's directory. The node's files are in `nodes/<node>/` below it. */
   runDirectory: string;
   network: ProxyNetwork;
+  /** The further ports of all nodes, by name. */
+  namedPorts: ReadonlyMap<string, NamedPort>;
   owned: OwnedProcesses;
   /** How the node's clocks can be changed; null: they cannot. */
   interposition: ClockInterposition | null;
@@ -97,7 +100,8 @@ export class ProcessDriver implements NodeDriver {
     // Its peers may send a client to any of these ports.
     const known = [...network.portsTo(node), ports?.client ?? client.port];
     const published = Object.fromEntries(known.map((port) => [port, client.port]));
-    return { node, client, adminPort: ports?.admin ?? null, hasGivenPort: true, published };
+    const namedPorts = this.#byName((port) => port.network.clientAddress(node).port);
+    return { node, client, adminPort: ports?.admin ?? null, hasGivenPort: true, published, namedPorts };
   }
 
   async start(): Promise<Started> {
@@ -105,6 +109,8 @@ export class ProcessDriver implements NodeDriver {
     if (hasDisk) this.disk ??= await NodeDisk.create(this.files.data);
     await mkdir(this.files.data, { recursive: true });
     const port = setup.portsIn === undefined ? await freePort() : 0;
+    const namedPorts: Record<string, number> = {};
+    for (const name of this.#parts.namedPorts.keys()) namedPorts[name] = await freePort();
     const command = setup.command({
       node,
       installation: installedHere,
@@ -112,6 +118,8 @@ export class ProcessDriver implements NodeDriver {
       peers: network.peersOf(node),
       isFirst: this.#latest === null,
       listen: { host: localHost, port },
+      namedPorts,
+      advertised: this.#byName(({ advertised }) => advertised),
     });
     const hasSameData = this.#dataWitness?.isSame(command) ?? true;
     const spawned = await spawnNode({
@@ -127,6 +135,9 @@ export class ProcessDriver implements NodeDriver {
     const latest: Process = { spawned, identity, ports: null, hasExited: false, isPortClosed: false };
     this.#latest = latest;
     if (setup.portsIn === undefined) this.#link(latest, { peer: port, client: port });
+    for (const [name, own] of Object.entries(namedPorts)) {
+      this.#parts.namedPorts.get(name)?.network.retarget(node, localHost, { peer: own, client: own });
+    }
     return {
       exited: spawned.exited.finally(() => this.#onExit(latest)),
       ...(!hasSameData && { mishap: `${node} was restarted with another data directory than the one it had before` }),
@@ -165,6 +176,10 @@ export class ProcessDriver implements NodeDriver {
     for (const pid of this.#parts.system.isOneProcess === true ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
   }
 
+  #byName<Value>(valueOf: (port: NamedPort) => Value): Readonly<Record<string, Value>> {
+    return Object.fromEntries([...this.#parts.namedPorts].map(([name, port]) => [name, valueOf(port)]));
+  }
+
   #link(process: Process, ports: Ports): void {
     process.ports = ports;
     this.#parts.network.retarget(this.node, localHost, ports);
@@ -175,7 +190,7 @@ export class ProcessDriver implements NodeDriver {
     process.hasExited = true;
     removeFaketimeMemory(process.spawned.pid);
     if (process !== this.#latest) return;
-    this.#parts.network.disconnect(this.node);
+    for (const { network } of [this.#parts, ...this.#parts.namedPorts.values()]) network.disconnect(this.node);
     if (this.disk === null) this.#dataWitness?.nodeEnded();
   }
 }
