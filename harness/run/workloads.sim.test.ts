@@ -7,7 +7,7 @@ test.each([
 ])(
   '%j pass together on a correct cluster with faults, and each checker finds its planted violations',
   async (names) => {
-    const faults = { nemesis: 'kill', nemesisInterval: '4', timeLimit: '6' };
+    const faults = { nemesis: 'kill', nemesisInterval: '4', timeLimit: '6', rate: '200' };
     const { judgement } = await simulatedRun('register', { ...faults, workload: names.join(',') });
     expect(objections(judgement)).toEqual([]);
     const convicted = judgement.facts.selfTests.filter(({ outcome }) => outcome === 'convicted');

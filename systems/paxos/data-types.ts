@@ -22,6 +22,11 @@ export function offeredWorkloads(): readonly string[] {
   return ['register', 'append', 'rw-register', ...Object.keys(dataTypes)];
 }
 
+/** The default rate for a single set or queue, whose 2048 elements then last for the default time of a run. */
+export function defaultsFor(workload: string = ''): Readonly<{ rate?: string }> {
+  return /\bsingle-(set|queue)\b/.test(workload) ? { rate: '30' } : {};
+}
+
 /** How the built-in node performs `attempt`; null: it is an operation on a register, or a transaction already. */
 export function asTransaction({ f, workload = '' }: Pick<Attempt, 'f' | 'workload'>): AsTransaction | null {
   return dataTypes[workload]?.[f] ?? null;
@@ -36,8 +41,14 @@ const firstList = ([result]: readonly Held[]): Held => result ?? [];
 
 const allLists = (results: readonly Held[]): unknown => results.flatMap((result) => result ?? []);
 const take = ({ key = '' }: Attempt): readonly MicroOperation[] => [['take', key, null]];
-/** A list holds 1024 elements and a transaction reads 16 lists, so the single set is spread over that many. */
-const setLists = Array.from({ length: 16 }, (_, place) => `set/${place}`);
+/** An answer holds the elements of two full lists, so all elements of a single object are spread over two. */
+const listsOf = (object: string): readonly string[] => [`${object}/0`, `${object}/1`];
+const keep = (object: string, value: unknown): MicroOperation => [
+  'append',
+  `${object}/${numberIn(value) % 2}`,
+  numberIn(value),
+];
+const readAll = (object: string): readonly MicroOperation[] => listsOf(object).map((list) => ['r', list, null]);
 const lock: Readonly<Record<string, AsTransaction>> = {
   acquire: {
     micros: ({ key = 'lock', client }) => [
@@ -67,16 +78,13 @@ const dataTypes: Readonly<Record<string, Readonly<Record<string, AsTransaction>>
   monotonic: { increment: { micros: addOne, answer: first }, read: { micros: read, answer: firstNumber } },
   'unique-ids': { generate: { micros: addOne, answer: first } },
   'single-set': {
-    add: { micros: (attempt) => append({ ...attempt, key: `set/${numberIn(attempt.value) % setLists.length}` }) },
-    read: { micros: () => setLists.map((list) => ['r', list, null]), answer: allLists },
+    add: { micros: ({ value }) => [keep('set', value)] },
+    read: { micros: () => readAll('set'), answer: allLists },
   },
   'keyed-set': { add: { micros: append }, read: { micros: read, answer: firstList } },
   'single-queue': {
     enqueue: {
-      micros: ({ value }) => [
-        ['add', 'queue/size', 1],
-        ['append', 'queue', numberIn(value)],
-      ],
+      micros: ({ value }) => [['add', 'queue/size', 1], ['append', 'queue', numberIn(value)], keep('queue', value)],
     },
     // It has to fail if the queue is empty.
     dequeue: {
@@ -87,12 +95,9 @@ const dataTypes: Readonly<Record<string, Readonly<Record<string, AsTransaction>>
       ],
       answer: ([, , element = null]) => element,
     },
+    // The answer to a dequeue can be lost, and nothing acknowledges an element. So a drain delivers all of them again.
     drain: {
-      micros: () => [
-        ['r', 'queue', null],
-        ['w', 'queue', null],
-        ['w', 'queue/size', null],
-      ],
+      micros: () => [...readAll('queue'), ...listsOf('queue').map((list): MicroOperation => ['w', list, null])],
       answer: allLists,
     },
   },

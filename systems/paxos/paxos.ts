@@ -2,7 +2,7 @@ import type { PlannedTest, TestedSystem } from '#harness/plan';
 import type { Capability } from '#ports';
 import { quorumFamily } from '#quorums';
 import { simNodesMax } from '#simulator';
-import { offeredWorkloads, workloadAliases } from './data-types.ts';
+import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
 import { paxosProfile } from './paxos-profile.ts';
 import { paxosSystem } from './paxos-system.ts';
 import type { PaxosPlan } from './plan/paxos-plan.ts';
@@ -49,6 +49,7 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       ...(own.quorums.kind === 'zones' && { zones: own.quorums.zones }),
       workloads: offeredWorkloads(),
       workloadAliases,
+      defaults: defaultsFor(given.workload),
     };
   },
   open: paxosTest,

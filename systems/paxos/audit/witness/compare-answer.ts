@@ -18,7 +18,7 @@ export function isAnswerOf({ invoke, end }: Call, outcome: CommandOutcome): bool
 /** The node performs other data types as transactions, whose last result is the answer. */
 function isResult(told: unknown, { f, key }: Op, results: readonly unknown[]): boolean {
   if (f === 'transfer') return told === null;
-  // The single set is spread over several lists, and a drain reads the queue before it empties it.
+  // A single set or queue is spread over several lists. A drain reads them before it empties them.
   if (key === undefined && Array.isArray(told))
     return isSame(
       told,
