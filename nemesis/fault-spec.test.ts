@@ -91,12 +91,14 @@ test('faults can hit one zone, any zone, or one link', () => {
 });
 
 test('a custom fault from a definition is accepted by name, and is unknown without the definition', () => {
-  expect(parseFaultSpecs('replace@n2,kill', ['n1', 'n2'], { ownFaults: ['replace'] })).toMatchObject([
+  expect(parseFaultSpecs('replace@n2,kill', ['n1', 'n2'], { customFaults: ['replace'] })).toMatchObject([
     { kind: 'own', name: 'replace', target: { kind: 'node', node: 'n2' } },
     { kind: 'kill' },
   ]);
   expect(() => parseFaultSpecs('replace', ['n1', 'n2'])).toThrow('unknown kind of fault "replace"');
-  expect(() => parseFaultSpecs('replace:now', ['n1'], { ownFaults: ['replace'] })).toThrow('replace has no variants');
+  expect(() => parseFaultSpecs('replace:now', ['n1'], { customFaults: ['replace'] })).toThrow(
+    'replace has no variants',
+  );
   expect(() => parseFaultSpecs('own', ['n1'])).toThrow('unknown kind of fault "own"');
 });
 
@@ -105,7 +107,7 @@ test.each(['quorum-change', 'quorums'])('"%s" names the fault that stored files 
 });
 
 test('a fault needs the capabilities of its kind, and a leader only if that is its target', () => {
-  const names = { ownFaults: ['kill@leader', 'kill@sentinel'], zones: [{ name: 'leader', nodes: ['n1'] }] };
+  const names = { customFaults: ['kill@leader', 'kill@sentinel'], zones: [{ name: 'leader', nodes: ['n1'] }] };
   const specs = parseFaultSpecs('power@leader,pause@zone:leader,kill@leader,kill@sentinel:leader', nodes, names);
   expect(specs.flatMap(partsOf).map(needsOf)).toEqual([
     ['disks', 'data', 'leader'],

@@ -17,7 +17,7 @@ export type FaultSpec =
 /** The names that entries may use besides node names. */
 export type FaultNames = Readonly<{
   /** Custom faults from the system definition (default: none). */
-  ownFaults?: readonly string[];
+  customFaults?: readonly string[];
   /** Default: none. */
   zones?: readonly Zone[];
 }>;
@@ -70,12 +70,12 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 }
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
-  const { ownFaults = [], zones = [] } = names;
-  const { kindWord, variantWord, targetWord } = partsOfProcessFault(text, ownFaults) ?? partsOfText(text);
+  const { customFaults = [], zones = [] } = names;
+  const { kindWord, variantWord, targetWord } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const target = targetWord === undefined ? null : parseTarget(targetWord, nodes, zones);
-  const kind = ownFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
+  const kind = customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
-    throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...ownFaults, 'none']);
+    throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...customFaults, 'none']);
   }
   const source = faultSource(kind);
   const variants = variantWord === undefined ? null : parseVariant(variantWord, { text, kind, name: kindWord });
@@ -91,9 +91,9 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
 type FaultWords = Readonly<{ kindWord: string; variantWord?: string | undefined; targetWord: string | undefined }>;
 
 /** A fault of a named process has `@` in its name, so its target follows a colon: `kill@sentinel:leader`. Null: it is another fault. */
-function partsOfProcessFault(text: string, ownFaults: readonly string[]): FaultWords | null {
+function partsOfProcessFault(text: string, customFaults: readonly string[]): FaultWords | null {
   const [, kindWord = '', targetWord] = /^(\w+@[^:]+)(?::(.*))?$/.exec(text) ?? [];
-  return ownFaults.includes(kindWord) ? { kindWord, targetWord } : null;
+  return customFaults.includes(kindWord) ? { kindWord, targetWord } : null;
 }
 
 function partsOfText(text: string): FaultWords {

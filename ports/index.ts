@@ -13,6 +13,7 @@ export type { Capability } from './capability.ts';
 export type { Attempt, Completion, Endpoint, OperationRules, Receipt } from './client.ts';
 export type { Clock } from './clock.ts';
 export type { Cluster, CollectedNode, Exit, StateDigest, StatusReport, UnexpectedExit } from './cluster.ts';
+export type { CustomFault, NodeControl } from './custom-fault.ts';
 export type { Capabilities, Environment, RunPlace } from './environment.ts';
 export type {
   ActiveFault,
@@ -33,7 +34,6 @@ export type {
   WindowFault,
 } from './fault-injector.ts';
 export type { Generator, GeneratorContext, Next, PlannedOp } from './generator.ts';
-export type { NodeControl, OwnFault } from './own-fault.ts';
 export type { KnownQuorums, QuorumChange, QuorumControl, QuorumNode } from './quorum-control.ts';
 export type { Recorder } from './recorder.ts';
 export type { Rng } from './rng.ts';

@@ -1,7 +1,7 @@
 import type { QuorumFamily } from '#quorums';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
-import type { OwnFault } from './own-fault.ts';
+import type { CustomFault } from './custom-fault.ts';
 import type { QuorumControl } from './quorum-control.ts';
 import type { SteeringSupport } from './steering.ts';
 
@@ -117,7 +117,7 @@ export interface System {
   /** Absent: the quorums of the system cannot be changed while it runs. */
   readonly quorumControl?: QuorumControl;
   /** Custom faults from the system definition, by name. */
-  readonly ownFaults?: Readonly<Record<string, OwnFault>>;
+  readonly customFaults?: Readonly<Record<string, CustomFault>>;
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
 }

@@ -22,12 +22,12 @@ export function planFaults(
   system: SystemPlan<unknown>,
   { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule'> {
-  const { nodes, quorums, can, ownFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
+  const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   try {
-    const specs = parseFaultSpecs(text, nodes, { ownFaults: Object.keys(ownFaults), zones });
+    const specs = parseFaultSpecs(text, nodes, { customFaults: Object.keys(customFaults), zones });
     for (const spec of specs.flatMap(partsOf)) {
       requireCapabilities(system, needsOf(spec), `--nemesis ${spec.text}`);
-      const objection = spec.kind === 'own' ? (ownFaults[spec.name] ?? null) : null;
+      const objection = spec.kind === 'own' ? (customFaults[spec.name] ?? null) : null;
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }
     const clock = clockModeFor(specs.flatMap(partsOf), askedClock);

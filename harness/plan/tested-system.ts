@@ -50,7 +50,7 @@ export type SystemPlan<Own> = Readonly<{
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
   /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */
-  ownFaults?: Readonly<Record<string, string | null>>;
+  customFaults?: Readonly<Record<string, string | null>>;
   /** Whether the run seeks stale reads: its first partition isolates nodes, and some clients give up early (default: false). */
   seeksStaleReads?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */

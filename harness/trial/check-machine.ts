@@ -1,5 +1,6 @@
 import { execa } from 'execa';
 import { errorLine, isCheckout } from '#foundation';
+import { namedFaults } from '#nemesis';
 import { type Environment } from '#ports';
 import {
   composeRemedy,
@@ -105,11 +106,15 @@ async function checkEnvironments(
         ? {
             what,
             state: 'ok',
-            detail: [`faults: ${faults.join(', ')}.`, ...remedies, ...missingText(missing)].join(' '),
+            detail: [`faults: ${faults.map(faultWord).join(', ')}.`, ...remedies, ...missingText(missing)].join(' '),
           }
         : { what, state: 'absent', detail: remedies.join(' ') };
     }),
   );
+}
+
+function faultWord(kind: string): string {
+  return namedFaults.find((named) => named.kind === kind)?.word ?? kind;
 }
 
 /** Lists the unavailable faults, grouped by reason. */

@@ -11,13 +11,13 @@ import type {
   System,
 } from '#ports';
 import { usualAliases } from '#workloads';
+import { customFaultsOf, withoutSecrets } from './custom-faults.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
-import { ownFaultsOf, withoutSecrets } from './own-faults.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
 import { type WitnessedSession, witnessed } from './witnessed-session.ts';
@@ -100,7 +100,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
       const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
       return leads === null ? null : { node, leads, alarms: [] };
     },
-    ownFaults: withoutSecrets(ownFaultsOf(definition), secrets),
+    customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets) }),
     ...(definition.process !== undefined && { process: processSetup(parts, secrets) }),

@@ -1,4 +1,4 @@
-import type { ClusterNode, LocalNode, OwnFault, StartOccasion } from '#ports';
+import type { ClusterNode, CustomFault, LocalNode, StartOccasion } from '#ports';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
 /** The values of `--set key=value`, merged over the definition's defaults. */
@@ -127,7 +127,9 @@ export type SystemDefinition = Readonly<{
   /** Log texts which show that a node has detected damage. */
   alarms?: readonly string[];
   /** Custom faults, for `--nemesis NAME`. */
-  ownFaults?: Readonly<Record<string, OwnFault>>;
+  customFaults?: Readonly<Record<string, CustomFault>>;
+  /** @deprecated The earlier name of `customFaults`. */
+  ownFaults?: Readonly<Record<string, CustomFault>>;
   /** Custom workloads. Their clients are in `workloads`, under the same name. */
   customWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** @deprecated The earlier name of `customWorkloads`. */
@@ -137,7 +139,7 @@ export type SystemDefinition = Readonly<{
 }>;
 
 /** Returns the fault definition unchanged, so that TypeScript checks it and infers its types. */
-export function defineFault(definition: OwnFault): OwnFault {
+export function defineFault(definition: CustomFault): CustomFault {
   return definition;
 }
 

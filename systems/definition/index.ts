@@ -1,4 +1,4 @@
-export type { ClusterNode, LocalNode, NodeControl, OwnFault, Rng, StartOccasion } from '#ports';
+export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#ports';
 export {
   DefiniteFailure,
   defineFault,
@@ -8,4 +8,5 @@ export {
   type Settings,
   type SystemDefinition,
 } from './definition.ts';
+export type { OwnFault } from './deprecated.ts';
 export { defineWorkload, type HistoryJudge, type Operation, type WorkloadDefinition } from './workload-definition.ts';

@@ -108,6 +108,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, tru
   without: true,
   promisesRecovery: true,
   alarms: true,
+  customFaults: true,
   ownFaults: true,
   customWorkloads: true,
   ownWorkloads: true,

@@ -1,5 +1,5 @@
 import { scriptQuoted, waitUntil } from '#foundation';
-import type { ClusterNode, NodeControl, OwnFault } from '#ports';
+import type { ClusterNode, CustomFault, NodeControl } from '#ports';
 
 /** In a node's log when a named process has ended without a fault. It omits the word before it, which may be hidden as part of a secret. */
 export const processEndAlarm = 'a process ended by itself';
@@ -25,7 +25,7 @@ export function launchScript(name: string, command: string): string {
 }
 
 /** The faults `kill@NAME` and `pause@NAME` for each named process. */
-export function processFaults(names: readonly string[]): Readonly<Record<string, OwnFault>> {
+export function processFaults(names: readonly string[]): Readonly<Record<string, CustomFault>> {
   return Object.fromEntries(
     names.flatMap((name) => {
       const { pid, killed, down } = filesOf(name);
@@ -41,9 +41,13 @@ export function processFaults(names: readonly string[]): Readonly<Record<string,
 
 type ProcessState = 'running' | 'stopped' | 'gone';
 
-function processFault(name: string, hit: ProcessState, scripts: Readonly<Record<'inject' | 'heal', string>>): OwnFault {
+function processFault(
+  name: string,
+  hit: ProcessState,
+  scripts: Readonly<Record<'inject' | 'heal', string>>,
+): CustomFault {
   const change =
-    (script: string, wanted: ProcessState): OwnFault['inject'] =>
+    (script: string, wanted: ProcessState): CustomFault['inject'] =>
     (control, victims) =>
       Promise.all(
         victims.map(async (victim) => {

@@ -133,3 +133,18 @@ test('each node has a patient and an impatient register client, even after their
   expect(processes.filter((process) => isImpatient(process, plan))).toEqual([3, 4, 5, 9, 10, 11]);
   expect(isImpatient(3, { ...plan, workload: 'append' })).toBe(false);
 });
+
+test.each(['customFaults', 'ownFaults'])(
+  'a fault in "%s" is planned under the stored kind, and reaches the system',
+  (key) => {
+    const fault = {
+      inject: async () => null,
+      heal: async () => null,
+      probe: async () => ({ isInForce: true, evidence: '' }),
+    };
+    const tested = testedDefinition({ ...database, definition: { ...database.definition, [key]: { hide: fault } } });
+    const plan = prepareRun('register', { seed: '7', nemesis: 'hide' }, tested);
+    expect(plan.schedule[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
+    expect(tested.open(plan).system.customFaults?.['hide']).toBe(fault);
+  },
+);

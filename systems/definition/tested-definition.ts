@@ -10,12 +10,12 @@ import {
 import { clientsSender } from '#nemesis';
 import type { Capability } from '#ports';
 import { usualAliases } from '#workloads';
+import { customFaultsOf } from './custom-faults.ts';
 import { definedProfile } from './defined-profile.ts';
 import { canRunInContainers, definedSystem, externalNodes } from './defined-system.ts';
 import type { SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './load-definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
-import { ownFaultsOf } from './own-faults.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
@@ -112,7 +112,7 @@ function planned(
     hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,
     ...(failStatuses !== undefined && { failStatuses }),
   };
-  const faults = Object.entries(ownFaultsOf(definition));
+  const faults = Object.entries(customFaultsOf(definition));
   return {
     name,
     nodes,
@@ -122,7 +122,7 @@ function planned(
     defaults: { ...pace, resend: '0' },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises(settings) }),
-    ownFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
+    customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     seeksStaleReads: true,
     triesClients: true,
     ...(zones !== undefined && { zones }),

@@ -30,6 +30,6 @@ export const etcd: SystemDefinition = defineSystem({
     return leader === header.member_id;
   },
   needs: 'majority',
-  ownFaults: { 'replace-member': replaceMember, upgrade },
+  customFaults: { 'replace-member': replaceMember, upgrade },
   workloads: { register: registerSession, lock: lockSession },
 });

@@ -1,5 +1,5 @@
 import { waitUntil } from '#foundation';
-import type { ClusterNode, OwnFault } from '#ports';
+import type { ClusterNode, CustomFault } from '#ports';
 import { type Answer, askEtcd } from './ask-etcd.ts';
 
 type Member = Readonly<{ ID: string; name?: string; peerURLs: readonly string[] }>;
@@ -11,7 +11,7 @@ const patienceMs = 20_000;
  * Replaces members one at a time, as operators do after the loss of a disk: the old one is removed from the cluster, and a
  * new one without data takes its name and address. While the fault is in force, the new member has not started.
  */
-export const replaceMember: OwnFault = {
+export const replaceMember: CustomFault = {
   inject: async ({ nodes, kill }, victims) => {
     for (const victim of victims) {
       await kill(victim);

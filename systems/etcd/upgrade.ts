@@ -1,7 +1,7 @@
-import type { OwnFault } from '#ports';
+import type { CustomFault } from '#ports';
 
 /** A rolling upgrade: one member at a time gets the image of the setting `upgrade` and keeps its data. The heal rolls back. */
-export const upgrade: OwnFault = {
+export const upgrade: CustomFault = {
   objection: ({ upgrade: image = '' }) => (image === '' ? 'specify the new image with --set upgrade=IMAGE' : null),
   inject: async ({ replaceImage, settings: { upgrade: image = '' } }, victims) => {
     for (const victim of victims) await replaceImage(victim, image);

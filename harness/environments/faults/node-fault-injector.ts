@@ -6,13 +6,13 @@ import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
 import { BegunFaults, type Injectors } from './begun-faults.ts';
+import { DefinedFault } from './custom-fault.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { FullFileTable } from './full-file-table.ts';
 import { KillFault } from './kill-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
-import { DefinedFault } from './own-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PowerFault } from './power-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
@@ -23,7 +23,7 @@ import { StarveFault } from './starve-fault.ts';
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (FaultyNode & StatedNode)[];
   /** Custom faults from the system's definition, and their view of the nodes. */
-  system?: Pick<System, 'ownFaults' | 'settings'>;
+  system?: Pick<System, 'customFaults' | 'settings'>;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
@@ -83,8 +83,8 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
       return new LinkFault({ fault, links: badLinks, packets, clock });
     },
     own: (fault) => {
-      const { ownFaults = {}, settings = {} } = parts.system ?? {};
-      const [definition, places] = [ownFaults[fault.name], parts.places?.() ?? []];
+      const { customFaults = {}, settings = {} } = parts.system ?? {};
+      const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
       return new DefinedFault({ fault, definition, nodes, places, settings, startTimeoutMs });
     },
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),

@@ -58,7 +58,7 @@ describe('a quorum system', () => {
     [
       'has quorums for each round',
       '{"system":"per-round","rounds":[{"system":"majority","nodes":3}]}',
-      /: only "ballotproof quorum check" reads quorums for each round; to change the quorums during a run, use --nemesis quorums or/,
+      /: only "ballotproof quorum check" reads quorums for each round; to change the quorums during a run, use --nemesis quorum-change or/,
     ],
     [
       'is nested too deep',

@@ -20,7 +20,7 @@ export function readQuorumSystem(fileOrJson: string): QuorumSystem {
   return read(fileOrJson, name, (value) => {
     if (!isPerRound(value)) return parseQuorumSystem(value);
     throw new UsageError(
-      `${name}: only "ballotproof quorum check" reads quorums for each round; to change the quorums during a run, use --nemesis quorums or "ballotproof quorum change".`,
+      `${name}: only "ballotproof quorum check" reads quorums for each round; to change the quorums during a run, use --nemesis quorum-change or "ballotproof quorum change".`,
     );
   });
 }

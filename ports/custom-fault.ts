@@ -18,7 +18,7 @@ export type NodeControl = Readonly<{
 }>;
 
 /** A custom fault from a system definition. `victims`: the nodes that the schedule has chosen. */
-export interface OwnFault {
+export interface CustomFault {
   /** The change that the user must make before the fault can work with these settings; null: none is needed. */
   objection?(settings: NodeControl['settings']): string | null;
   inject(control: NodeControl, victims: readonly ClusterNode[]): Promise<unknown>;

@@ -11,7 +11,7 @@ import { callBallotproof } from './testing/call-ballotproof.ts';
 const examples = join(import.meta.dirname, '../examples/systems');
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-own-faults-'));
+  store = mkdtempSync(join(tmpdir(), 'ballotproof-custom-faults-'));
 });
 afterEach(() => rmSync(store, { recursive: true, force: true }));
 

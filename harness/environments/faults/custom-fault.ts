@@ -1,12 +1,12 @@
 import { OperatingError } from '#foundation';
-import type { ClusterNode, Fault, NodeControl, OwnFault, ProbeResult } from '#ports';
+import type { ClusterNode, CustomFault, Fault, NodeControl, ProbeResult } from '#ports';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { nodeNamed } from './node-fault.ts';
 
-type OwnFaultParts = Readonly<{
+type CustomFaultParts = Readonly<{
   fault: Extract<Fault, { kind: 'own' }>;
-  definition: OwnFault | undefined;
+  definition: CustomFault | undefined;
   nodes: readonly FaultyNode[];
   places: readonly ClusterNode[];
   settings: NodeControl['settings'];
@@ -16,10 +16,10 @@ type OwnFaultParts = Readonly<{
 /** A custom fault from a definition. It is healed when the definition has healed it and every victim is ready. */
 export class DefinedFault implements PreparedFault {
   readonly fault: Fault;
-  readonly #parts: OwnFaultParts;
-  readonly #definition: OwnFault;
+  readonly #parts: CustomFaultParts;
+  readonly #definition: CustomFault;
 
-  constructor(parts: OwnFaultParts) {
+  constructor(parts: CustomFaultParts) {
     const { fault, definition } = parts;
     if (definition === undefined) throw new OperatingError('UNKNOWN_FAULT', `the fault ${fault.name} is not defined.`);
     this.fault = fault;

@@ -1,19 +1,23 @@
 import { hiddenSecrets, type Secrets } from '#foundation';
-import type { OwnFault } from '#ports';
+import type { CustomFault } from '#ports';
 import type { SystemDefinition } from './definition.ts';
 import { processFaults } from './named-processes.ts';
 import { textOf } from './session-endpoint.ts';
 
 /** All faults that a definition adds, by their name in `--nemesis`. */
-export function ownFaultsOf({ ownFaults, processes = {} }: SystemDefinition): Readonly<Record<string, OwnFault>> {
-  return { ...processFaults(Object.keys(processes)), ...ownFaults };
+export function customFaultsOf({
+  customFaults,
+  ownFaults,
+  processes = {},
+}: SystemDefinition): Readonly<Record<string, CustomFault>> {
+  return { ...processFaults(Object.keys(processes)), ...ownFaults, ...customFaults };
 }
 
 /** The same faults, with `secrets` hidden in their evidence and their errors. */
 export function withoutSecrets(
-  faults: Readonly<Record<string, OwnFault>>,
+  faults: Readonly<Record<string, CustomFault>>,
   secrets: Secrets,
-): Readonly<Record<string, OwnFault>> {
+): Readonly<Record<string, CustomFault>> {
   if (Object.keys(secrets).length === 0) return faults;
   const guarded = async <T>(step: () => Promise<T>): Promise<T> => {
     try {
@@ -22,7 +26,7 @@ export function withoutSecrets(
       throw new Error(hiddenSecrets(textOf(error), secrets));
     }
   };
-  const hiding = (fault: OwnFault): OwnFault => ({
+  const hiding = (fault: CustomFault): CustomFault => ({
     ...fault,
     inject: (...given) => guarded(() => fault.inject(...given)),
     heal: (...given) => guarded(() => fault.heal(...given)),
