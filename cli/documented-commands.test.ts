@@ -47,11 +47,11 @@ const plans: Readonly<Record<string, (args: readonly string[], options: never) =
 };
 
 /**
- * User definitions are taken from `examples/systems`. `my-kv.yaml` stands in for the module on the page, and for definitions whose plan
- * needs Docker. documented-definitions.long.test.ts runs the real ones.
+ * User definitions are taken from `examples/systems`. One stands in for the module, which needs current bundles, and for definitions whose
+ * plan needs Docker. documented-definitions.long.test.ts runs the real ones.
  */
 function exampleOf(system: string): string {
-  const file = system.replace(/^\.\/my-(?:system\.mts|kv-compose\.yaml|kv-running\.yaml)$/, './my-kv.yaml');
+  const file = system.replace(/^\.\/my-kv(?:\.mjs|-compose\.yaml|-running\.yaml)$/, './my-kv-workloads.yaml');
   return file.startsWith('./') ? join(root, 'examples/systems', file) : system;
 }
 

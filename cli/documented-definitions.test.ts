@@ -80,7 +80,7 @@ test.each(fragments.filter(({ format }) => format === 'module'))(
   '$place: a fault or a workload can be added to a module, and a run with it is planned',
   async ({ text, place }) => {
     const [, name, kind] = /const (\w+) = define(Fault|Workload)\(/.exec(text) ?? [];
-    const own = kind === 'Fault' ? `ownFaults: { own: ${name} }` : `customWorkloads: { own: ${name} }`;
+    const own = kind === 'Fault' ? `customFaults: { own: ${name} }` : `customWorkloads: { own: ${name} }`;
     const sources = join(import.meta.dirname, '../systems/definition/index.ts'); // the bundles may be stale
     const module = `${text.replace('ballotproof/system', sources)}
       const client = () => ({ perform: async () => null });

@@ -45,7 +45,9 @@ const keys: Partial<SystemDefinition> = {
   data: ['/data'],
   deduplicates: true,
   workloads: { register: client, set: client, bank: client },
-  ownFaults: { 'my-fault': { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) } },
+  customFaults: {
+    'my-fault': { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) },
+  },
 };
 
 const directory = mkdtempSync(join(tmpdir(), 'ballotproof-features-'));

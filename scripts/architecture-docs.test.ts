@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { forbiddenImports } from './import-directions.ts';
+import { forbiddenImports, harnessLayers } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '..');
 const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
@@ -9,48 +9,64 @@ const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
 /** A row of the table of folders: names of folders, without backticks. */
 type Row = Readonly<{ folder: string; imports: readonly string[]; typesOf: readonly string[]; packages: string }>;
 
-const rows: readonly Row[] =
-  page
-    .slice(page.indexOf('| folder | imports |'))
-    .split('\n\n')[0]
-    ?.split('\n')
+const cells = tableBelow('| folder | imports |');
+const rows: readonly Row[] = cells.map(([folder = '', imports = '', typesOf = '', packages = ''], at) => ({
+  folder: named(folder)[0] ?? '',
+  imports: imports === 'all above' ? cells.slice(0, at).flatMap(([above = '']) => named(above)) : named(imports),
+  typesOf: named(typesOf),
+  packages,
+}));
+
+function tableBelow(head: string): readonly (readonly string[])[] {
+  const [table = ''] = page.slice(page.indexOf(head)).split('\n\n');
+  return table
+    .split('\n')
     .slice(2)
-    .map((line) => {
-      const [, folder = '', imports = '', typesOf = '', packages = ''] = line.split('|').map((cell) => cell.trim());
-      return { folder: named(folder)[0] ?? '', imports: named(imports), typesOf: named(typesOf), packages };
-    }) ?? [];
+    .map((line) =>
+      line
+        .split('|')
+        .slice(1)
+        .map((cell) => cell.trim()),
+    );
+}
 
 function named(cell: string): readonly string[] {
   return Array.from(cell.matchAll(/`([^`]+)`/g), ([, name = '']) => name);
 }
 
+/** Folders that are imported by their parts. */
+const faces: Readonly<Record<string, string>> = { harness: 'harness/plan', library: 'library/run' };
+
 function mayImport(folder: string, statement: string): boolean {
   // Some imports are allowed only in one subfolder. The page lists them below the table.
-  const inside: Readonly<Record<string, string>> = { checker: 'claims', systems: 'paxos', harness: 'built-in' };
+  const inside: Readonly<Record<string, string>> = { checker: 'claims', systems: 'paxos' };
   const file = [folder, inside[folder], 'a.ts'].filter((part) => part !== undefined).join('/');
   return forbiddenImports(file, `${statement}\n`).length === 0;
 }
 
 test('the folder table in docs/architecture.md matches what the import test allows', () => {
   expect(rows.length).toBeGreaterThan(10);
-  const others = (row: Row): Row[] => rows.filter(({ folder }) => folder !== row.folder && folder !== 'harness');
-  const said = rows.map((row) => ({
-    folder: row.folder,
-    values: row.folder === 'harness' ? others(row).map(({ folder }) => folder) : row.imports.toSorted(),
-    types: row.typesOf.toSorted(),
-    node: row.packages !== '',
-    npm: row.packages === 'any',
+  const folders = rows.map(({ folder }) => folder);
+  const said = rows.map(({ folder, imports, typesOf, packages }) => ({
+    folder,
+    values: imports.toSorted(),
+    types: typesOf.toSorted(),
+    node: packages !== '',
+    npm: packages === 'any',
   }));
-  const permitted = rows.map((row) => {
-    const values = others(row).filter(({ folder }) => mayImport(row.folder, `import { a } from '#${folder}';`));
-    const types = others(row).filter(({ folder }) => mayImport(row.folder, `import type { A } from '#${folder}';`));
-    const names = (list: readonly Row[]): string[] => list.map(({ folder }) => folder);
+  const permitted = folders.map((folder) => {
+    const allowed = (clause: string): string[] =>
+      folders
+        .filter((other) => other !== folder)
+        .filter((other) => mayImport(folder, `import ${clause} from '#${faces[other] ?? other}';`))
+        .toSorted();
+    const values = allowed('{ a }');
     return {
-      folder: row.folder,
-      values: row.folder === 'harness' ? names(values) : names(values).toSorted(),
-      types: names(types.filter((other) => !values.includes(other))).toSorted(),
-      node: mayImport(row.folder, "import { a } from 'node:fs';"),
-      npm: mayImport(row.folder, "import { a } from 'execa';"),
+      folder,
+      values,
+      types: allowed('type { A }').filter((other) => !values.includes(other)),
+      node: mayImport(folder, "import { a } from 'node:fs';"),
+      npm: mayImport(folder, "import { a } from 'execa';"),
     };
   });
   expect(said).toEqual(permitted);
@@ -58,4 +74,8 @@ test('the folder table in docs/architecture.md matches what the import test allo
 
 test('every folder that the page describes exists', () => {
   expect(rows.filter(({ folder }) => !existsSync(join(root, folder)))).toEqual([]);
+});
+
+test('the page lists the layers of harness in their order', () => {
+  expect(tableBelow('| layer |').flatMap(([layer = '']) => named(layer))).toEqual(harnessLayers);
 });

@@ -1,7 +1,7 @@
 import { ensureInstalled } from './ensure-installed.mjs';
 import { runProgram } from './run-program.mjs';
 
-// `npm start`: installs missing packages, then runs the scenario `register`, in Docker if an engine answers, otherwise
+// `npm start`: installs missing packages, then runs the preset `register`, in Docker if an engine answers, otherwise
 // in local processes. Arguments are options of `ballotproof run`: npm start -- --seed 7 --time-limit 20
 
 await ensureInstalled();
