@@ -1,6 +1,7 @@
 import { plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
 import type { Generator, Rng } from '#ports';
-import { type Intent, opFor } from './generator/each.ts';
+import { drawn } from './generator/drawn.ts';
+import type { Intent } from './generator/each.ts';
 import { skewed } from './generator/skewed.ts';
 import { txn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
@@ -67,7 +68,6 @@ type State = Readonly<{
   options: AppendOptions;
   lists: readonly List[];
   listsBegun: number;
-  opsIssued: number;
 }>;
 
 type Micro = readonly ['append' | 'w', string, number] | readonly ['r', string, null];
@@ -75,31 +75,17 @@ type Micro = readonly ['append' | 'w', string, number] | readonly ['r', string, 
 /** Transactions over lists or registers. The generator never ends. */
 export function transactionsOn(objects: Objects, options: AppendOptions): Generator {
   const lists = Array.from({ length: options.keysInUse }, (_, number) => newList(objects, number));
-  return appendOpsWith({ objects, options, lists, listsBegun: options.keysInUse, opsIssued: 0 });
+  return drawn({ objects, options, lists, listsBegun: options.keysInUse }, { draw: transaction });
 }
 
 function newList({ prefix }: Objects, number: number): List {
   return { key: `${prefix}${number}`, appends: 0 };
 }
 
-function appendOpsWith(state: State): Generator {
-  const generator: Generator = {
-    next(context) {
-      // Each op has its own random stream, so that it does not depend on which processes were free before.
-      const { micros, state: next } = transaction(state, context.rng.fork(`op ${state.opsIssued}`));
-      const op = opFor({ f: 'txn', value: micros }, context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
-      return { kind: 'op', op, generator: appendOpsWith({ ...next, opsIssued: state.opsIssued + 1 }) };
-    },
-    update: () => generator,
-  };
-  return generator;
-}
-
-function transaction(before: State, rng: Rng): Readonly<{ micros: readonly Micro[]; state: State }> {
+function transaction(before: State, rng: Rng): readonly [Intent, State] {
   const { scanFraction = null } = before.options;
   if (scanFraction !== null && rng.fraction() < scanFraction) {
-    return { micros: before.lists.map(({ key }): Micro => ['r', key, null]), state: before };
+    return [{ f: 'txn', value: before.lists.map(({ key }): Micro => ['r', key, null]) }, before];
   }
   const micros: Micro[] = [];
   let state = before;
@@ -114,7 +100,7 @@ function transaction(before: State, rng: Rng): Readonly<{ micros: readonly Micro
       state = afterAppend(state, index, { ...list, appends: list.appends + 1 });
     }
   }
-  return { micros, state };
+  return [{ f: 'txn', value: micros }, state];
 }
 
 function afterAppend(state: State, index: number, list: List): State {

@@ -1,8 +1,9 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
 import { seededRng } from '#foundation';
-import type { Generator, HistoryJudge, Operation, Rng, WorkloadDefinition } from '#ports';
+import type { HistoryJudge, Operation, WorkloadDefinition } from '#ports';
 import { bundledWorkloads } from './bundled-workloads.ts';
-import { type Intent, opFor } from './generator/each.ts';
+import { numbered } from './generator/drawn.ts';
+import type { Intent } from './generator/each.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -31,7 +32,7 @@ export function customWorkload(
     name,
     description: '',
     operations: { ...(typeof check === 'string' && operationsOfModels), ...operations },
-    generator: () => opsFrom(0, (number, rng) => intentOf(next(number, rng))),
+    generator: () => numbered((number, rng) => intentOf(next(number, rng))),
     hasReads: false,
     finalReads: () => final.map(intentOf),
     check: typeof check === 'string' ? { model: check } : (ops) => verdictOf(check, ops),
@@ -40,18 +41,6 @@ export function customWorkload(
         ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
         : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
   };
-}
-
-function opsFrom(number: number, draw: (number: number, rng: Rng) => Intent): Generator {
-  const generator: Generator = {
-    next(context) {
-      const op = opFor(draw(number, context.rng.fork(`op ${number}`)), context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
-      return { kind: 'op', op, generator: opsFrom(number + 1, draw) };
-    },
-    update: () => generator,
-  };
-  return generator;
 }
 
 async function verdictOf(judge: HistoryJudge, ops: readonly Op[]): Promise<HistoryVerdict> {

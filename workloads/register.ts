@@ -1,7 +1,8 @@
 import { type Op, plantLostWrite, plantStaleRead } from '#checker';
 import type { Generator, Rng } from '#ports';
 import { readEach } from './final-reads.ts';
-import { type Intent, opFor } from './generator/each.ts';
+import { drawn } from './generator/drawn.ts';
+import type { Intent } from './generator/each.ts';
 import { skewed } from './generator/skewed.ts';
 import { cas, read, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
@@ -42,7 +43,7 @@ export type RegisterOptions = Readonly<{
  */
 export function registerOps(options: RegisterOptions): Generator {
   const keys = Array.from({ length: options.keysInUse }, (_, number) => newRegister(number));
-  return registerOpsWith({ options, keys, keysBegun: options.keysInUse, opsIssued: 0 });
+  return drawn({ options, keys, keysBegun: options.keysInUse }, { draw: nextOp, update: afterEvent });
 }
 
 type Register = Readonly<{
@@ -57,62 +58,39 @@ type State = Readonly<{
   options: RegisterOptions;
   keys: readonly Register[];
   keysBegun: number;
-  opsIssued: number;
 }>;
 
 function newRegister(number: number): Register {
   return { key: `r${number}`, opsIssued: 0, valuesUsed: 0, seen: [null] };
 }
 
-function registerOpsWith(state: State): Generator {
-  const generator: Generator = {
-    next(context) {
-      // Each op has its own random stream, so that it does not depend on which processes were free before.
-      const rng = context.rng.fork(`op ${state.opsIssued}`);
-      const count = state.keys.length;
-      const index = state.options.keys === 'skewed' ? skewed(count, rng) : rng.int(0, count - 1);
-      const register = state.keys[index];
-      if (register === undefined) return { kind: 'done' };
-      const { intent, next } = intentFor(register, state.options, rng);
-      const op = opFor(intent, context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
-      return { kind: 'op', op, generator: registerOpsWith(afterOp(state, index, next)) };
-    },
-    update(event) {
-      const value = valueSeen(event);
-      if (value === undefined) return generator;
-      const keys = state.keys.map((register) =>
-        register.key === event.key ? { ...register, seen: [...register.seen, value].slice(-seenMax) } : register,
-      );
-      return registerOpsWith({ ...state, keys });
-    },
-  };
-  return generator;
+function nextOp(state: State, rng: Rng): readonly [Intent, State] {
+  const { options, keys, keysBegun } = state;
+  const index = options.keys === 'skewed' ? skewed(keys.length, rng) : rng.int(0, keys.length - 1);
+  const { intent, next } = intentFor(keys[index] ?? newRegister(0), options, rng);
+  if (next.opsIssued < options.opsPerKey) return [intent, { ...state, keys: keys.with(index, next) }];
+  return [intent, { options, keys: keys.with(index, newRegister(keysBegun)), keysBegun: keysBegun + 1 }];
+}
+
+function afterEvent(state: State, event: Op): State {
+  const value = valueSeen(event);
+  if (value === undefined) return state;
+  const keys = state.keys.map((register) =>
+    register.key === event.key ? { ...register, seen: [...register.seen, value].slice(-seenMax) } : register,
+  );
+  return { ...state, keys };
 }
 
 const seenMax = 3;
 
 function intentFor(register: Register, options: RegisterOptions, rng: Rng): { intent: Intent; next: Register } {
   const { key, opsIssued, valuesUsed } = register;
-  const drawn = rng.fraction();
-  if (drawn < 0.5) return { intent: { f: 'read', key, value: null }, next: { ...register, opsIssued: opsIssued + 1 } };
+  const share = rng.fraction();
+  if (share < 0.5) return { intent: { f: 'read', key, value: null }, next: { ...register, opsIssued: opsIssued + 1 } };
   const fresh = options.values === 'unique' ? valuesUsed + 1 : rng.int(0, 4);
   const next = { ...register, opsIssued: opsIssued + 1, valuesUsed: valuesUsed + 1 };
-  if (drawn < 0.75 || options.hasCas === false) return { intent: { f: 'write', key, value: fresh }, next };
+  if (share < 0.75 || options.hasCas === false) return { intent: { f: 'write', key, value: fresh }, next };
   return { intent: { f: 'cas', key, value: [rng.pick(register.seen), fresh] }, next };
-}
-
-function afterOp(state: State, index: number, register: Register): State {
-  const opsIssued = state.opsIssued + 1;
-  if (register.opsIssued < state.options.opsPerKey) {
-    return { ...state, keys: state.keys.with(index, register), opsIssued };
-  }
-  return {
-    ...state,
-    keys: state.keys.with(index, newRegister(state.keysBegun)),
-    keysBegun: state.keysBegun + 1,
-    opsIssued,
-  };
 }
 
 /** The register's value after `event`; undefined if the event does not reveal it. */

@@ -1,6 +1,5 @@
 import { plantLostMessage } from '#checker';
-import type { Generator } from '#ports';
-import { opFor } from './generator/each.ts';
+import { drawn } from './generator/drawn.ts';
 import { update, updateAndReturn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -9,7 +8,13 @@ export const singleQueue: Workload = {
   name: 'single-queue',
   description: 'one queue that must deliver all elements, in any order',
   operations: { enqueue: update, dequeue: updateAndReturn, drain: updateAndReturn },
-  generator: () => queueOpsFrom({ element: 1, opsIssued: 0 }),
+  generator: () =>
+    drawn(1, {
+      draw: (element, rng) =>
+        rng.fraction() < enqueuedShare
+          ? [{ f: 'enqueue', value: element }, element + 1]
+          : [{ f: 'dequeue', value: null }, element],
+    }),
   hasReads: false,
   finalReads: () => [{ f: 'drain', value: null }],
   check: { model: 'total-queue' },
@@ -20,18 +25,3 @@ export const singleQueue: Workload = {
 
 /** Enqueues outnumber dequeues, so that the queue is never empty for long. */
 const enqueuedShare = 0.6;
-
-function queueOpsFrom(state: Readonly<{ element: number; opsIssued: number }>): Generator {
-  const generator: Generator = {
-    next(context) {
-      const { element, opsIssued } = state;
-      const isEnqueue = context.rng.fork(`op ${opsIssued}`).fraction() < enqueuedShare;
-      const op = opFor(isEnqueue ? { f: 'enqueue', value: element } : { f: 'dequeue', value: null }, context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
-      const next = { element: isEnqueue ? element + 1 : element, opsIssued: opsIssued + 1 };
-      return { kind: 'op', op, generator: queueOpsFrom(next) };
-    },
-    update: () => generator,
-  };
-  return generator;
-}

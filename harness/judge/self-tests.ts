@@ -33,9 +33,9 @@ async function convict(
 ): Promise<Omit<SelfTestFacts, 'violation'>> {
   if (planting.kind === 'no-place') return { outcome: 'skipped', reason: planting.reason };
   const judged = keysAround(planting.ops, planting.key);
-  // An operation without a key, such as a transaction, may touch any key.
+  // An operation without a key, such as a transaction, may touch any key, and so may a planting that names none.
   const ofKeys = planting.ops.filter(
-    ({ process, key }) => process !== 'nemesis' && (key === undefined || judged.has(key)),
+    ({ process, key }) => process !== 'nemesis' && (key === undefined || planting.key === null || judged.has(key)),
   );
   const verdict = await judgeHistory(ofKeys, { check }, limits);
   switch (verdict.kind) {

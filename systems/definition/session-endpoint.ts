@@ -42,7 +42,7 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
     const [idle] = [...this.#sessions].find(([, use]) => use.workload === workload && !use.isBusy) ?? [];
     let session: Opened;
     try {
-      session = idle ?? (await within(Promise.resolve(workload).then(this.#open), timeoutMs, closeSession));
+      session = idle ?? (await within(Promise.resolve(workload).then(this.#open), timeoutMs, { late: closeSession }));
     } catch (error) {
       const failed = { kind: 'indefinite', error: `not connected: ${this.#explain(error)}`, sent: false } as const;
       return this.#receiptOf === undefined ? failed : { ...failed, receipt: unsent };
@@ -115,21 +115,21 @@ export function textOf(error: unknown): string {
   return `${error.message}${why}`.replaceAll(/\s+/g, ' ').trim() || error.name;
 }
 
-/** @throws Error `timeout` when `promise` takes longer; a late result is passed to `late` */
+/** @throws Error with `message` when `promise` takes longer; a late result is passed to `late` */
 export async function within<T>(
   promise: Promise<T>,
   timeoutMs: number,
-  late: (value: T) => void = () => undefined,
+  { late, message = 'timeout' }: Readonly<{ late?: (value: T) => void; message?: string }> = {},
 ): Promise<T> {
   const { promise: over, reject } = Promise.withResolvers<never>();
   let isOver = false;
   const timer = setTimeout(() => {
     isOver = true;
-    reject(new Error('timeout'));
+    reject(new Error(message));
   }, timeoutMs);
   promise.then(
     (value) => {
-      if (isOver) late(value);
+      if (isOver) late?.(value);
     },
     () => undefined,
   );

@@ -1,4 +1,5 @@
 import type { Session } from '../definition/definition.ts';
+import { within } from '../definition/session-endpoint.ts';
 
 const answerTimeoutMs = 2_500;
 
@@ -7,12 +8,9 @@ export async function answersInTime<Opened extends Session, Answer>(
   session: Opened,
   ask: (session: Opened) => Promise<Answer>,
 ): Promise<Answer> {
-  const { promise: silence, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(new Error(`no answer within ${answerTimeoutMs} ms`)), answerTimeoutMs);
   try {
-    return await Promise.race([ask(session), silence]);
+    return await within(ask(session), answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
   } finally {
-    clearTimeout(timer);
     session.close?.();
   }
 }

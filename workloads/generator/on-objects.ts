@@ -1,5 +1,6 @@
 import type { Generator, Rng } from '#ports';
-import { type Intent, opFor } from './each.ts';
+import { drawn } from './drawn.ts';
+import type { Intent } from './each.ts';
 import { skewed } from './skewed.ts';
 
 export type ObjectOptions = Readonly<{
@@ -17,42 +18,17 @@ export type ObjectOptions = Readonly<{
  */
 export function onObjects(options: ObjectOptions, draw: (number: number, rng: Rng) => Omit<Intent, 'key'>): Generator {
   const objects = Array.from({ length: options.inUse }, (_, number) => ({ number, opsIssued: 0 }));
-  return opsFrom({ options, draw, objects, begun: options.inUse, opsIssued: 0 });
-}
-
-type State = Readonly<{
-  options: ObjectOptions;
-  draw: Parameters<typeof onObjects>[1];
-  objects: readonly Readonly<{ number: number; opsIssued: number }>[];
-  begun: number;
-  opsIssued: number;
-}>;
-
-function opsFrom(state: State): Generator {
-  const generator: Generator = {
-    next(context) {
-      // Each op has its own random stream, so that it does not depend on which processes were free before.
-      const rng = context.rng.fork(`op ${state.opsIssued}`);
-      const place = skewed(state.objects.length, rng);
-      const object = state.objects[place];
-      if (object === undefined) return { kind: 'done' };
-      const key = `${state.options.type}${object.number}`;
-      const op = opFor({ ...state.draw(object.opsIssued, rng), key }, context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
-      return { kind: 'op', op, generator: opsFrom(afterOp(state, place, object)) };
+  return drawn(
+    { objects, begun: options.inUse },
+    {
+      draw: ({ objects: before, begun }, rng) => {
+        const place = skewed(before.length, rng);
+        const { number = 0, opsIssued = 0 } = before[place] ?? {};
+        const isOver = opsIssued + 1 >= options.opsEach;
+        const object = isOver ? { number: begun, opsIssued: 0 } : { number, opsIssued: opsIssued + 1 };
+        const intent = { ...draw(opsIssued, rng), key: `${options.type}${number}` };
+        return [intent, { objects: before.with(place, object), begun: isOver ? begun + 1 : begun }];
+      },
     },
-    update: () => generator,
-  };
-  return generator;
-}
-
-function afterOp(state: State, place: number, { number, opsIssued }: State['objects'][number]): State {
-  const isOver = opsIssued + 1 >= state.options.opsEach;
-  const object = isOver ? { number: state.begun, opsIssued: 0 } : { number, opsIssued: opsIssued + 1 };
-  return {
-    ...state,
-    objects: state.objects.with(place, object),
-    begun: isOver ? state.begun + 1 : state.begun,
-    opsIssued: state.opsIssued + 1,
-  };
+  );
 }
