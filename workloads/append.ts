@@ -1,7 +1,7 @@
 import { plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
 import type { Generator, Rng } from '#ports';
 import { drawn } from './generator/drawn.ts';
-import type { Intent } from './generator/each.ts';
+import type { Intent } from './generator/intent.ts';
 import { skewed } from './generator/skewed.ts';
 import { txn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';

@@ -3,7 +3,7 @@ import { seededRng } from '#foundation';
 import type { HistoryJudge, Operation, WorkloadDefinition } from '#ports';
 import { bundledWorkloads } from './bundled-workloads.ts';
 import { numbered } from './generator/drawn.ts';
-import type { Intent } from './generator/each.ts';
+import type { Intent } from './generator/intent.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 

@@ -1,6 +1,5 @@
 import type { Generator } from '#ports';
-import type { Intent } from './generator/each.ts';
-import { onNodes } from './generator/on-nodes.ts';
+import type { Intent } from './generator/intent.ts';
 import { untilOk } from './generator/until-ok.ts';
 import type { Workload } from './workload.ts';
 
@@ -8,8 +7,10 @@ const attemptsMax = 1000;
 
 /** The final reads of a workload through every node, each repeated until it succeeds. The caller limits the time. */
 export function finalReadsOf(workload: Workload, keys: readonly string[], nodes: readonly string[]): Generator {
-  const reads = (workload.finalReads?.(keys) ?? []).map((read): Intent => ({ ...read, final: true }));
-  return untilOk(attemptsMax, onNodes(nodes, reads), workload.isLastRead);
+  const reads = (workload.finalReads?.(keys) ?? []).flatMap((read) =>
+    nodes.map((node) => ({ ...read, final: true, node })),
+  );
+  return untilOk(attemptsMax, reads, workload.isLastRead);
 }
 
 /** A `read` of each key. */

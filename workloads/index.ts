@@ -3,7 +3,7 @@ export { openingBalance } from './bank.ts';
 export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workloads.ts';
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
-export { each, type Intent } from './generator/each.ts';
+export type { Intent } from './generator/intent.ts';
 export { reserve } from './generator/reserve.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';

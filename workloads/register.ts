@@ -2,7 +2,7 @@ import { type Op, plantLostWrite, plantStaleRead } from '#checker';
 import type { Generator, Rng } from '#ports';
 import { readEach } from './final-reads.ts';
 import { drawn } from './generator/drawn.ts';
-import type { Intent } from './generator/each.ts';
+import type { Intent } from './generator/intent.ts';
 import { skewed } from './generator/skewed.ts';
 import { cas, read, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';

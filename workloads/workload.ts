@@ -1,7 +1,7 @@
 import type { Choice, HistoryQuestion, HistoryVerdict, Op, Planting } from '#checker';
 import type { Generator, OperationRules } from '#ports';
 import type { AppendOptions } from './append.ts';
-import type { Intent } from './generator/each.ts';
+import type { Intent } from './generator/intent.ts';
 import type { RegisterOptions } from './register.ts';
 
 /** The operations of clients, and how their history is checked. A new one gets a file in this folder and a line in `bundled-workloads.ts`. */

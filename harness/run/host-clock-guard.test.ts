@@ -51,15 +51,3 @@ test.each([[[300, 0, 0]], [[0, 300, 0]], [[0, 0, 300]]])(
     expect(guard.movedMs).toBe(0);
   },
 );
-
-test('the guard polls until it is stopped', async () => {
-  const clock = new HandClock();
-  const guard = new HostClockGuard(clock);
-  const stop = new AbortController();
-  clock.sleep = async () => {
-    clock.aheadMs += 40;
-    if (clock.aheadMs >= 1_000_120) stop.abort();
-  };
-  await guard.run(stop.signal);
-  expect(guard.movedMs).toBe(80);
-});

@@ -1,7 +1,5 @@
 import type { Clock } from '#ports';
 
-const everyMs = 1000;
-
 /**
  * Compares the host's wall clock with its monotonic clock. If the wall clock is set during a run, clock skew of the nodes cannot
  * be attributed to the nemesis.
@@ -19,14 +17,6 @@ export class HostClockGuard {
   /** The largest change in the offset between the two clocks from one sample to the next. */
   get movedMs(): number {
     return Math.max(0, this.#toMs - this.#fromMs);
-  }
-
-  /** Samples once a second. Returns normally when `signal` aborts. */
-  async run(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      this.look();
-      await this.#clock.sleep(everyMs, signal).catch(() => undefined);
-    }
   }
 
   /** Reads the monotonic clock before and after the wall clock, so that a pause of this process does not count as a change. */

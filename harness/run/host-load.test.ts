@@ -2,17 +2,9 @@ import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { HostLoad } from './host-load.ts';
 
-test('reports the peak load per processor during a run', async () => {
+test('reports the peak load per processor during a run', () => {
   const loads = [2, 8, 4].map((load) => load * availableParallelism());
-  const run = new AbortController();
-  const clock = {
-    nowNs: () => 0,
-    wallMs: () => 0,
-    sleep: async () => {
-      if (loads.length === 0) run.abort();
-    },
-  };
-  const load = new HostLoad(clock, () => loads.shift() ?? 0);
-  await load.run(run.signal);
+  const load = new HostLoad(() => loads.shift() ?? 0);
+  while (loads.length > 0) load.look();
   expect(load.perProcessor).toBe(8);
 });

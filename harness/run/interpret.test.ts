@@ -2,9 +2,11 @@ import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Completion, Generator, PlannedOp } from '#ports';
-import { each, type Intent, until, untilOk } from '#workloads';
+import { type Intent, until, untilOk } from '#workloads';
 import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { interpret } from './interpret.ts';
+
+const each = (intents: readonly Intent[]): Generator => untilOk(1, intents);
 
 const writes = (count: number): Intent[] =>
   Array.from({ length: count }, (_, value): Intent => ({ f: 'write', key: 'r0', value }));

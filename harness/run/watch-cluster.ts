@@ -3,9 +3,8 @@ import { LeaderSpans } from './leader-spans.ts';
 import type { RunObserver } from './run-event.ts';
 
 const askTimeoutMs = 500;
-const everyMs = 1000;
 
-/** Queries the status of the nodes every second, reports it and collects alarms and leaders. */
+/** Queries the status of the nodes, reports it and collects alarms and leaders. */
 export class ClusterWatch {
   readonly leaders: LeaderSpans = new LeaderSpans();
   readonly #cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>;
@@ -15,14 +14,6 @@ export class ClusterWatch {
   constructor(cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>, observe: RunObserver) {
     this.#cluster = cluster;
     this.#observe = observe;
-  }
-
-  /** Queries once a second. Returns normally when `signal` aborts. */
-  async run(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await this.look();
-      await this.#cluster.clock.sleep(everyMs, signal).catch(() => undefined);
-    }
   }
 
   /** Queries every node once. */

@@ -1,28 +1,17 @@
 import { expect, test } from 'vitest';
+import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
 import { whileWatching } from './while-watching.ts';
 
-const never = new AbortController().signal;
-
-function watcher(): Readonly<{ run(signal: AbortSignal): Promise<void>; hasEnded(): boolean }> {
-  let isOver = false;
-  return {
-    run: async (signal) => {
-      await new Promise((resolve) => signal.addEventListener('abort', resolve));
-      isOver = true;
-    },
-    hasEnded: () => isOver,
-  };
-}
-
-test('watchers stop when the work finishes, and its result is returned', async () => {
-  const watchers = [watcher(), watcher()];
-  expect(await whileWatching(watchers, never, async () => 'done')).toBe('done');
-  expect(watchers.every((one) => one.hasEnded())).toBe(true);
-});
-
-test('watchers stop when the work fails', async () => {
-  const one = watcher();
-  const work = (): Promise<never> => Promise.reject(new Error('broken'));
-  await expect(whileWatching([one], never, work)).rejects.toThrow('broken');
-  expect(one.hasEnded()).toBe(true);
+test.each(['ends', 'fails'])('watchers look once a second until the work %s', async (end) => {
+  const clock = standaloneClock();
+  const seconds: number[] = [];
+  const watcher = { look: () => void seconds.push(clock.nowNs() / 1e9) };
+  const watched = whileWatching([watcher], { clock, signal: new AbortController().signal }, async () => {
+    await clock.sleep(2500);
+    if (end === 'fails') throw new Error(end);
+    return end;
+  });
+  expect(await watched.catch(String)).toBe(end === 'fails' ? 'Error: fails' : end);
+  await clock.sleep(5000);
+  expect(seconds).toEqual([0, 1, 2]);
 });

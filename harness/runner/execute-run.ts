@@ -80,12 +80,12 @@ async function testCluster(run: StoredRun, execution: RunExecution): Promise<voi
   await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums: system.quorums, observe });
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
-  const load = new HostLoad(cluster.clock);
+  const load = new HostLoad();
 
   observe({ kind: 'phase', phase: 'workload' });
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
   const perform = (): Promise<readonly number[]> =>
-    whileWatching([watch, guard, load], abandon, () =>
+    whileWatching([watch, guard, load], { clock: cluster.clock, signal: abandon }, () =>
       runWorkload(stage, { firstProcess: script?.operations ?? 0, signal: stopOrAbandon }),
     );
   const processes = await (profile.receipts === undefined

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { Generator, Rng } from '#ports';
-import type { Intent } from './each.ts';
+import type { Intent } from './intent.ts';
 
 /** How the ops of a generator follow from its state. */
 export type Drawing<State> = Readonly<{

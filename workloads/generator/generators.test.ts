@@ -2,11 +2,12 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Generator, PlannedOp } from '#ports';
 import { type DriveOptions, drive } from './drive.ts';
-import { each, type Intent } from './each.ts';
-import { onNodes } from './on-nodes.ts';
+import type { Intent } from './intent.ts';
 import { stagger } from './stagger.ts';
 import { until } from './until.ts';
 import { untilOk } from './until-ok.ts';
+
+const each = (intents: readonly Intent[]): Generator => untilOk(1, intents);
 
 const reads = (key: string, count: number): Intent[] =>
   Array.from({ length: count }, () => ({ f: 'read', key, value: null }));
@@ -23,7 +24,7 @@ const run = (generator: Generator, options: Partial<DriveOptions> = {}): Planned
 
 const keysOf = (ops: readonly PlannedOp[]): string => ops.map((op) => op.key).join('');
 
-test('each issues every intent once, in order', () => {
+test('untilOk issues its intents in order', () => {
   expect(keysOf(run(each([...reads('a', 2), ...reads('b', 1)])))).toBe('aab');
 });
 
@@ -87,9 +88,4 @@ test('untilOk retries failed ops up to the maximum, but not successful ones', ()
     outcome: (op) => ({ type: failing.has(op.key ?? '') ? 'info' : 'ok', value: null }),
   });
   expect(keysOf(ops)).toBe('abcbb');
-});
-
-test('onNodes sends each intent through every node', () => {
-  const intents = onNodes(['n1', 'n2'], [...reads('a', 1), ...reads('b', 1)]);
-  expect(intents.map(({ key, node }) => `${key}@${node}`)).toEqual(['a@n1', 'a@n2', 'b@n1', 'b@n2']);
 });

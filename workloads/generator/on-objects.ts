@@ -1,6 +1,6 @@
 import type { Generator, Rng } from '#ports';
 import { drawn } from './drawn.ts';
-import type { Intent } from './each.ts';
+import type { Intent } from './intent.ts';
 import { skewed } from './skewed.ts';
 
 export type ObjectOptions = Readonly<{

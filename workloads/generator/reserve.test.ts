@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { drive } from './drive.ts';
-import { each } from './each.ts';
 import { onObjects } from './on-objects.ts';
 import { reserve } from './reserve.ts';
+import { untilOk } from './until-ok.ts';
 
 const asked = {
   processes: 5,
@@ -25,7 +25,8 @@ test('each source has its own processes, and all make progress', () => {
 });
 
 test('reserve ends when all sources have ended', () => {
-  const few = (f: string, count: number): ReturnType<typeof each> => each(Array(count).fill({ f, value: null }));
+  const few = (f: string, count: number): ReturnType<typeof untilOk> =>
+    untilOk(1, Array(count).fill({ f, value: null }));
   const ops = drive(
     reserve([few('x', 3), few('y', 7)], (process) => process % 2),
     asked,

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { Generator } from '#ports';
-import { type Intent, opFor } from './each.ts';
+import type { Intent } from './intent.ts';
 
 /**
  * Repeats each intent until it ends in `ok`, at most `attemptsMax` times. Failed ones go to the end of the queue.
@@ -31,8 +31,8 @@ function untilOkWith({ isLast, waiting, running }: Progress): Generator {
       const [task, ...rest] = waiting;
       if (task === undefined)
         return running.size === 0 ? { kind: 'done' } : { kind: 'pending', untilNs: null, generator };
-      const op = opFor(task.intent, context);
-      if (op === null) return { kind: 'pending', untilNs: null, generator };
+      if (context.free.length === 0) return { kind: 'pending', untilNs: null, generator };
+      const op = { ...task.intent, process: context.rng.pick(context.free), atNs: context.nowNs };
       const begun = { ...task, attemptsLeft: task.attemptsLeft - 1 };
       return {
         kind: 'op',
