@@ -4,15 +4,15 @@ import type { Verdict } from '../verdict.ts';
 const spelledOutMax = 20;
 
 /** One violation: a message, and its details as JSON. */
-export type Finding = Readonly<{ sentence: string; instance?: number; node?: string; record?: number }>;
+export type ClaimViolation = Readonly<{ sentence: string; instance?: number; node?: string; record?: number }>;
 
 /** Collects the findings of one check and derives the verdict. A violation takes priority over a gap. */
 export class Findings {
-  readonly #violations: Finding[] = [];
+  readonly #violations: ClaimViolation[] = [];
   readonly #gaps: string[] = [];
 
   /** Records a violation. */
-  violation(finding: Finding): void {
+  violation(finding: ClaimViolation): void {
     this.#violations.push(finding);
   }
 

@@ -1,7 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { invariant } from '#foundation';
 
-/** Jepsen's codes. `usage`: wrong usage or a scenario that makes no sense; `failed`: the harness itself failed. */
+/** Jepsen's codes. `usage`: wrong usage or a plan that makes no sense; `failed`: the harness itself failed. */
 export const exitStatus = { valid: 0, invalid: 1, unknown: 2, usage: 254, failed: 255 } as const;
 
 /** How one run ended. */

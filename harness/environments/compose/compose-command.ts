@@ -1,5 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { hiddenSecrets, isCheckout, type Secrets, UsageError } from '#foundation';
 
 /** The installed Compose: the `docker` plugin or the standalone program. */
@@ -19,10 +18,8 @@ export const composeRemedy: string = `Install the plugin "docker compose"${isChe
 /** Finds the installed Compose; null if there is none. */
 export async function findCompose(): Promise<ComposeCommand | null> {
   for (const { file, args } of candidates) {
-    const found = await promisify(execFile)(file, [...args, 'version', '--short'], { timeout: answerTimeoutMs }).catch(
-      () => null,
-    );
-    if (found !== null) return { file, args, version: found.stdout.trim() };
+    const found = await execa(file, [...args, 'version', '--short'], { timeout: answerTimeoutMs, reject: false });
+    if (!found.failed) return { file, args, version: found.stdout.trim() };
   }
   return null;
 }
@@ -56,42 +53,24 @@ export async function runCompose(
 ): Promise<string> {
   signal?.throwIfAborted();
   const place = folder === undefined ? [] : ['--project-directory', folder];
-  const child = spawn(file, [...args, ...place, ...more], {
-    cwd: folder,
-    env: { ...process.env, ...environment },
+  const child = execa(file, [...args, ...place, ...more], {
+    ...(folder !== undefined && { cwd: folder }),
+    ...(signal !== undefined && { cancelSignal: signal }),
+    env: environment,
+    input,
     timeout: timeoutMs,
+    forceKillAfterDelay: forceMs,
+    stripFinalNewline: false,
+    reject: false,
   });
   if (child.pid !== undefined) onStart?.(child.pid);
-  const output: Buffer[] = [];
-  const complaints: Buffer[] = [];
-  child.stdout.on('data', (chunk: Buffer) => output.push(chunk));
-  child.stderr.on('data', (chunk: Buffer) => complaints.push(chunk));
-  child.stdin.on('error', () => {}); // it exited before reading all input; its exit status shows why
-  child.stdin.end(input);
-  const { promise, resolve, reject } = Promise.withResolvers<number | null>();
-  child.on('error', reject);
-  child.on('close', resolve);
-  const status = await endedOrAborted(child, promise, signal);
+  // Also after an abort this waits for the exit, so that Compose creates nothing while its containers are removed.
+  const { exitCode, stdout, stderr, cause } = await child;
   signal?.throwIfAborted();
-  if (status === 0) return Buffer.concat(output).toString();
-  if (status === null) throw new ComposeFailure(`it did not finish within ${timeoutMs / 1000} s`);
-  throw new ComposeFailure(complaintIn(hiddenSecrets(Buffer.concat([...output, ...complaints]).toString(), secrets)));
-}
-
-/** After an abort, waits for the process to exit, so that Compose creates nothing while its containers are removed. */
-async function endedOrAborted<End>(child: ChildProcess, end: Promise<End>, signal?: AbortSignal): Promise<End> {
-  let force: NodeJS.Timeout | undefined;
-  const stop = (): void => {
-    child.kill('SIGTERM');
-    force = setTimeout(() => child.kill('SIGKILL'), forceMs);
-  };
-  signal?.addEventListener('abort', stop, { once: true });
-  try {
-    return await end;
-  } finally {
-    signal?.removeEventListener('abort', stop);
-    clearTimeout(force);
-  }
+  if (child.pid === undefined) throw new Error(`${file} cannot be started`, { cause });
+  if (exitCode === 0) return stdout;
+  if (exitCode === undefined) throw new ComposeFailure(`it did not finish within ${timeoutMs / 1000} s`);
+  throw new ComposeFailure(complaintIn(hiddenSecrets(`${stdout}${stderr}`, secrets)));
 }
 
 /** Compose has refused a file, or could not start it. */

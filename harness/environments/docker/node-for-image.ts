@@ -1,8 +1,7 @@
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 import { packageRoot } from '#foundation';
 
 /** `libraries`: the shared libraries that the binary needs, except those of glibc, as name → path. */
@@ -39,7 +38,7 @@ export function librariesIn(printed: string): NodeBinary['libraries'] {
 
 /** None if this machine cannot load the binary. The image may still have all that it needs. */
 async function librariesOf(binary: string): Promise<NodeBinary['libraries']> {
-  const listed = await promisify(execFile)('ldd', [binary], { timeout: lddTimeoutMs }).catch(() => null);
+  const listed = await execa('ldd', [binary], { timeout: lddTimeoutMs }).catch(() => null);
   return librariesIn(listed?.stdout ?? '');
 }
 
