@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import { errorMessage } from '#foundation';
 import { caseFile, caseNamed, caseNames } from './case-files.ts';
 import { endProcessGroup } from './testing/end-process-group.ts';
 import { projectDirectory } from './testing/shell.ts';
@@ -25,7 +26,7 @@ async function main(argv: string[]): Promise<number> {
   try {
     asked = parseArgs({ args: argv, options, allowPositionals: true });
   } catch (error) {
-    return refuse(error instanceof Error ? error.message : String(error));
+    return refuse(errorMessage(error));
   }
   const { values, positionals } = asked;
   if (values.help) {

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { countIn, durationIn } from '#foundation';
+import { countIn, durationIn, errorMessage } from '#foundation';
 import type { CheckerBenchOptions } from './checker-benchmark.ts';
 import { BenchUsageError, positive } from './options.ts';
 
@@ -34,6 +34,6 @@ function parsed(argv: readonly string[]) {
       },
     }).values;
   } catch (error) {
-    throw new BenchUsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    throw new BenchUsageError(errorMessage(error), { cause: error });
   }
 }

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { countIn, durationIn } from '#foundation';
+import { countIn, durationIn, errorMessage } from '#foundation';
 
 export const protocols = ['classic', 'flexible', 'fast', 'fast-flexible'] as const;
 export type Protocol = (typeof protocols)[number];
@@ -95,7 +95,7 @@ function parsed(argv: readonly string[]) {
       },
     });
   } catch (error) {
-    throw new BenchUsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    throw new BenchUsageError(errorMessage(error), { cause: error });
   }
 }
 

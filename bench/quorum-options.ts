@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { errorMessage } from '#foundation';
 import { BenchUsageError, numberOfClients, positive } from './options.ts';
 import { type QuorumBenchOptions, quorumSettings } from './quorum-benchmark.ts';
 
@@ -29,6 +30,6 @@ function parsed(argv: readonly string[]) {
       },
     }).values;
   } catch (error) {
-    throw new BenchUsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    throw new BenchUsageError(errorMessage(error), { cause: error });
   }
 }

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { errorMessage } from '#foundation';
 import { BenchUsageError, clusterSize, count, numberOfClients, positive, protocolNamed } from './options.ts';
 import type { RecordBenchOptions } from './record-benchmark.ts';
 
@@ -31,6 +32,6 @@ function parsed(argv: readonly string[]) {
       },
     }).values;
   } catch (error) {
-    throw new BenchUsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    throw new BenchUsageError(errorMessage(error), { cause: error });
   }
 }

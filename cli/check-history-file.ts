@@ -1,16 +1,10 @@
-import {
-  checkFile,
-  type ExplanationForms,
-  type FileCheck,
-  type FileCheckOptions,
-  formats,
-  type Progress,
-} from '#checker';
+import { checkFile, type FileCheckOptions, formats, type Progress } from '#checker';
 import { durationMs, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
 import { askedMapping, type MappingOptions } from './check-mapping.ts';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
-import { assertWritable, writeExplanation } from './explanation-files.ts';
+import { clearLine, printResult } from './print.ts';
 
 /** The unparsed options. */
 export type HistoryCommandOptions = MappingOptions &
@@ -71,7 +65,7 @@ export async function checkHistoryFile(
   const { kind, explanations = [] } = check.verdict;
   const forms = explanations.length === 0 ? null : explanationForms(explanations);
   // The verdict is printed first, so that a full disk cannot hide it.
-  process.stdout.write(isJson ? `${JSON.stringify({ version: 2, path, ...check })}\n` : report(check, forms));
+  printResult({ json: isJson }, { version: 2, path, ...check }, () => fileCheckText(check, forms));
   const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);
   (isJson ? process.stderr : process.stdout).write(written.join(''));
   return exitStatus[kind];
@@ -136,39 +130,12 @@ function initialState(text: string): Readonly<Record<string, string | number | b
   throw new UsageError(`--initial takes a JSON object of initial values, for example '{"x": 0}', not '${text}'.`);
 }
 
-function report({ verdict, file }: FileCheck, forms: ExplanationForms | null): string {
-  const { kind, model } = verdict;
-  const sentences = kind === 'unknown' ? verdict.reasons : verdict.evidence;
-  const lines = [
-    `${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}`,
-    ...sentences.map((sentence) => `  - ${sentence}`),
-  ];
-  if (forms !== null) {
-    const { words } = forms;
-    lines.push('Why', ...words.sentences.map((sentence) => `  - ${sentence}`));
-    lines.push(...words.operations.map((operation) => `    ${operation}`));
-  }
-  if (file !== null) {
-    const { ok, fail, info } = file.operations;
-    const torn = file.tornTail ? ' The last line was incomplete and is ignored.' : '';
-    lines.push(
-      `Operations: ${ok} ok, ${fail} fail, ${info} info (read as ${file.format}).${torn}`,
-      ...(file.fields === null ? [] : [file.fields.summary]),
-      ...file.notes,
-    );
-  }
-  lines.push(
-    'Not checked, because a history file does not contain them: faults, agreement, state and logs of the nodes.',
-  );
-  return `${lines.join('\n')}\n`;
-}
-
 /** Updates one progress line on a terminal; prints nothing elsewhere. */
 function showProgress({ done, total, operationsPerSecond, remainingMs }: Progress): void {
   if (!process.stderr.isTTY) return;
   const remaining = remainingMs === null ? '' : `, ${Math.ceil(remainingMs / 1000)} s left`;
   process.stderr.write(
-    `\r\u001b[Kchecked ${done} of ${total} operations, ${Math.round(operationsPerSecond)}/s${remaining}`,
+    `${clearLine}checked ${done} of ${total} operations, ${Math.round(operationsPerSecond)}/s${remaining}`,
   );
-  if (done >= total) process.stderr.write('\r\u001b[K');
+  if (done >= total) process.stderr.write(clearLine);
 }

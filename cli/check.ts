@@ -7,6 +7,7 @@ import { checkHistoryFile, type HistoryCommandOptions, historyDefaults } from '.
 import { isStandardInput } from './check-standard-input.ts';
 import { exitStatuses, inLines, jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
+import { say } from './print.ts';
 
 export type CheckCommandOptions = HistoryCommandOptions &
   Readonly<{ json?: boolean; claims?: string; quorums?: string }>;
@@ -91,9 +92,7 @@ Example: ballotproof check examples/histories/stale-read.jsonl`;
 /** Checks a stored run, a history file or a file of claims. */
 export async function checkCommand(path: string | undefined, options: CheckCommandOptions): Promise<number> {
   const { claims, quorums } = options;
-  using interrupts = new Interrupts((line) => process.stderr.write(`${line}\n`), {
-    stopping: 'stopping the check',
-  });
+  using interrupts = new Interrupts(say, { stopping: 'stopping the check' });
   const isJson = options.json === true;
   if (claims !== undefined && path === undefined) {
     const { checkClaimsFile } = await import('./check-claims-file.ts');

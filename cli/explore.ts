@@ -1,51 +1,36 @@
 import { writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
-import { defaultProtocolOptions, type Message, mutants, paxosRules, type RoundKind, rulesWith } from '#cluster-node';
+import { mutants } from '#cluster-node';
 import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
+import { type QuorumSystem } from '#quorums';
 import {
   type Exploration,
   type ExploreScope,
   explorationText,
-  messageKinds,
   messagesThatChoose,
-  type PlannedRound,
   pathScenario,
   scenarioText,
 } from '#simulator';
 import {
   askedVariants,
   explorationVerdicts,
+  exploredNodesMax,
   exploreWithin,
   paxosRunOptions,
-  type VariantOptions,
+  planExploration,
+  type ScopeOptions,
   variantNames,
 } from '#systems';
 import { jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { printResult, say } from './print.ts';
-import { askedSystem } from './quorum/asked-system.ts';
+import { type AskedSystem, askedSystem } from './quorum/asked-system.ts';
 
 /** The options of `explore` as parsed by commander. */
-export type ExploreOptions = Readonly<{
-  nodes?: string;
-  phase1?: string;
-  classic?: string;
-  fast?: string;
-  rounds: string;
-  plan?: string;
-  homes?: string;
-  crashes: string;
-  instances: string;
-  messages?: string;
-  mutant?: string;
-  statesMax: string;
-  timeLimit?: string;
-  out?: string;
-  json?: boolean;
-}> &
-  VariantOptions;
+export type ExploreOptions = ScopeOptions &
+  Pick<AskedSystem, (typeof sizeNames)[number]> &
+  Readonly<{ mutant?: string; statesMax: string; timeLimit?: string; out?: string; json?: boolean }>;
 
 /** Adds options and the action to the `explore` command. */
 export function addExplore(explore: Command, end: (status: number) => void): void {
@@ -53,7 +38,7 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
   for (const { flag, help, default: usual } of variantNames.map((name) => paxosRunOptions[name]))
     explore.option(flag, `${help} (default: ${usual})`);
   explore
-    .option('--nodes <n>', `number of nodes, 1 to ${nodesMax}`)
+    .option('--nodes <n>', `number of nodes, 1 to ${exploredNodesMax}`)
     .option('--phase1 <n>', 'size of a phase-1 quorum, L')
     .option('--classic <n>', 'size of a phase-2 quorum in a classic round, R')
     .option('--fast <n>', 'size of a phase-2 quorum in a fast round, F (default: no fast rounds)')
@@ -78,7 +63,6 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
     .action(async (options: ExploreOptions) => end(await exploreCommand(options)));
 }
 
-const nodesMax = 5;
 const sizeNames = ['nodes', 'phase1', 'classic', 'fast'] as const;
 
 const help = `
@@ -115,22 +99,7 @@ export function askedScope(options: ExploreOptions): ExploreScope {
   const isOfMutant = mutant !== null && mutant !== undefined && Object.keys(sizes).length === 0;
   if (!isOfMutant) refuseWithoutSizes(options);
   const system = isOfMutant ? mutant.system : askedSystem(undefined, sizes);
-  const names = nodeNames(system);
-  if (names.length > nodesMax) throw new UsageError(`explore takes at most ${nodesMax} nodes, not ${names.length}.`);
-  return {
-    system,
-    rules: rulesWith(mutant?.rules ?? paxosRules, { ...defaultProtocolOptions, ...askedVariants(options) }),
-    rounds: askedRounds(options, system, names),
-    numbers: null,
-    homes: (options.homes?.split(',') ?? names.slice(0, 2)).map((name) => nodeNamed('--homes', name, names)),
-    crashes: wholeNumber('--crashes', options.crashes, 0, 9),
-    instances: wholeNumber('--instances', options.instances, 1, 9),
-    reduces: options.mutant === undefined,
-    delivered: new Set(
-      options.messages?.split(',').map((kind) => oneOf<Message['kind']>('--messages', kind, messageKinds)) ??
-        messagesThatChoose,
-    ),
-  };
+  return planExploration(system, mutant ?? null, options);
 }
 
 /** @throws UsageError */
@@ -140,28 +109,6 @@ function refuseWithoutSizes(options: ExploreOptions): void {
   throw new UsageError(
     `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or only --mutant.`,
   );
-}
-
-function askedRounds(options: ExploreOptions, system: QuorumSystem, names: readonly string[]): readonly PlannedRound[] {
-  const hasFast = usesFastRounds(system);
-  if (options.plan === undefined) {
-    const rounds = wholeNumber('--rounds', options.rounds, 1, 9);
-    return Array.from({ length: rounds }, (_, place) => ({
-      node: place % names.length,
-      kind: place === 0 && hasFast ? 'fast' : 'classic',
-    }));
-  }
-  return options.plan.split(',').map((word) => {
-    const [name = '', kind = 'classic'] = word.split(':');
-    const roundKind = oneOf<RoundKind>('--plan', kind, ['classic', 'fast']);
-    if (roundKind === 'fast' && !hasFast)
-      throw new UsageError(`--plan ${word}: there are no fast rounds without --fast.`);
-    return { node: nodeNamed('--plan', name, names), kind: roundKind };
-  });
-}
-
-function nodeNamed(option: string, name: string, names: readonly string[]): number {
-  return names.indexOf(oneOf(option, name, names));
 }
 
 function writeScenario(file: string, system: QuorumSystem, { violation }: Exploration, options: ExploreOptions): void {

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { errorMessage } from '#foundation';
 import { nodeSetNodesMax, type QuorumSystem, quorumFamily } from '#quorums';
 import { type ArgumentValues, NodeUsageError, oneOf, port, portMax, required, text } from './argument-values.ts';
 import { mutants } from './mutants/index.ts';
@@ -155,7 +156,7 @@ function parsed(argv: readonly string[]): ArgumentValues {
     }).values;
   } catch (error) {
     // the message of the parser may have several lines; the first one names the problem
-    const [message = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+    const [message = ''] = errorMessage(error).split('\n');
     throw new NodeUsageError(`${message} Run with --help for the options.`, { cause: error });
   }
 }

@@ -14,3 +14,8 @@ function messageOf(thrown: unknown): string {
 }
 
 const causesMax = 6;
+
+/** The message of something that was thrown, without its causes. */
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,4 +1,4 @@
-import { InvariantViolation, invariant } from '#foundation';
+import { errorMessage, InvariantViolation, invariant } from '#foundation';
 import type { ActiveFault, Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#ports';
 import type { QuorumFamily } from '#quorums';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
@@ -209,7 +209,7 @@ class Performer {
       await this.#cluster.faults.healAll(unaborted);
       this.#record('heal-all', { phase: 'heal-all' });
     } catch (error) {
-      this.#record('heal-all', { phase: 'heal-all', error: messageOf(error) });
+      this.#record('heal-all', { phase: 'heal-all', error: errorMessage(error) });
     }
     for (const { active, window } of this.#injected.values()) {
       const { fault } = active;
@@ -231,7 +231,7 @@ class Performer {
     } catch (error) {
       if (error instanceof InvariantViolation) throw error;
       if (this.#signal.aborted && step !== 'audit') throw error;
-      this.#record(fault.kind, { phase: 'failed', window, step, fault, error: messageOf(error) });
+      this.#record(fault.kind, { phase: 'failed', window, step, fault, error: errorMessage(error) });
       return null;
     }
   }
@@ -245,8 +245,4 @@ class Performer {
   #record(f: string, value: NemesisEvent): void {
     this.#recorder.record({ process: 'nemesis', type: 'info', f, value });
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

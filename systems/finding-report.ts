@@ -1,4 +1,4 @@
-import { type VerdictKind } from '#checker';
+import type { RunOutcome } from '#harness/judge';
 import { type PublishedBug } from './findings.ts';
 import { type FindingReport } from './reproduce-finding.ts';
 
@@ -26,7 +26,7 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
 }
 
 /** `valid`: every finding was detected and every control was valid. `invalid`: a control was invalid. */
-export function findingsVerdict(reports: readonly FindingReport[]): VerdictKind {
+export function findingsVerdict(reports: readonly FindingReport[]): RunOutcome {
   const controls = reports.flatMap((report) => report.controls);
   const shown = reports.flatMap((report) => report.shown);
   if (controls.some(({ verdict }) => verdict === 'invalid')) return 'invalid';

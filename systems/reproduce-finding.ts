@@ -1,11 +1,11 @@
-import type { VerdictKind } from '#checker';
+import type { RunOutcome } from '#harness/judge';
 
 /**
  * One run of a finding or of its control. `seconds`: from its start to the verdict. `directory`: null if it failed.
  * `repeated`: why the previous attempt of this run ended as unknown.
  */
 export type Try = Readonly<{
-  verdict: VerdictKind | 'failed';
+  verdict: RunOutcome;
   sentence: string;
   seconds: number;
   directory: string | null;

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
+import { errorMessage } from '#foundation';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { inputsDirectory } from '../input-codec.ts';
 import { encodeJournalFrame } from '../journal-codec.ts';
@@ -141,7 +142,7 @@ export class NodeProcess {
       const adminPort = await listening(admin, listen.host, listen.adminPort);
       process.stdout.write(`${JSON.stringify({ event: 'listening', peerPort, clientPort, adminPort })}\n`);
     } catch (error) {
-      return this.#halt(error instanceof Error ? error.message : String(error), 1);
+      return this.#halt(errorMessage(error), 1);
     }
     for (const [index, name] of names.entries()) {
       const address = this.#options.peers.get(name);

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { seededRng } from '#foundation';
+import { errorMessage, seededRng } from '#foundation';
 import type { Cluster, Environment, Generator, Recorder } from '#ports';
 import { stagger, until } from '#workloads';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -94,7 +94,7 @@ async function killEach(
       await fault.heal(signal);
     } catch (error) {
       signal.throwIfAborted();
-      const why = error instanceof Error ? error.message : String(error);
+      const why = errorMessage(error);
       const text = `kill: ${node} did not restart. The command must also work with the files from the previous start. ${why}`;
       tell({ kind: 'problem', text });
       return false;

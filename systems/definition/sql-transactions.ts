@@ -1,3 +1,4 @@
+import { errorMessage } from '#foundation';
 import { DefiniteFailure, type Session } from './definition.ts';
 
 /** One connection to an SQL server, as the transactions of `append` use it. */
@@ -33,7 +34,7 @@ export function sqlTransactions(connection: SqlConnection): Session {
         if (isCommitting && !isUndone(error)) throw error;
         // Some errors undo one statement only. Without a connection this fails too, and then the session is replaced.
         await run('rollback');
-        throw new DefiniteFailure(error instanceof Error ? error.message : String(error));
+        throw new DefiniteFailure(errorMessage(error));
       }
     },
     close,

@@ -1,4 +1,5 @@
 import type { Secrets } from '#foundation';
+import { errorMessage } from '#foundation';
 import type { ClusterNode } from '#ports';
 import { DefiniteFailure, type Settings } from '../definition/definition.ts';
 import { newRequestId } from '../definition/request-id.ts';
@@ -149,7 +150,7 @@ export class HttpSession implements WitnessedSession {
   /** The version of `expected`. A failure is definite, because nothing was changed yet. */
   async #versionOf(key: string, expected: unknown): Promise<string> {
     const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
-      throw new DefiniteFailure(`not read: ${error instanceof Error ? error.message : String(error)}`);
+      throw new DefiniteFailure(`not read: ${errorMessage(error)}`);
     });
     const { read, version } = this.#parts.register;
     const found = version === null ? null : valueIn(answer, version);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { waitUntil } from '#foundation';
+import { errorMessage, waitUntil } from '#foundation';
 import type { Session } from '../definition/definition.ts';
 import { NonsenseError } from './program-session.ts';
 
@@ -70,7 +70,7 @@ async function tryKey(session: Session, key: string, hasCas: boolean): Promise<F
     return await objectionToRead(4, 'after a cas from 1 to 4,');
   } catch (error) {
     const isWrong = error instanceof NonsenseError;
-    return { f, what: `a ${f} failed: ${error instanceof Error ? error.message : String(error)}`, isWrong };
+    return { f, what: `a ${f} failed: ${errorMessage(error)}`, isWrong };
   }
 }
 

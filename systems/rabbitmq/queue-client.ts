@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
+import { errorMessage } from '#foundation';
 import { DefiniteFailure, type Session } from '../definition/definition.ts';
 import { loadDriver } from '../definition/driver.ts';
 import { queueName } from './management.ts';
@@ -84,7 +85,7 @@ async function drain(address: string): Promise<readonly unknown[]> {
     channel.ackAll();
     return elements;
   } catch (error) {
-    throw new DefiniteFailure(`not drained: ${error instanceof Error ? error.message : String(error)}`);
+    throw new DefiniteFailure(`not drained: ${errorMessage(error)}`);
   } finally {
     if (client !== null) close(client);
   }

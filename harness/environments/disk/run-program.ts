@@ -1,7 +1,6 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { execa } from 'execa';
 
-/** Runs a program and returns its output. Rejects with its error output. */
+/** Runs a program and returns its output, without the last line feed. Rejects with its error output. */
 export async function runProgram(file: string, ...args: readonly string[]): Promise<string> {
-  return (await promisify(execFile)(file, args)).stdout;
+  return (await execa(file, args)).stdout;
 }

@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { OperatingError } from '#foundation';
+import { errorMessage, OperatingError } from '#foundation';
 import { negotiatedVersion } from './api-version.ts';
 import { engineAddress, type NoEngine, setupRemedy } from './engine-address.ts';
 
@@ -48,7 +48,7 @@ export async function findEngine(): Promise<Engine | NoEngine> {
       isRootTheUser: isRootTheUser(info as EngineInfo),
     };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     const remedy = message.includes('EACCES') ? permissionRemedy : setupRemedy;
     return { reason: `the container engine at ${address.name} does not answer (${message})`, remedy };
   }

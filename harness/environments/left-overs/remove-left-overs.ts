@@ -1,6 +1,6 @@
 import { type Dirent, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { waitUntil } from '#foundation';
+import { errorMessage, waitUntil } from '#foundation';
 import { removeDisks } from '../disk/index.ts';
 import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
 import {
@@ -95,7 +95,7 @@ async function tidyUp(runDirectory: string, record: OwnedRecord): Promise<string
   try {
     await removeDisks(runDirectory);
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
   return closeRecord(runDirectory, record);
 }
@@ -107,7 +107,7 @@ function closeRecord(runDirectory: string, { processes }: OwnedRecord): string |
     rmSync(join(runDirectory, ownedFileName), { force: true });
     return null;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }
 
