@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { paxosSimulation, paxosTest } from '#systems';
 import type { Judgement } from '../../harness/judge/judge-run.ts';
-import type { Finding } from '../../harness/judge/verdict-table.ts';
+import type { RuleResult } from '../../harness/judge/verdict-table.ts';
 import { type RunFiles, runFiles } from '../../harness/run/run-store.ts';
 import { environmentNamed, faultsOfPlan } from '../../harness/runner/environment-named.ts';
 import { executeRun } from '../../harness/runner/execute-run.ts';
@@ -38,6 +38,6 @@ export async function simulatedRun(
 }
 
 /** The findings that show a violation, or make the run unusable as evidence. */
-export function objections({ findings }: Judgement): readonly Finding[] {
+export function objections({ findings }: Judgement): readonly RuleResult[] {
   return findings.filter(({ verdict, row }) => verdict !== 'valid' && !rowsOfTheMachine.includes(row));
 }

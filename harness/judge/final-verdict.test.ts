@@ -3,12 +3,15 @@ import type { VerdictKind } from '#checker';
 import { factsOfAGoodRun } from './facts-of-a-good-run.ts';
 import { finalVerdict } from './final-verdict.ts';
 import type { RunFacts } from './run-facts.ts';
-import { type Finding, findings } from './verdict-table.ts';
+import { findings, type RuleResult } from './verdict-table.ts';
 
 const violated = { checker: 'agreement', verdict: { kind: 'invalid', evidence: ['two values'] } } as const;
 const undecided = { checker: 'transactions', verdict: { kind: 'unknown', reasons: ['out of time'] } } as const;
 
-function verdictOf(changes: Partial<RunFacts>, combine?: (found: readonly Pick<Finding, 'verdict'>[]) => VerdictKind) {
+function verdictOf(
+  changes: Partial<RunFacts>,
+  combine?: (found: readonly Pick<RuleResult, 'verdict'>[]) => VerdictKind,
+) {
   const facts = factsOfAGoodRun(changes);
   return finalVerdict(facts, findings(facts), combine);
 }

@@ -1,7 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { invariant } from '#foundation';
 import type { RunFacts } from './run-facts.ts';
-import { combinedVerdict, type Finding } from './verdict-table.ts';
+import { combinedVerdict, type RuleResult } from './verdict-table.ts';
 
 /**
  * The verdict on a run. It is derived again from the facts alone, so that an error in the table or in the order of verdicts cannot hide a
@@ -10,8 +10,8 @@ import { combinedVerdict, type Finding } from './verdict-table.ts';
  */
 export function finalVerdict(
   facts: Pick<RunFacts, 'verdicts' | 'alarms' | 'contradictions'>,
-  found: readonly Pick<Finding, 'verdict'>[],
-  combine: (found: readonly Pick<Finding, 'verdict'>[]) => VerdictKind = combinedVerdict,
+  found: readonly Pick<RuleResult, 'verdict'>[],
+  combine: (found: readonly Pick<RuleResult, 'verdict'>[]) => VerdictKind = combinedVerdict,
 ): VerdictKind {
   const verdict = combine(found);
   const { verdicts, alarms, contradictions } = facts;

@@ -13,8 +13,8 @@ import { accessOf } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunObservations } from '../run/run-observations.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import type { Believed } from './believed.ts';
 import { clockFacts } from './clock-facts.ts';
+import type { SupportedVerdicts } from './discount-unsupported.ts';
 import { withExitOfEarlierRelease } from './exits-of-earlier-releases.ts';
 import { faultCoverage } from './fault-coverage.ts';
 import { type FaultWindow, faultWindows, healingProblems, neverProbed } from './fault-windows.ts';
@@ -29,7 +29,7 @@ export type GatheredRun = Readonly<{
   audit: SystemAudit;
   selfTests: readonly SelfTestFacts[];
 }> &
-  Believed;
+  SupportedVerdicts;
 
 /** Facts for the verdict table, and the human-readable summary. */
 export type Gathered = Readonly<{ facts: RunFacts; summary: OperationSummary }>;

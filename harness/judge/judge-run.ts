@@ -7,21 +7,21 @@ import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
-import { believed } from './believed.ts';
+import { discountUnsupported } from './discount-unsupported.ts';
 import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
-import { type Finding, findings } from './verdict-table.ts';
+import { findings, type RuleResult } from './verdict-table.ts';
 import { checkRecord } from './witness/check-record.ts';
 
 /** The verdict on a run. `findings`: every rule that applied; `evidence`: what the run has shown, in sentences. */
 export type Judgement = Readonly<{
   verdict: VerdictKind;
   exitStatus: number;
-  findings: readonly Finding[];
+  findings: readonly RuleResult[];
   evidence: readonly string[];
   plan: RunPlan;
   facts: RunFacts;
@@ -49,7 +49,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     clientsView.kind === 'invalid'
       ? []
       : await runSelfTests(ops, { workload, rng: seededRng(plan.seed).fork('self-tests'), limits });
-  const testimony = believed({
+  const testimony = discountUnsupported({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
     contradictions: checkRecord({ plan, profile, ops, observations }),

@@ -14,7 +14,7 @@ export type VerdictRow = Readonly<{
 }>;
 
 /** A row that applied, with its sentence. */
-export type Finding = Readonly<{ row: string; verdict: VerdictKind; exitStatus: number; sentence: string }>;
+export type RuleResult = Readonly<{ row: string; verdict: VerdictKind; exitStatus: number; sentence: string }>;
 
 /** Time without a successful operation after the final heal that counts as a stall when every node answers. */
 export const stallMs = 20_000;
@@ -272,7 +272,7 @@ export const verdictTable: readonly VerdictRow[] = [
 ];
 
 /** Every row that applies to `facts`, in the table's order, and then the system's own findings. */
-export function findings(facts: RunFacts): readonly Finding[] {
+export function findings(facts: RunFacts): readonly RuleResult[] {
   const found = verdictTable.flatMap(({ name: row, verdict, find }) =>
     find(facts).map((sentence) => ({ row, verdict, sentence })),
   );
@@ -285,7 +285,7 @@ export function findings(facts: RunFacts): readonly Finding[] {
 }
 
 /** The strongest verdict of `found`; `valid` when there is no other. */
-export function combinedVerdict(found: readonly Pick<Finding, 'verdict'>[]): VerdictKind {
+export function combinedVerdict(found: readonly Pick<RuleResult, 'verdict'>[]): VerdictKind {
   return strongestVerdict(['valid', ...found.map(({ verdict }) => verdict)]);
 }
 

@@ -1,4 +1,3 @@
-export { environmentNeeds, requireCapabilities } from './capabilities.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export { environmentNames } from './environment-names.ts';
 export { refuseWithLocks } from './plan-workload.ts';

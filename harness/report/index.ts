@@ -1,4 +1,3 @@
-export { compareRuns } from './compare-runs.ts';
 export { assertWritable, writeExplanation } from './explanation-files.ts';
 export { fileCheckText } from './file-check-text.ts';
 export { htmlPage } from './page/html-page.ts';

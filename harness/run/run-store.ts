@@ -61,7 +61,7 @@ export type OpenRunRequest = Readonly<{
 }>;
 
 /**
- * Creates the directory `<store>/<scenario>/<time>-<seed>/` with the plan in it, and points `<store>/latest` to it. Two runs
+ * Creates the directory `<store>/<preset>/<time>-<seed>/` with the plan in it, and points `<store>/latest` to it. Two runs
  * that begin in the same second get separate directories.
  * @throws OperatingError STORE_NOT_WRITABLE
  */

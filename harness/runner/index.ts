@@ -1,4 +1,4 @@
-export { defaultEnvironment, environmentNamed, environments, faultsOfPlan } from './environment-named.ts';
+export { defaultEnvironment, environmentNamed, faultsOfPlan } from './environment-named.ts';
 export { findLeftOvers } from './find-left-overs.ts';
 export { planTests, prepareTests, type TestRequest } from './plan-tests.ts';
 export { removeAllLeftOvers } from './remove-all-left-overs.ts';

@@ -87,7 +87,7 @@ export class DockerEnvironment implements Environment {
     if (noTunnels !== null) throw new UsageError(`${noTunnels}.`);
     const held: HeldImage[] = [];
     const hold = async (of: string, from: ImageSource): Promise<string> => {
-      const store = dirname(dirname(directory)); // a run is stored in STORE/SCENARIO/RUN
+      const store = dirname(dirname(directory)); // a run is stored in STORE/PRESET/RUN
       const image = await systemImage(engine, { system: of, source: from, store, announce: this.#announce }, signal);
       held.push(image);
       return image.id;

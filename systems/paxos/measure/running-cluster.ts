@@ -44,7 +44,7 @@ function addressIn(text: string): Address {
   throw new UsageError(`--node takes HOST:PORT, such as 127.0.0.1:7003, not "${text}".`);
 }
 
-/** The directories of all runs, the newest first. A run is stored in STORE/SCENARIO/RUN. */
+/** The directories of all runs, the newest first. A run is stored in STORE/PRESET/RUN. */
 function runsIn(store: string): readonly string[] {
   const runs = foldersIn(store).flatMap(foldersIn);
   const begun = new Map(runs.map((run) => [run, statSync(run).birthtimeMs]));

@@ -14,7 +14,7 @@ export type Testimony = Readonly<{
 /**
  * The verdicts without the violations that the record does not support. `alarms`: the nodes' alarms, whether or not they count as evidence.
  */
-export type Believed = Readonly<{
+export type SupportedVerdicts = Readonly<{
   verdicts: readonly NamedVerdict[];
   contradictions: readonly string[];
   areAlarmsEvidence: boolean;
@@ -24,7 +24,7 @@ export type Believed = Readonly<{
  * If the record of the harness is wrong, a violation in the history says nothing about the system, and that verdict becomes
  * `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
  */
-export function believed({ history, audit, contradictions, mishaps = [] }: Testimony): Believed {
+export function discountUnsupported({ history, audit, contradictions, mishaps = [] }: Testimony): SupportedVerdicts {
   const { contradictions: seen = [], explainsHistory = null } = audit.witness ?? {};
   const mistreatedNodes = [...(audit.witness?.mistreatedNodes ?? []), ...mishaps];
   const isRefuted = history.verdict.kind === 'invalid' && explainsHistory === true;
@@ -40,18 +40,18 @@ export function believed({ history, audit, contradictions, mishaps = [] }: Testi
       ? [`${history.checker} accepts the history, although the nodes' log does not explain every answer in it`]
       : []),
   ];
-  const areNodesTreatedWell = mistreatedNodes.length === 0;
+  const nodesRanAsPlanned = mistreatedNodes.length === 0;
   return {
     verdicts: [
-      found.length === 0 ? history : withoutAccusation(history),
-      ...(areNodesTreatedWell ? audit.verdicts : audit.verdicts.map(withoutAccusation)),
+      found.length === 0 ? history : downgradeToUnknown(history),
+      ...(nodesRanAsPlanned ? audit.verdicts : audit.verdicts.map(downgradeToUnknown)),
     ],
     contradictions: found,
-    areAlarmsEvidence: areNodesTreatedWell,
+    areAlarmsEvidence: nodesRanAsPlanned,
   };
 }
 
-function withoutAccusation(named: NamedVerdict): NamedVerdict {
+function downgradeToUnknown(named: NamedVerdict): NamedVerdict {
   const { checker, verdict } = named;
   if (verdict.kind !== 'invalid') return named;
   const [first = ''] = verdict.evidence;
