@@ -15,7 +15,7 @@ export type {
   VoteClaim,
 } from './claims/claim-events.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
-export { type ReadClaims, readClaims } from './claims/read-claims.ts';
+export { readClaims } from './claims/read-claims.ts';
 export { countTightEvents, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';

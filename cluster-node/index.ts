@@ -14,14 +14,13 @@ export {
   type NodeToClient,
   type Scalar,
 } from './client-protocol.ts';
-export { encodeFrame, encodeFrameOf, FrameError, FrameReader } from './framing.ts';
+export { encodeFrame, FrameError, FrameReader } from './framing.ts';
 export {
   type DecodedInputs,
   decodeInputs,
   encodeInputFrame,
   endLine,
   headLine,
-  type InputBatch,
   InputsDamage,
   inputsDirectory,
   lineSeparator,
@@ -35,7 +34,7 @@ export {
   type JournalFrame,
   journalFrames,
 } from './journal-codec.ts';
-export { type Anomaly, type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
+export { type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
 export { type NodeOptions, type NodeSettings, parseNodeOptions } from './node-options.ts';
 export { parseMessage } from './parse-message.ts';
 export type { NodeClock } from './ports.ts';
@@ -74,5 +73,5 @@ export { Runtime } from './runtime.ts';
 export { type Command, decodeCommand, encodeCommand } from './state-machine/command.ts';
 export { dataBugs } from './state-machine/data-bugs.ts';
 export { KeyValueStore } from './state-machine/key-value-store.ts';
-export { type ParsedTransaction, parseAnyTransaction, parseTransaction } from './state-machine/transaction.ts';
+export { parseAnyTransaction, parseTransaction } from './state-machine/transaction.ts';
 export type { NodeStatus, StateDigest } from './status.ts';

@@ -2,11 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { paxosSimulation, paxosTest } from '#systems';
+import { paxosTest } from '#systems';
 import type { Judgement } from '../../harness/judge/judge-run.ts';
 import type { RuleResult } from '../../harness/judge/verdict-table.ts';
-import { type RunFiles, runFiles } from '../../harness/run/run-store.ts';
-import { environmentNamed, faultsOfPlan } from '../../harness/runner/environment-named.ts';
+import type { RunFiles } from '../../harness/run/run-store.ts';
 import { executeRun } from '../../harness/runner/execute-run.ts';
 import { type AskedPaxosRun, preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
 
@@ -22,19 +21,7 @@ export async function simulatedRun(
   const store = mkdtempSync(join(tmpdir(), 'simulated-run-'));
   onTestFinished(() => rmSync(store, { recursive: true }));
   const plan = preparePaxosRun(scenario, { environment: 'sim', seed: '1', ...options });
-  let directory = '';
-  const judgement = await executeRun({
-    ...paxosTest(plan),
-    environment: await environmentNamed(plan.environment, faultsOfPlan(plan), paxosSimulation),
-    storeDirectory: store,
-    startedAt: 'test',
-    stop: never,
-    abandon: never,
-    observe: (event) => {
-      if (event.kind === 'opened') directory = event.directory;
-    },
-  });
-  return { judgement, files: runFiles(directory) };
+  return executeRun(paxosTest(plan), { store, stop: never, abandon: never });
 }
 
 /** The findings that show a violation, or make the run unusable as evidence. */

@@ -8,7 +8,7 @@ import { quorumMutants } from './quorum-mutants.ts';
 import { readMutants } from './read-mutants.ts';
 import { uncoordinatedMutants } from './uncoordinated-mutants.ts';
 
-export { type Anomaly, type Bug, bugs } from './bugs.ts';
+export { type Bug, bugs } from './bugs.ts';
 export type { Mutant } from './mutant.ts';
 
 const list: readonly Mutant[] = [

@@ -29,16 +29,10 @@ async function judged(
   const options = { environment: 'process', seed: '1', timeLimit: '4', nemesisInterval: '4', rate: '100' };
   const [planned] = await planRuns('register', { ...options, system: path, nemesis, store: folder, testCount: '1' });
   if (planned === undefined) throw new Error('nothing was planned');
-  const { verdict, findings } = await executeRun({
-    ...planned,
-    system: change(planned.system),
-    environment: sabotaged(await environmentNamed('process', planned.plan.faultKinds), sabotage),
-    storeDirectory: folder,
-    startedAt: 'test',
-    stop: never,
-    abandon: never,
-    observe: () => undefined,
-  });
+  const environment = sabotaged(await environmentNamed('process', planned.plan.faultKinds), sabotage);
+  const changed = { ...planned, system: change(planned.system) };
+  const { verdict, findings } = (await executeRun(changed, { store: folder, environment, stop: never, abandon: never }))
+    .judgement;
   return [verdict, ...findings.map(({ sentence }) => sentence)].join('\n');
 }
 

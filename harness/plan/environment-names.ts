@@ -2,4 +2,3 @@
 export const environmentNames = ['docker', 'process', 'sim'] as const;
 
 /** A value of `--environment`. */
-export type EnvironmentName = (typeof environmentNames)[number];

@@ -11,26 +11,30 @@ import { HostLoad } from '../run/host-load.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
-import { openRun, type StoredRun, writeJson } from '../run/run-store.ts';
+import { openRun, type RunFiles, type StoredRun, writeJson } from '../run/run-store.ts';
 import { runWorkload } from '../run/run-workload.ts';
+import { timeStamp } from '../run/time-stamp.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
 import { workloadOfRun } from '../run/workloads.ts';
+import { environmentNamed, faultsOfPlan } from './environment-named.ts';
 
-export type RunExecution = PlannedTest &
-  Readonly<{
-    environment: Environment;
-    storeDirectory: string;
-    /** Part of the directory name, for example `20261122T014915`. */
-    startedAt: string;
-    /** Ends the workload early; the run is still healed, collected and judged. */
-    stop: AbortSignal;
-    /** Aborts the run immediately; nothing is left running. */
-    abandon: AbortSignal;
-    observe: RunObserver;
-  }>;
+export type RunOptions = Readonly<{
+  store: string;
+  /** Ends the workload early; the run is still healed, collected and judged. */
+  stop: AbortSignal;
+  /** Aborts the run immediately; nothing is left running. */
+  abandon: AbortSignal;
+  /** Replaces the one that the plan names. */
+  environment?: Environment;
+  observe?: RunObserver;
+}>;
+
+export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
+
+type RunExecution = PlannedTest & Required<Omit<RunOptions, 'store'>>;
 
 /** Time limits for the end of a run. An interrupted run ends within half a minute. */
 const timeouts = {
@@ -43,21 +47,22 @@ const timeouts = {
 /**
  * Executes a plan and judges the run: steps 3 to 9 of "A run in ten steps" in docs/architecture.md. The cluster is always
  * removed, and the files are always kept.
- * @throws UsageError when the definition of the system is broken; OperatingError RUN_FAILED with the run directory, when the
+ * @throws UsageError when this machine cannot run it, or the definition is broken; OperatingError RUN_FAILED with the run directory, when the
  * harness itself failed
  */
-export async function executeRun(execution: RunExecution): Promise<Judgement> {
-  const { plan, profile, storeDirectory, startedAt, abandon, observe } = execution;
-  const run = openRun({ storeDirectory, plan, source: profile.source, startedAt });
-  const { directory } = run.files;
+export async function executeRun(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
+  const [{ plan, profile }, { store, stop, abandon, observe = () => undefined }] = [test, options];
+  const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
+  const execution = { ...test, environment, stop, abandon, observe };
+  const run = openRun({ storeDirectory: store, plan, source: profile.source, startedAt: timeStamp(new Date()) });
+  const { files } = run;
+  const { directory } = files;
   observe({ kind: 'opened', directory });
   try {
     await testCluster(run, execution);
     observe({ kind: 'phase', phase: 'judge' });
-    return await judgeRun(
-      { files: run.files, plan, profile },
-      { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon },
-    );
+    const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
+    return { files, judgement: await judgeRun({ files, plan, profile }, limits) };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {

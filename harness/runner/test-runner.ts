@@ -1,5 +1,6 @@
 import { type PlannedTest } from '../plan/tested-system.ts';
-import { type ReportedRun, type RunOptions } from './run-and-report.ts';
+import type { RunOptions } from './execute-run.ts';
+import { type ReportedRun } from './run-and-report.ts';
 
 /** Performs the runs of a job that needs several, such as reproducing a finding. Its owner decides how progress is shown. */
 export type TestRunner = Readonly<{

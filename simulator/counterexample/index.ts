@@ -1,4 +1,4 @@
-export { breakInSimulator, type SimulatedBreak, simulatedFingerprint } from './break-in-simulator.ts';
+export { breakInSimulator, simulatedFingerprint } from './break-in-simulator.ts';
 export { counterexampleScenario } from './counterexample-scenario.ts';
 export { describeSteps } from './describe-steps.ts';
 export {
@@ -9,4 +9,4 @@ export {
   matchFingerprint,
   votesIn,
 } from './fingerprint.ts';
-export { type ReleasedMessages, ScenarioByMessages } from './scenario-by-messages.ts';
+export { ScenarioByMessages } from './scenario-by-messages.ts';

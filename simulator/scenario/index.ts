@@ -9,7 +9,6 @@ export { convictingJudges, type SimJudge, type SimOutcome, type SimViolation } f
 export type {
   MessagePattern,
   MessageRule,
-  SimDiskSetting,
   SimFault,
   SimNetworkSetting,
   SimOperation,

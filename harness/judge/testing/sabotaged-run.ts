@@ -8,7 +8,7 @@ import { paxosSimulation, paxosSystem, paxosTest, readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../systems/paxos/plan/paxos-run-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../systems/paxos/plan/prepare-paxos-run.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
-import { type RunFiles, readJson, runFiles, writeJson } from '../../run/run-store.ts';
+import { type RunFiles, readJson, writeJson } from '../../run/run-store.ts';
 import { environmentNamed } from '../../runner/environment-named.ts';
 import { executeRun } from '../../runner/execute-run.ts';
 import { type Judgement, judgeRun } from '../judge-run.ts';
@@ -41,20 +41,8 @@ export async function sabotagedRun(
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
   const plan = preparePaxosRun(scenario, { environment: 'sim', ...asked });
   const real = await environmentNamed(plan.environment, plan.faultKinds, paxosSimulation);
-  let directory = '';
-  const judgement = await executeRun({
-    ...paxosTest(plan),
-    environment: sabotaged(real, sabotage),
-    system: paxosSystem(sabotage.nodes?.(plan) ?? plan),
-    storeDirectory: store,
-    startedAt: 'test',
-    stop: never,
-    abandon: never,
-    observe: (event) => {
-      if (event.kind === 'opened') directory = event.directory;
-    },
-  });
-  return { judgement, files: runFiles(directory) };
+  const test = { ...paxosTest(plan), system: paxosSystem(sabotage.nodes?.(plan) ?? plan) };
+  return executeRun(test, { store, environment: sabotaged(real, sabotage), stop: never, abandon: never });
 }
 
 /** Simulates the files of a broken harness. Absent parts stay unchanged. */

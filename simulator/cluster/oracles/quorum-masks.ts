@@ -10,14 +10,12 @@ const answeredNodesMax = 12;
  * one pass over the list and is cached.
  */
 export class QuorumMasks {
-  readonly #everyone: number;
   readonly #lists: Readonly<Record<Kind, readonly number[]>>;
   readonly #answers: Readonly<Record<Kind, Int8Array>>;
 
   constructor(quorums: ListedQuorums) {
     const nodes = 1 + Math.max(...[quorums.phase1, quorums.classic, quorums.fast].flat(2));
     const size = nodes <= answeredNodesMax ? 2 ** nodes : 0;
-    this.#everyone = 2 ** nodes - 1;
     this.#lists = {
       phase1: quorums.phase1.map(maskOf),
       classic: quorums.classic.map(maskOf),
@@ -34,11 +32,6 @@ export class QuorumMasks {
     const isHeld = this.#lists[kind].some((quorum) => (quorum & members) === quorum);
     if (known !== undefined) answers[members] = isHeld ? 1 : -1;
     return isHeld;
-  }
-
-  /** True when some quorum has no member in `members`. */
-  isOutside(kind: Kind, members: number): boolean {
-    return this.isHeldBy(kind, this.#everyone & ~members);
   }
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { CardinalitySystem } from '#quorums';
 import { delayTable } from '#quorums/report';
-import { SimEnvironment } from '../simulated/index.ts';
+import { SimEnvironment } from '../simulated/sim-environment.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { measureAnswerTimes } from './measure-answer-times.ts';
 

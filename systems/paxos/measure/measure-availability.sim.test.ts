@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type CrashTolerance, crashTolerance, parseQuorumSystem, type QuorumPath, type QuorumSystem } from '#quorums';
-import { SimEnvironment } from '../simulated/index.ts';
+import { SimEnvironment } from '../simulated/sim-environment.ts';
 import { type AvailabilityRow, compareWithPrediction } from './compare-with-prediction.ts';
 import { measureAvailability, type Predictions } from './measure-availability.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type DelayTable, delayTable, priceOf, usualCircumstances } from '#quorums/report';
-import { SimEnvironment } from '../simulated/index.ts';
+import { SimEnvironment } from '../simulated/sim-environment.ts';
 import { type AnsweringPath, type MeasuredLatency, measureLatency } from './measure-latency.ts';
 
 const storeDirectory = mkdtempSync(join(tmpdir(), 'latency-'));

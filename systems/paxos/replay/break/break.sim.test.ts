@@ -13,7 +13,7 @@ import {
 } from '#simulator';
 import { readPaxosFiles } from '../../paxos-files.ts';
 import { paxosSystem } from '../../paxos-system.ts';
-import { SimEnvironment } from '../../simulated/index.ts';
+import { SimEnvironment } from '../../simulated/sim-environment.ts';
 import { performScript } from '../play/perform-script.ts';
 import { playPlan } from '../play/play-plan.ts';
 import { playScript } from '../play/play-script.ts';

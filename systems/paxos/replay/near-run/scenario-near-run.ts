@@ -3,7 +3,9 @@ import { OperatingError, UsageError } from '#foundation';
 import { readJson, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#ports';
 import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
-import { type FailingScenario, findFailingScenario, resentCommands, scenarioOfRun } from '../index.ts';
+import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';
+import { resentCommands } from './resent-commands.ts';
+import { scenarioOfRun } from './scenario-of-run.ts';
 
 export type NearRunRequest = Readonly<{
   directory: string;

@@ -1,1 +1,0 @@
-export { SimEnvironment } from './sim-environment.ts';
