@@ -1,4 +1,4 @@
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import type { Op } from '#checker';
 import type { Clock, Recorder } from '#ports';
 import { EventLoopDelay } from './adapters/event-loop-delay.ts';
@@ -27,7 +27,7 @@ export class FileRecorder implements Recorder, Disposable {
     const stamped: Op = { index: this.#nextIndex, ...op, timeNs: this.#clock.nowNs() };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
-    writeWhole(this.#file, Buffer.from(`${JSON.stringify(stamped)}\n`));
+    writeFileSync(this.#file, `${JSON.stringify(stamped)}\n`);
     this.#nextIndex += 1;
     this.#observer(stamped);
     return stamped;
@@ -46,8 +46,4 @@ export class FileRecorder implements Recorder, Disposable {
     this.#file = null;
     this.#loopDelay[Symbol.dispose]();
   }
-}
-
-function writeWhole(file: number, bytes: Buffer): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
 }

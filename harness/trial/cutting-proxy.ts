@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { markedBytes } from './marked-bytes.ts';
 
@@ -50,10 +51,7 @@ export class CuttingProxy implements AsyncDisposable {
   async #listen(port: number): Promise<void> {
     const server = createServer((client) => this.#join(client, port));
     this.#servers.push(server);
-    const { promise, resolve, reject } = Promise.withResolvers<void>();
-    server.once('error', reject);
-    server.listen(port, this.#parts.host, resolve);
-    await promise;
+    await once(server.listen(port, this.#parts.host), 'listening');
   }
 
   #join(client: Socket, port: number): void {

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#ports';
@@ -87,13 +88,12 @@ function harmlessReads(workload: string): readonly (Intent & Readonly<{ workload
 
 /** @throws Error when nothing listens there */
 async function connected(host: string, port: number): Promise<void> {
-  const { promise, resolve, reject } = Promise.withResolvers<void>();
   const socket = connect({ host, port, timeout: connectTimeoutMs });
-  socket.on('connect', resolve);
-  socket.on('error', reject);
-  socket.on('timeout', () => reject(new Error(`no connection to ${host}:${port} within ${connectTimeoutMs} ms`)));
+  socket.on('timeout', () =>
+    socket.destroy(new Error(`no connection to ${host}:${port} within ${connectTimeoutMs} ms`)),
+  );
   try {
-    await promise;
+    await once(socket, 'connect');
   } finally {
     socket.destroy();
   }

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { errorMessage, waitUntil } from '#foundation';
 import type { Session } from '../definition/definition.ts';
+import { within } from '../definition/session-endpoint.ts';
 import { NonsenseError } from './program-session.ts';
 
 export type RegisterTrial = Readonly<{
@@ -42,7 +43,8 @@ export async function tryRegister({ open, hasCas, timeoutMs = 15_000 }: Register
 }
 
 async function tryKey(session: Session, key: string, hasCas: boolean): Promise<FailedTrial | null> {
-  const perform = (f: string, value: unknown): Promise<unknown> => withinTime(session.perform(f, value, key));
+  const perform = (f: string, value: unknown): Promise<unknown> =>
+    within(session.perform(f, value, key), answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
   let f: FailedTrial['f'] = 'read';
   /** Null once the register has `expected`, which may take a moment where reads can be stale. */
   const objectionToRead = async (expected: unknown, after: string): Promise<FailedTrial | null> => {
@@ -71,15 +73,5 @@ async function tryKey(session: Session, key: string, hasCas: boolean): Promise<F
   } catch (error) {
     const isWrong = error instanceof NonsenseError;
     return { f, what: `a ${f} failed: ${errorMessage(error)}`, isWrong };
-  }
-}
-
-async function withinTime<T>(answer: Promise<T>): Promise<T> {
-  const { promise: silence, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(new Error(`no answer within ${answerTimeoutMs} ms`)), answerTimeoutMs);
-  try {
-    return await Promise.race([answer, silence]);
-  } finally {
-    clearTimeout(timer);
   }
 }
