@@ -12,8 +12,9 @@ const run = `bank --environment sim --nemesis none --time-limit 5 --store ${stor
 
 torture('a run of the correct node passes', run);
 
-test('a run of a broken node fails, and reports the violation and how to reproduce it', async () => {
-  const broken = expectValid(`${run} --mutant no-rollback`, {
+test('a run of a broken node fails, and reports the violation and how to reproduce it, even if a later run passes', async () => {
+  // With so few operations, seed 3 shows the bug and seed 4 does not.
+  const broken = expectValid(`${run} --mutant no-rollback --time-limit 1 --rate 40 --test-count 2`, {
     timeLimitMs: 60_000,
     signal: new AbortController().signal,
   });
