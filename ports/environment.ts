@@ -35,6 +35,6 @@ export type RunPlace = Readonly<{
 export interface Environment {
   readonly name: string;
   capabilities(): Promise<Capabilities>;
-  /** Starts all nodes and waits until each answers `/health`. Removes everything when that fails. @throws OperatingError */
+  /** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError */
   start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster>;
 }

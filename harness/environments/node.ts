@@ -63,8 +63,15 @@ export class Node implements FaultyNode, StatedNode {
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
 
+  /** A client keeps this address, while other nodes may move. So `cluster` is looked up when it is read. */
   get address(): NodeAddress {
-    return { ...this.driver.address, cluster: this.#parts.all.map(({ address }) => address) };
+    const { all } = this.#parts;
+    return {
+      ...this.driver.address,
+      get cluster() {
+        return all.map(({ address }) => address);
+      },
+    };
   }
 
   get disk(): NodeDisk | null {

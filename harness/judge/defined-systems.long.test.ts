@@ -100,7 +100,11 @@ describe('an error of the harness ends in unknown', () => {
 });
 
 test('a node that removes its own data is still convicted', async () => {
-  expect(await judged(`rm -r {data}; mkdir {data}; exec ${store()}`, 'kill@n1')).toMatch(/^invalid\nlinearizability/);
+  // A write before the first read would hide the loss.
+  const habit = '$(test {occasion} = first || echo frozen)';
+  expect(await judged(`rm -r {data}; mkdir {data}; exec ${store(habit)}`, 'kill@n1')).toMatch(
+    /^invalid\nlinearizability/,
+  );
 });
 
 test('a correct store is valid although it answers performed writes with 500, and SIGTERM with 143', async () => {

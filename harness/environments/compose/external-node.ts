@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { hiddenSecrets, OperatingError, waitUntil } from '#foundation';
-import type { Endpoint, NodeAddress, System } from '#ports';
+import type { Endpoint, NodeAddress, StartOccasion, System } from '#ports';
 import { NodeClocks } from '../clock/index.ts';
 import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
 import { containerOutput } from '../docker/container-output.ts';
@@ -120,9 +120,10 @@ export class ExternalNode implements NodeDriver {
     return signalContainer(this.#network.container, name, this.#parts.system);
   }
 
-  async start(): Promise<Started> {
+  /** The first start only takes the container over, so that a crash since `settle` stays visible. */
+  async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
     const { container } = this.#network;
-    await unlessRefused([304], () => container.start());
+    if ((await occasion()) !== 'first') await unlessRefused([304], () => container.start());
     return { exited: containerExit(container).finally(() => this.#network.left()) };
   }
 

@@ -20,7 +20,7 @@ import { addressPoolError } from './run-network.ts';
 import { systemImage } from './system-image.ts';
 
 export type DockerEnvironmentOptions = Readonly<{
-  /** Time limit for a node to answer `/health` after a start (default 20 000). */
+  /** Time limit for a node to become ready after a start (default 20 000). */
   readyTimeoutMs?: number;
   /** Receives a line when a step will take unusually long (default: ignored). */
   announce?: (line: string) => void;

@@ -7,26 +7,22 @@ import type { DialOutcome, HolderAnswer, HolderRequest, PacketFilter } from './h
 import { holderAgent, installedInImage } from './node-image.ts';
 import { type LinkCounters, linkCounters } from './rule-set.ts';
 
-type Question =
-  | Readonly<{ kind: 'rules'; ruleSet: string }>
-  | Readonly<{ kind: 'counters' }>
-  | Readonly<{ kind: 'dial'; host: string; port: number; timeoutMs: number }>
-  | Readonly<{ kind: 'ports' }>;
-
+type Question<Request = HolderRequest> = Request extends unknown ? Omit<Request, 'id'> : never;
 type Pending = Readonly<{ resolve(text: string): void; reject(error: Error): void }>;
 
 const answerTimeoutMs = 10_000;
 
 /** The program in a container of this project that changes the packet filter of its network. It reads requests from its standard input. */
 export class FilterAgent {
-  readonly #node: string;
+  /** The node whose network it filters. */
+  readonly node: string;
   readonly #input: NodeJS.WritableStream;
   readonly #pending = new Map<number, Pending>();
   #nextId = 1;
   #end: string | null = null;
 
-  private constructor(docker: Docker, node: string, stream: NodeJS.ReadWriteStream) {
-    this.#node = node;
+  constructor(docker: Docker, node: string, stream: NodeJS.ReadWriteStream) {
+    this.node = node;
     this.#input = stream;
     const complaints: string[] = [];
     const output = new PassThrough();
@@ -37,12 +33,6 @@ export class FilterAgent {
     const onEnd = (): void =>
       this.#fail(`its agent has exited${complaints.length > 0 ? `: ${complaints.join('')}` : ''}`);
     for (const event of ['end', 'close', 'error']) stream.on(event, onEnd);
-  }
-
-  /** Attaches to the agent in `container`, before the container starts. `node`: the node whose network it filters. */
-  static async attach(docker: Docker, container: Docker.Container, node: string): Promise<FilterAgent> {
-    const stream = await container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
-    return new FilterAgent(docker, node, stream);
   }
 
   /** Replaces all rules of the packet filter in one step. @throws OperatingError HOLDER_FAILED */
@@ -102,8 +92,13 @@ export class FilterAgent {
   }
 
   #error(reason: string): OperatingError {
-    return new OperatingError('HOLDER_FAILED', `the holder of ${this.#node} failed: ${reason}.`);
+    return new OperatingError('HOLDER_FAILED', `the holder of ${this.node} failed: ${reason}.`);
   }
+}
+
+/** Attaches to the agent in `container`, before the container starts. */
+export function agentStream(container: Docker.Container): Promise<NodeJS.ReadWriteStream> {
+  return container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
 }
 
 /** The container options for the agent. It reads requests from standard input, which stays open. */

@@ -1,10 +1,9 @@
 import type Docker from 'dockerode';
 import type { Address, NodePorts } from '#ports';
-import { FilterAgent, filterAgentOptions } from './filter-agent.ts';
-import type { DialOutcome, PacketFilter } from './holder/protocol.ts';
+import { agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
+import type { PacketFilter } from './holder/protocol.ts';
 import type { FilteredNetwork } from './link-filter.ts';
 import { filterRights } from './packet-filter.ts';
-import type { LinkCounters } from './rule-set.ts';
 
 export type HolderParts = Readonly<{
   docker: Docker;
@@ -28,25 +27,22 @@ type PublishedPorts = Readonly<{ client: number; admin: number }>;
  * The container that owns the network of one node: its address, its published ports and its packet filter. They stay the same when
  * the node restarts. Only the holder may change the filter. Its agent reads requests from its standard input.
  */
-export class Holder implements FilteredNetwork {
-  readonly node: string;
+export class Holder extends FilterAgent implements FilteredNetwork {
   readonly address: string;
-  readonly #container: Docker.Container;
-  readonly #agent: FilterAgent;
+  /** The id of its container. */
+  readonly id: string;
   #ports: PublishedPorts | null = null;
 
-  private constructor({ node, address }: HolderParts, container: Docker.Container, agent: FilterAgent) {
-    this.node = node;
+  private constructor({ docker, node, address }: HolderParts, id: string, stream: NodeJS.ReadWriteStream) {
+    super(docker, node, stream);
     this.address = address;
-    this.#container = container;
-    this.#agent = agent;
+    this.id = id;
   }
 
   /** Starts a holder. Its node can be started afterwards. */
   static async start(parts: HolderParts): Promise<Holder> {
     const container = await parts.docker.createContainer(holderOptions(parts));
-    const agent = await FilterAgent.attach(parts.docker, container, parts.node);
-    const holder = new Holder(parts, container, agent);
+    const holder = new Holder(parts, container.id, await agentStream(container));
     await container.start();
     if (parts.ports !== null) {
       const { NetworkSettings } = await container.inspect();
@@ -54,10 +50,6 @@ export class Holder implements FilteredNetwork {
       holder.#ports = { client: published(parts.ports.client), admin: published(parts.ports.admin) };
     }
     return holder;
-  }
-
-  get id(): string {
-    return this.#container.id;
   }
 
   /** The node's address for the controller and its clients. Port 0: only the system knows it. */
@@ -72,22 +64,6 @@ export class Holder implements FilteredNetwork {
   /** All its packets come from its address. */
   get sources(): readonly string[] {
     return [this.address];
-  }
-
-  setRules(ruleSet: string): Promise<void> {
-    return this.#agent.setRules(ruleSet);
-  }
-
-  listeningPorts(): Promise<readonly number[]> {
-    return this.#agent.listeningPorts();
-  }
-
-  counters(): Promise<ReadonlyMap<string, LinkCounters>> {
-    return this.#agent.counters();
-  }
-
-  dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
-    return this.#agent.dial(host, port, timeoutMs);
   }
 }
 

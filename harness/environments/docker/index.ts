@@ -1,14 +1,11 @@
-export { DockerEnvironment, type DockerEnvironmentOptions } from './docker-environment.ts';
+export { DockerEnvironment } from './docker-environment.ts';
 export { endDockerFaults } from './end-faults.ts';
 export { type Engine, findEngine, isEngine } from './engine.ts';
-export type { NoEngine } from './engine-address.ts';
 export { baseImages, ensureNodeImage } from './node-image.ts';
 export { workingPacketFilter } from './packet-filter.ts';
 export { reachContainers } from './reach-containers.ts';
 export { missingTunnels } from './relay/relayed-links.ts';
 export {
-  type ClusterInEngine,
   clustersOfThisHost,
-  type DockerRemoval,
   removeDockerLeftOvers,
 } from './remove-docker-left-overs.ts';

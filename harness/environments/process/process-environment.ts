@@ -18,7 +18,7 @@ export class ProcessEnvironment implements Environment {
   readonly #faketimeLibrary: string | null;
 
   /**
-   * @param options.readyTimeoutMs time limit for a node to answer `/health` after a start (default 20 000)
+   * @param options.readyTimeoutMs time limit for a node to become ready after a start (default 20 000)
    * @param options.faketimeLibrary path of libfaketime (default: that of this machine); null: clock faults are not available
    */
   constructor({

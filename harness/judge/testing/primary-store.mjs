@@ -4,6 +4,7 @@
 //   direct: nodes ask n1 for its real port once, and use that
 //   chatty: nodes also send n1 heartbeats, at the address that they were given
 //   shaky:  n1 answers every tenth write with 500, after it has performed it
+//   frozen: n1 refuses all writes
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
@@ -41,6 +42,7 @@ async function passOn({ method, url }, body) {
 function perform({ method, url }, body) {
   if (url === '/port') return [200, port];
   if (method === 'GET') return data.has(url) ? [200, data.get(url)] : [404, ''];
+  if (habits.includes('frozen')) return [503, ''];
   appendFileSync(file, `${url} ${body}\n`);
   data.set(url, body);
   writes += 1;
