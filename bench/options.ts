@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util';
+import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { countIn, durationIn, errorMessage } from '#foundation';
 
 export const protocols = ['classic', 'flexible', 'fast', 'fast-flexible'] as const;
@@ -56,7 +56,22 @@ export class BenchUsageError extends Error {
 
 /** Parses the arguments of `npm run bench --`. null: help was requested. @throws BenchUsageError */
 export function parseBenchOptions(argv: readonly string[]): BenchOptions | null {
-  const { values, positionals } = parsed(argv);
+  const { values, positionals } = parsed({
+    args: [...argv],
+    allowPositionals: true,
+    options: {
+      seconds: { type: 'string', default: '5' },
+      'warm-up': { type: 'string', default: '1' },
+      nodes: { type: 'string', default: '3,5' },
+      protocols: { type: 'string', default: protocols.join(',') },
+      clients: { type: 'string', default: '1,64,500' },
+      profile: { type: 'string' },
+      'record-inputs': { type: 'boolean' },
+      'link-delay': { type: 'string', default: '0' },
+      'no-etcd': { type: 'boolean' },
+      help: { type: 'boolean' },
+    },
+  });
   if (values.help === true) return null;
   if (positionals.length !== 1 || positionals[0] !== 'node') {
     throw new BenchUsageError(
@@ -76,24 +91,18 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
   };
 }
 
-function parsed(argv: readonly string[]) {
+/** The values of options that all take a text, with `defaults` for those that are not given. @throws BenchUsageError */
+export function optionValues<Defaults extends Record<string, string>>(
+  argv: readonly string[],
+  defaults: Defaults,
+): Defaults {
+  const options = Object.fromEntries(Object.keys(defaults).map((name) => [name, { type: 'string' as const }]));
+  return { ...defaults, ...parsed({ args: [...argv], options }).values };
+}
+
+function parsed<Config extends ParseArgsConfig>(config: Config): ReturnType<typeof parseArgs<Config>> {
   try {
-    return parseArgs({
-      args: [...argv],
-      allowPositionals: true,
-      options: {
-        seconds: { type: 'string', default: '5' },
-        'warm-up': { type: 'string', default: '1' },
-        nodes: { type: 'string', default: '3,5' },
-        protocols: { type: 'string', default: protocols.join(',') },
-        clients: { type: 'string', default: '1,64,500' },
-        profile: { type: 'string' },
-        'record-inputs': { type: 'boolean' },
-        'link-delay': { type: 'string', default: '0' },
-        'no-etcd': { type: 'boolean' },
-        help: { type: 'boolean' },
-      },
-    });
+    return parseArgs(config);
   } catch (error) {
     throw new BenchUsageError(errorMessage(error), { cause: error });
   }

@@ -1,11 +1,17 @@
-import { parseArgs } from 'node:util';
-import { errorMessage } from '#foundation';
-import { BenchUsageError, clusterSize, count, numberOfClients, positive, protocolNamed } from './options.ts';
+import { clusterSize, count, numberOfClients, optionValues, positive, protocolNamed } from './options.ts';
 import type { RecordBenchOptions } from './record-benchmark.ts';
 
 /** Parses the arguments of `npm run bench -- record`. @throws BenchUsageError */
 export function parseRecordBenchOptions(argv: readonly string[]): RecordBenchOptions {
-  const values = parsed(argv);
+  const values = optionValues(argv, {
+    protocols: 'classic,fast-flexible',
+    nodes: '3',
+    clients: '64',
+    clusters: '3',
+    pairs: '40',
+    seconds: '0.5',
+    'warm-up': '3',
+  });
   return {
     protocols: values.protocols.split(',').map(protocolNamed),
     nodes: clusterSize(values.nodes),
@@ -15,23 +21,4 @@ export function parseRecordBenchOptions(argv: readonly string[]): RecordBenchOpt
     secondsPerSlice: positive('seconds', values.seconds),
     warmUpSeconds: positive('warm-up', values['warm-up']),
   };
-}
-
-function parsed(argv: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...argv],
-      options: {
-        protocols: { type: 'string', default: 'classic,fast-flexible' },
-        nodes: { type: 'string', default: '3' },
-        clients: { type: 'string', default: '64' },
-        clusters: { type: 'string', default: '3' },
-        pairs: { type: 'string', default: '40' },
-        seconds: { type: 'string', default: '0.5' },
-        'warm-up': { type: 'string', default: '3' },
-      },
-    }).values;
-  } catch (error) {
-    throw new BenchUsageError(errorMessage(error), { cause: error });
-  }
 }

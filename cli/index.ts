@@ -3,5 +3,3 @@ import type { PaxosFacts, PaxosRunPlan } from '#systems';
 
 /** `results.json` of a run of the built-in node. */
 export type RunResults = AnyRunResults & Readonly<{ facts: PaxosFacts; plan: PaxosRunPlan }>;
-export { Interrupts } from './interrupts.ts';
-export { runWithProgress } from './run-with-progress.ts';

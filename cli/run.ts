@@ -4,11 +4,11 @@ import { sendResult } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
+import type { TestRunner } from '#harness/runner';
 import { planTests, prepareTests, type TestRequest } from '#harness/runner';
 import { loadSystem } from '#systems';
-import { Interrupts } from './interrupts.ts';
 import { printResult, say } from './print.ts';
-import { runWithProgress } from './run-with-progress.ts';
+import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
 export type RunCommandOptions = Omit<TestRequest, 'preset'> &
@@ -19,11 +19,11 @@ export async function runCommand(preset: string | undefined, options: RunCommand
   const { system: source, store, json, ...request } = options;
   const tests = await prepareTests(await loadSystem(source), { ...request, preset }, { store, say });
 
-  using interrupts = new Interrupts(say);
+  using runner = terminalRunner(store);
   const outcomes: RunOutcome[] = [];
   for (const test of tests) {
-    if (interrupts.stop.aborted) break;
-    outcomes.push(await runOnce(test, { store, isJson: json === true, interrupts }));
+    if (runner.stop.aborted) break;
+    outcomes.push(await runOnce(test, runner, json === true));
   }
   return exitStatus[strongestOutcome(outcomes)];
 }
@@ -36,14 +36,12 @@ export async function planRuns(
   return planTests(await loadSystem(source), { ...request, preset });
 }
 
-type Output = Readonly<{ store: string; isJson: boolean; interrupts: Interrupts }>;
-
 /** Executes one run and prints its report. If the harness fails, prints the error, so that the next run can start. */
-async function runOnce(test: PlannedTest, { store, isJson, interrupts }: Output): Promise<RunOutcome> {
+async function runOnce(test: PlannedTest, runner: TestRunner, isJson: boolean): Promise<RunOutcome> {
   const { plan, profile } = test;
   say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
   try {
-    const { judgement, files, results, summary } = await runWithProgress(test, { store, interrupts });
+    const { judgement, files, results, summary } = await runner.run(test);
     printResult({ json: isJson }, results, () => summary);
     await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);

@@ -1,7 +1,7 @@
-import { type TestRunner } from '#harness/runner';
+import { runAndReport, type TestRunner } from '#harness/runner';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
-import { runWithProgress } from './run-with-progress.ts';
+import { showProgress } from './show-progress.ts';
 
 /** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. */
 export function terminalRunner(store: string, options?: InterruptsOptions): TestRunner & Disposable {
@@ -10,12 +10,19 @@ export function terminalRunner(store: string, options?: InterruptsOptions): Test
   return {
     stop,
     say,
-    run: (test, { abandon = interrupts.abandon, ...rest } = {}) =>
-      runWithProgress(test, {
+    run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
+      await using view = showProgress();
+      return await runAndReport(test, {
         store,
         ...rest,
-        interrupts: { stop, abandon: AbortSignal.any([interrupts.abandon, abandon]) },
-      }),
+        stop,
+        abandon: AbortSignal.any([interrupts.abandon, abandon]),
+        observe: (event) => {
+          view.take(event);
+          observe?.(event);
+        },
+      });
+    },
     [Symbol.dispose]: () => interrupts[Symbol.dispose](),
   };
 }
