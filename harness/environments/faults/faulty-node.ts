@@ -32,7 +32,7 @@ export interface FaultyNode {
   /** Stops the node and gives it another image; null: its first one. Absent: the image is managed externally. */
   replaceImage?(image: string | null): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
-  /** While `isExpected`, the node may exit, because a fault removes a resource that it needs. */
+  /** While `isExpected`, the node may exit, because a fault ends it or removes a resource that it needs. */
   expectEnd?(isExpected: boolean): void;
   /** Starts the node with its old data, or as a replacement, unless it runs, and waits until it is ready. @throws OperatingError */
   start(timeoutMs: number, signal: AbortSignal, as?: 'restart' | 'replacement'): Promise<void>;

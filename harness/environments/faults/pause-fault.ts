@@ -2,7 +2,7 @@ import { waitUntil } from '#foundation';
 import type { ActiveFault, Fault, ProbeResult } from '#ports';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 const stopped = 'T';
 const stopTimeoutMs = 1_000;
@@ -14,7 +14,7 @@ export class PauseFault implements ActiveFault {
   readonly #readyTimeoutMs: number;
   readonly #paused = new Set<FaultyNode>();
 
-  constructor(parts: Readonly<{ fault: Fault; nodes: readonly FaultyNode[]; readyTimeoutMs: number }>) {
+  constructor(parts: Omit<NodeFaultParts, 'clock' | 'startTimeoutMs'>) {
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#readyTimeoutMs = parts.readyTimeoutMs;

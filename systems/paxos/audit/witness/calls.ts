@@ -1,15 +1,26 @@
 import type { Op } from '#checker';
 import { numberOfPadded } from '#foundation';
 import { type ClientNumbers, clientOfProcess } from '#harness/run';
+import type { AsTransaction } from '../../data-types.ts';
 
 /**
  * An operation of the history with its expected sequence number. `name` identifies it: the client, and the number of operations that it had
  * begun.
  */
-export type Call = Readonly<{ name: string; invoke: Op; end: Op | null }>;
+export type Call = Readonly<{
+  name: string;
+  invoke: Op;
+  end: Op | null;
+  /** How the node performs it, if the witness has no rules of its own for its workload. */
+  declared?: AsTransaction;
+}>;
 
 /** The operations of a history by name, in the order in which they began. `numbers`: absent where each process is a client. */
-export function callsByName(ops: readonly Op[], numbers?: ClientNumbers): ReadonlyMap<string, Call> {
+export function callsByName(
+  ops: readonly Op[],
+  numbers?: ClientNumbers,
+  declaredFor: (invoke: Op) => AsTransaction | null = () => null,
+): ReadonlyMap<string, Call> {
   const calls = new Map<string, Call>();
   const begun = new Map<number, number>();
   const open = new Map<number, Call>();
@@ -20,7 +31,8 @@ export function callsByName(ops: readonly Op[], numbers?: ClientNumbers): Readon
       const client = numbers === undefined ? process : clientOfProcess(process, numbers);
       const number = (begun.get(client) ?? 0) + 1;
       begun.set(client, number);
-      const call = { name: `${client}/${number}`, invoke: op, end: null };
+      const declared = declaredFor(op);
+      const call = { name: `${client}/${number}`, invoke: op, end: null, ...(declared !== null && { declared }) };
       calls.set(call.name, call);
       open.set(process, call);
     } else {

@@ -7,9 +7,14 @@ import type { Call } from './calls.ts';
 const echoed: readonly string[] = ['write', 'cas', 'add', 'enqueue', 'release'];
 
 /** Whether an operation that succeeded is recorded with the answer that the node gave. */
-export function isAnswerOf({ invoke, end }: Call, outcome: CommandOutcome): boolean {
+export function isAnswerOf({ invoke, end, declared }: Call, outcome: CommandOutcome): boolean {
   if (outcome.kind !== 'ok') return false;
   const told = end?.value ?? null;
+  if (declared !== undefined) {
+    const results = Array.isArray(outcome.value) ? outcome.value.map(([, , result]) => result) : [];
+    const attempt = { ...invoke, key: String(invoke.key), client: '', sequence: 0, acknowledged: 0 };
+    return isSame(told, declared.answer?.(results, attempt) ?? null) || isSame(told, invoke.value);
+  }
   if (echoed.includes(invoke.f)) return isSame(told, invoke.value);
   if (isSame(told, numberOfPadded(outcome.value))) return true;
   return Array.isArray(outcome.value) && invoke.f !== 'txn' && isResult(told, invoke, outcome.value.map(resultOf));

@@ -36,9 +36,9 @@ export function compareRequests(
   const unseen = ended('ok').filter(({ name }) => !seen.has(name));
   const haveAnswers = nodes.every(({ lives }) => lives.every(({ answered }) => answered !== null));
   const unexplained = [...seen].filter(([name]) => !calls.has(name)).map(([, { request }]) => request);
-  const changed = all.filter(({ name, invoke }) => {
+  const changed = all.filter(({ name, invoke, declared }) => {
     const request = seen.get(name)?.request;
-    return request !== undefined && !isRequestOf(invoke, request);
+    return request !== undefined && declared === undefined && !isRequestOf(invoke, request);
   });
   return [
     ...firstOf(

@@ -1,6 +1,7 @@
 import { type FaultStep, plannedNeeds } from '#nemesis';
 import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#ports';
 import { usesFastRounds } from '#quorums';
+import { asTransaction } from '../../data-types.ts';
 import type { PaxosFiles } from '../../paxos-files.ts';
 import type { PaxosSettings } from '../../paxos-system.ts';
 import type { PaxosPlan } from '../../plan/paxos-plan.ts';
@@ -25,12 +26,16 @@ export type WitnessedPlan = PaxosSettings &
   Readonly<{
     clock: ClockMode | null;
     schedule: readonly FaultStep[];
+    workload?: string;
     resendFraction?: number;
     concurrency?: number;
     pipeline?: number;
     linkDelayMs?: number;
     linkDelaysMs?: readonly (readonly number[])[];
   }>;
+
+/** For these workloads the witness has rules of its own. For any other, it derives the answers as the clients do. */
+const withOwnRules = /^(counter|monotonic|unique-ids|bank|((single|keyed)-)?(set|queue|lock))$/;
 
 /** The files of the nodes, raw and decoded. */
 export type WitnessedFiles = Readonly<{
@@ -59,7 +64,15 @@ export async function witnessRun(
   // The clients of a played scenario have their own names.
   if (messages !== null) return { contradictions, explainsHistory: null, doubts, mistreatedNodes: [] };
   const { concurrency, pipeline = 1 } = plan;
-  const calls = callsByName(ops, concurrency === undefined ? undefined : { concurrency, pipeline });
+  const workloads = plan.workload?.split(',') ?? [];
+  const calls = callsByName(
+    ops,
+    concurrency === undefined ? undefined : { concurrency, pipeline },
+    ({ process, f }) => {
+      const workload = workloads[(Number(process) % (concurrency ?? 1)) % workloads.length] ?? '';
+      return withOwnRules.test(workload) ? null : asTransaction({ f, workload });
+    },
+  );
   const isExplained = log === null ? null : explainsHistory(log, calls);
   const logged = new Set(traces.flatMap(({ events }) => events.map(({ value }) => value)));
   const disksLose = plannedNeeds(plan.schedule).has('disks');
