@@ -50,6 +50,11 @@ export class YamlValue {
     return this.#file.error(this.#offset, message);
   }
 
+  /** Reports a harmless mistake that an earlier release accepted, with its line. */
+  warn(message: string): void {
+    process.stderr.write(`${this.error(message).message}\n`);
+  }
+
   get isList(): boolean {
     return isSeq(this.#node);
   }

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '#foundation';
 import type { SystemDefinition } from '../definition/definition.ts';
 import { inContainer } from '../definition/named-ports.ts';
@@ -89,6 +89,15 @@ test('without a port, clients use the one that the container publishes', async (
   await expect(without?.perform('read', null, 'k')).rejects.toThrow('the container of a publishes no port');
 });
 
+test.each([
+  [`process: run\nport: 80\n${register}`, 'my-kv.yaml:2: "port" has no effect without an image'],
+  [`${nodes}port: 80\n${register}  version: header ETag`, 'my-kv.yaml:7: "version" has no effect'],
+])('a harmless key without an effect is reported, and the definition still loads', (text, expected) => {
+  using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  load(text);
+  expect(write).toHaveBeenCalledWith(expect.stringContaining(expected));
+});
+
 describe('an error is reported with its line number and a suggested fix', () => {
   test.each([
     ['an unknown key', `${nodes}prot: 80\n${register}`, 'my-kv.yaml:3: unknown key "prot"; did you mean "port"?'],
@@ -122,14 +131,9 @@ describe('an error is reported with its line number and a suggested fix', () => 
       'my-kv.yaml:3: "services" selects nodes of "compose"',
     ],
     [
-      'a port for processes',
-      `process: run\nport: 80\n${register}`,
-      'my-kv.yaml:2: "port" has no effect without an image',
-    ],
-    [
-      'an unused version',
-      `${nodes}port: 80\n${register}  version: header ETag`,
-      'my-kv.yaml:7: "version" has no effect',
+      'files for processes',
+      `process: run\nfiles: { /a: b }\n${register}`,
+      'my-kv.yaml:2: "files" has no effect without an image',
     ],
     ['a format for a text', `process: run {node:x}\n${register}`, 'only {nodes} and {peers} take a format'],
     [

@@ -231,13 +231,17 @@ function runsAsProcessOnly(fields: Fields): boolean {
   return fields.has('process') && !origins.some((key) => fields.has(key));
 }
 
-/** @throws UsageError for keys that have an effect only on containers, in a definition that has none */
+/** Reports keys that have an effect only on containers, in a definition that has none. @throws UsageError if the nodes would lack something */
 function refuseForProcesses(fields: Fields): void {
   const instead = { port: 'a node has to listen on {port}', data: 'a node keeps its data in {data}' };
   for (const key of runsAsProcessOnly(fields) ? (['port', 'data', 'command', 'processes', 'files'] as const) : []) {
     const hint = key === 'port' || key === 'data' ? `: ${instead[key]}` : '';
-    const error = fields.get(key)?.error(`"${key}" has no effect without an image${hint}. Remove it, or add an image.`);
-    if (error !== undefined) throw error;
+    const [value, message] = [
+      fields.get(key),
+      `"${key}" has no effect without an image${hint}. Remove it, or add an image.`,
+    ];
+    if (value !== undefined && (key === 'processes' || key === 'files')) throw value.error(message);
+    value?.warn(message);
   }
 }
 

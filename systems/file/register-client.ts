@@ -105,7 +105,7 @@ function readRegister(file: YamlValue, fields: Fields, given: YamlValue): Omit<H
   }
   const cas = request(operations.get('cas'), ['key', 'from', 'to', ...(part === null ? [] : ['version'])]);
   if (version !== undefined && !JSON.stringify(cas).includes('{version')) {
-    throw version.error('"version" has no effect unless "cas" contains {version}; use it there, or remove it.');
+    version.warn('"version" has no effect unless "cas" contains {version}; use it there, or remove it.');
   }
   return {
     port: portIn(file, fields),
