@@ -3,27 +3,40 @@ import { establishedConnections, socketsOf } from './direct-connections.ts';
 
 export type NodeProcesses = Readonly<{ node: string; pids(): readonly number[] }>;
 
-/** Finds the node that opened a connection to this process. */
+/**
+ * Finds the node that opened a connection to this process. Listing connections and processes is slow, so the last lists are tried
+ * first: one reading then serves every connection that waits, and a busy machine catches up. An old list cannot name a wrong node,
+ * because the node must still have the socket.
+ */
 export class ConnectionSenders {
   readonly #nodes: () => readonly NodeProcesses[];
-  /** Listing the processes of the nodes is slow, so the last list is tried first. */
-  #known: readonly Readonly<{ node: string; pid: number }>[] = [];
+  #connections: ReturnType<typeof establishedConnections> = [];
+  #processes: readonly Readonly<{ node: string; pid: number }>[] = [];
 
   constructor(nodes: () => readonly NodeProcesses[]) {
     this.#nodes = nodes;
   }
 
   /** Null: no node has the other end of `socket`. */
-  senderOf({ remotePort, localPort }: Socket): string | null {
+  senderOf(socket: Socket): string | null {
+    const known = this.#ownerOf(this.#otherEnd(socket));
+    if (known !== null) return known;
+    this.#connections = establishedConnections();
+    const inode = this.#otherEnd(socket);
+    const owner = this.#ownerOf(inode);
+    if (owner !== null || inode === undefined) return owner;
+    this.#processes = this.#nodes().flatMap((each) => each.pids().map((pid) => ({ node: each.node, pid })));
+    return this.#ownerOf(inode);
+  }
+
+  #otherEnd({ remotePort, localPort }: Socket): string | undefined {
     const isPort = (address: string, port?: number): boolean => Number.parseInt(address.slice(-4), 16) === port;
-    const end = establishedConnections().find(
-      ({ local, remote }) => isPort(local, remotePort) && isPort(remote, localPort),
-    );
-    if (end === undefined) return null;
-    const owner = (): string | undefined => this.#known.find(({ pid }) => socketsOf(pid).includes(end.inode))?.node;
-    const known = owner();
-    if (known !== undefined) return known;
-    this.#known = this.#nodes().flatMap((each) => each.pids().map((pid) => ({ node: each.node, pid })));
-    return owner() ?? null;
+    return this.#connections.find(({ local, remote }) => isPort(local, remotePort) && isPort(remote, localPort))?.inode;
+  }
+
+  #ownerOf(inode: string | undefined): string | null {
+    return inode === undefined
+      ? null
+      : (this.#processes.find(({ pid }) => socketsOf(pid).includes(inode))?.node ?? null);
   }
 }
