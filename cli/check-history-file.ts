@@ -1,5 +1,5 @@
 import { checkFile, type FileCheckOptions, formats, type Progress } from '#checker';
-import { durationMs, oneOf, sizeBytes, UsageError } from '#foundation';
+import { durationMs, isObject, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
 import { askedMapping, type MappingOptions } from './check-mapping.ts';
@@ -117,15 +117,11 @@ export function fileCheckOptions({
 function initialState(text: string): Readonly<Record<string, string | number | boolean | null>> {
   const isScalar = (value: unknown): value is string | number | boolean | null =>
     typeof value !== 'object' || value === null;
-  try {
-    const parsed: unknown = JSON.parse(text);
-    if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) {
-      const fields: [string, unknown][] = Object.entries(parsed);
-      if (fields.every((field): field is [string, string | number | boolean | null] => isScalar(field[1])))
-        return Object.fromEntries(fields);
-    }
-  } catch {
-    // reported below, like every other wrong value
+  const parsed = jsonOrNull(text);
+  if (isObject(parsed)) {
+    const fields: [string, unknown][] = Object.entries(parsed);
+    if (fields.every((field): field is [string, string | number | boolean | null] => isScalar(field[1])))
+      return Object.fromEntries(fields);
   }
   throw new UsageError(`--initial takes a JSON object of initial values, for example '{"x": 0}', not '${text}'.`);
 }

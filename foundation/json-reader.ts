@@ -1,3 +1,4 @@
+import { isObject } from './json-value.ts';
 import { nearestWord } from './nearest-word.ts';
 
 type ErrorClass = new (message: string) => Error;
@@ -101,7 +102,3 @@ export class JsonReader {
 
 /** The maximum number of characters of an invalid value shown in a message. */
 const shownMax = 60;
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

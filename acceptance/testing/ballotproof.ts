@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { RunResults } from '#cli';
+import { jsonOrNull } from '#foundation';
 import { type Program, type ProgramResult, projectDirectory, type Shell } from './shell.ts';
 
 const program = join(projectDirectory, 'bin', 'ballotproof.mjs');
@@ -35,11 +36,7 @@ export function registerArguments(shell: Shell, options: string, environment = '
 
 /** Parses the `--json` output of a command without validating it; null: it printed no JSON. */
 export function printedJson<Printed>(stdout: string): Printed | null {
-  try {
-    return JSON.parse(stdout) as Printed;
-  } catch {
-    return null;
-  }
+  return jsonOrNull(stdout) as Printed | null;
 }
 
 /** Parses the `--json` output of a command. @throws Error with its stderr if it printed no JSON */

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { jsonOrNull } from '#foundation';
 import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
@@ -87,13 +88,8 @@ export class NightFiles {
 
   /** The commands that have ended so far. An incomplete line is skipped. */
   get records(): readonly NightRecord[] {
-    return (readText(join(this.directory, 'night.jsonl')) ?? '').split('\n').flatMap((line) => {
-      try {
-        return [JSON.parse(line) as NightRecord];
-      } catch {
-        return [];
-      }
-    });
+    const lines = (readText(join(this.directory, 'night.jsonl')) ?? '').split('\n');
+    return lines.flatMap((line) => (jsonOrNull(line) as NightRecord | null) ?? []);
   }
 
   /** The summaries of earlier nights, newest first. */

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { escapedXml } from '#foundation';
+import { escapedXml, jsonOrNull } from '#foundation';
 import { htmlPage } from './page/html-page.ts';
 import type { RunResults } from './write-report.ts';
 
@@ -38,21 +38,12 @@ function indexedRuns(store: string): readonly IndexedRun[] {
   const lines = readFileSync(join(store, 'index.jsonl'), 'utf8').split('\n');
   const runs = new Map<string, IndexedRun>();
   for (const line of lines) {
-    const run = parsedRun(line);
-    if (run === null) continue;
+    const run = jsonOrNull(line) as IndexedRun | null;
+    if (run === null) continue; // an incomplete line
     runs.delete(run.directory);
     runs.set(run.directory, run);
   }
   return [...runs.values()].filter(({ directory }) => existsSync(join(store, directory, 'report.html'))).reverse();
-}
-
-/** Null for an incomplete line. */
-function parsedRun(line: string): IndexedRun | null {
-  try {
-    return JSON.parse(line) as IndexedRun;
-  } catch {
-    return null;
-  }
 }
 
 /** All runs of a store as one page. Only the search needs a script. */

@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Secrets } from '#foundation';
+import { isObject, jsonOrNull, type Secrets } from '#foundation';
 import { bundledWorkload, keysOfTransaction } from '#workloads';
 import { DefiniteFailure, type Session } from '../definition/definition.ts';
 import { newRequestId } from '../definition/request-id.ts';
@@ -124,13 +124,8 @@ function withKeys(value: unknown, replacements: ReadonlyMap<unknown, unknown>): 
 
 /** @throws NonsenseError */
 function resultOf(line: string, secrets: Secrets): Result {
-  let result: unknown;
-  try {
-    result = JSON.parse(line);
-  } catch {
-    result = null;
-  }
-  if (typeof result === 'object' && result !== null && 'type' in result) {
+  const result = jsonOrNull(line);
+  if (isObject(result)) {
     const { type } = result;
     if (type === 'ok' || type === 'fail' || type === 'info') return { ...result, type };
   }

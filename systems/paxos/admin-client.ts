@@ -1,4 +1,5 @@
 import { request } from 'node:http';
+import { jsonOrNull } from '#foundation';
 import type { Address } from '#ports';
 
 export type AdminAnswer = Readonly<{ status: number; body: string }>;
@@ -14,12 +15,7 @@ export function askAdmin(admin: Address, path: string, timeoutMs: number): Promi
 /** The JSON response to a GET request; null for a status other than 200, another format, or no response. */
 export async function askAdminJson(admin: Address, path: string, timeoutMs: number): Promise<unknown> {
   const answer = await askAdmin(admin, path, timeoutMs);
-  if (answer?.status !== 200) return null;
-  try {
-    return JSON.parse(answer.body);
-  } catch {
-    return null;
-  }
+  return answer?.status === 200 ? jsonOrNull(answer.body) : null;
 }
 
 /** Posts `body` as JSON. Null without a complete response within `timeoutMs`. */

@@ -1,4 +1,5 @@
 import { roundWords } from '#cluster-node';
+import { isObject } from '#foundation';
 import type { Address, StateDigest, StatusReport } from '#ports';
 import { askAdmin, askAdminJson } from './admin-client.ts';
 
@@ -74,8 +75,4 @@ function isStatusReport(value: unknown): value is PaxosStatus {
 
 function isDigest(value: unknown): value is StateDigest {
   return isObject(value) && typeof value['applied'] === 'number' && typeof value['digest'] === 'string';
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

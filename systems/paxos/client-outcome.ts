@@ -1,4 +1,5 @@
 import type { ClientOutcome, ListElement, MicroResult, Scalar } from '#cluster-node';
+import { isObject } from '#foundation';
 
 /** Whether a value has the form of a node's response to any operation. */
 export function isClientOutcome(value: unknown): value is ClientOutcome {
@@ -9,10 +10,6 @@ export function isClientOutcome(value: unknown): value is ClientOutcome {
 
 export function isScalar(value: unknown): value is Scalar {
   return value === null || ['string', 'number', 'boolean'].includes(typeof value);
-}
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 function isTransactionAnswer(value: unknown): value is readonly MicroResult[] {

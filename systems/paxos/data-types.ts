@@ -1,8 +1,7 @@
 import type { Held, MicroOperation } from '#cluster-node';
-import { invariant } from '#foundation';
+import { invariant, isObject } from '#foundation';
 import type { Attempt } from '#ports';
 import { openingBalance } from '#workloads';
-import { isObject } from './client-outcome.ts';
 
 /** An operation of a workload as one transaction. `answer`: what the client returns, from the results (default: nothing). */
 export type AsTransaction = Readonly<{

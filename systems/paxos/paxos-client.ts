@@ -7,8 +7,9 @@ import {
   FrameError,
   FrameReader,
 } from '#cluster-node';
+import { isObject } from '#foundation';
 import type { Address, Attempt, Completion, Endpoint } from '#ports';
-import { isClientOutcome, isObject } from './client-outcome.ts';
+import { isClientOutcome } from './client-outcome.ts';
 import { completionOf } from './completion-of.ts';
 import { operationOf } from './operation-of.ts';
 

@@ -11,7 +11,7 @@ import {
   wholeJournal,
   wholeTrace,
 } from '#cluster-node';
-import { invariant } from '#foundation';
+import { invariant, isObject, jsonOrNull } from '#foundation';
 import type { CollectedNode } from '#ports';
 import { parseQuorumSystem, type QuorumSystem } from '#quorums';
 import { ProtocolCounter, type ProtocolCounts } from './protocol-counts.ts';
@@ -145,13 +145,8 @@ async function readTrace(
 export type TraceFields = Readonly<Record<string, unknown>>;
 
 function parsedEvent(line: string): Readonly<{ incarnation: number; fields: TraceFields }> | null {
-  let fields: unknown;
-  try {
-    fields = JSON.parse(line);
-  } catch {
-    return null;
-  }
-  if (!isFields(fields) || typeof fields['kind'] !== 'string' || typeof fields['incarnation'] !== 'number') return null;
+  const fields = jsonOrNull(line);
+  if (!isObject(fields) || typeof fields['kind'] !== 'string' || typeof fields['incarnation'] !== 'number') return null;
   return { incarnation: fields['incarnation'], fields };
 }
 
@@ -175,12 +170,8 @@ function timedClaims(
   if (typeof atNs !== 'number') return [];
   if (claim?.kind === 'decided') return [{ ...claim, atNs }];
   if (kind !== 'pick' || typeof instance !== 'number' || !isRound(round) || !Array.isArray(reports)) return [];
-  const reporters = reports.map((report: unknown) => (isFields(report) ? String(report['from']) : ''));
+  const reporters = reports.map((report: unknown) => (isObject(report) ? String(report['from']) : ''));
   return [{ kind, instance, round, reporters, atNs }];
-}
-
-function isFields(value: unknown): value is TraceFields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isTextList(value: unknown): value is readonly string[] {

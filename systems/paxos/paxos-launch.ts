@@ -1,3 +1,4 @@
+import { jsonOrNull } from '#foundation';
 import type { Command, NodePorts, NodeStart, System } from '#ports';
 
 /** One start of a node. Port 0: the node chooses a port. */
@@ -42,10 +43,6 @@ export function paxosLaunch(
 }
 
 function portsIn(line: string): NodePorts | null {
-  try {
-    const { event, peerPort: peer, clientPort: client, adminPort: admin } = JSON.parse(line) as ListeningLine;
-    return event === 'listening' && [peer, client, admin].every(Number.isInteger) ? { peer, client, admin } : null;
-  } catch {
-    return null;
-  }
+  const { event, peerPort: peer, clientPort: client, adminPort: admin } = (jsonOrNull(line) ?? {}) as ListeningLine;
+  return event === 'listening' && [peer, client, admin].every(Number.isInteger) ? { peer, client, admin } : null;
 }

@@ -1,7 +1,7 @@
+import { isObject, jsonOrNull } from '#foundation';
 import type { Address, KnownQuorums, QuorumChange, QuorumControl } from '#ports';
 import { type QuorumSystem, systemJson } from '#quorums';
 import { askAdminJson, postAdmin } from './admin-client.ts';
-import { isObject } from './client-outcome.ts';
 
 /** Changes the quorums of built-in nodes through their administration ports. */
 export const paxosQuorumControl: QuorumControl = {
@@ -38,17 +38,9 @@ async function askQuorums(admin: Address, timeoutMs: number): Promise<KnownQuoru
 /** Asks the built-in node with this administration port to change the quorums, and waits for the outcome. */
 async function requestQuorums(admin: Address, quorums: QuorumSystem, timeoutMs: number): Promise<QuorumChange> {
   const answer = await postAdmin(admin, '/quorums', systemJson(quorums), timeoutMs);
-  const body: unknown = answer === null ? null : parsed(answer.body);
+  const body: unknown = answer === null ? null : jsonOrNull(answer.body);
   if (answer?.status === 200 && isObject(body)) return { kind: 'changed', number: Number(body['number']) };
   if (answer === null) return { kind: 'unknown', reason: `the node did not answer within ${timeoutMs} ms` };
   const reason = isObject(body) ? String(body['error']) : `the node answered with status ${answer.status}`;
   return { kind: answer.status === 400 || answer.status === 404 ? 'refused' : 'unknown', reason };
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

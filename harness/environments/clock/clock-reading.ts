@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import type { Clock } from '#ports';
 
 /**
@@ -35,12 +36,9 @@ type StatusWithClocks = Readonly<{ wallMs: number; monotonicNs: number; leaseRea
 
 function hasClocks(status: unknown): status is StatusWithClocks {
   return (
-    typeof status === 'object' &&
-    status !== null &&
-    'wallMs' in status &&
-    typeof status.wallMs === 'number' &&
-    'monotonicNs' in status &&
-    typeof status.monotonicNs === 'number' &&
-    (!('leaseReads' in status) || typeof status.leaseReads === 'number')
+    isObject(status) &&
+    typeof status['wallMs'] === 'number' &&
+    typeof status['monotonicNs'] === 'number' &&
+    (!('leaseReads' in status) || typeof status['leaseReads'] === 'number')
   );
 }

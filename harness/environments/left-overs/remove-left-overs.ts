@@ -1,6 +1,6 @@
 import { type Dirent, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorMessage, waitUntil } from '#foundation';
+import { errorMessage, isObject, jsonOrNull, waitUntil } from '#foundation';
 import { removeDisks } from '../disk/index.ts';
 import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
 import {
@@ -169,16 +169,8 @@ function readRecord(path: string): OwnedRecord | null {
   } catch {
     return null;
   }
-  const [claim, ...processes] = text.split('\n').map(parsedOrNull);
+  const [claim, ...processes] = text.split('\n').map(jsonOrNull);
   return isClaim(claim) ? { claim, processes: processes.filter(isOwnedProcess) } : null;
-}
-
-function parsedOrNull(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
 }
 
 function isClaim(value: unknown): value is Claim {
@@ -197,8 +189,4 @@ function isMark(value: unknown): boolean {
 
 function isOwnedProcess(value: unknown): value is OwnedProcess {
   return isObject(value) && typeof value['name'] === 'string' && isProcessIdentity(value['process']);
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { JournalClaims } from '#checker';
+import { jsonOrNull } from '#foundation';
 import type { Evidence } from '#simulator';
 
 /** The files of a finished run. `trace`: the path of the trace; null if there is none. */
@@ -30,13 +31,8 @@ function brokenPicksIn(node: string, path: string): Evidence['brokenPicks'] {
 
 /** The lines are trusted, because nodes wrote them. Only the last one may be torn, and is then ignored. */
 function brokenPick(node: string, line: string): Evidence['brokenPicks'] {
-  try {
-    const event: unknown = JSON.parse(line);
-    const { kind, instance, reports, case: pickCase } = event as Record<string, unknown>;
-    if (kind !== 'pick' || pickCase !== 'broken') return [];
-    const reporters = (reports as readonly Readonly<{ from: string }>[]).map(({ from }) => from);
-    return [{ node, instance: Number(instance), reporters }];
-  } catch {
-    return [];
-  }
+  const { kind, instance, reports, case: pickCase } = (jsonOrNull(line) ?? {}) as Record<string, unknown>;
+  if (kind !== 'pick' || pickCase !== 'broken' || !Array.isArray(reports)) return [];
+  const reporters = (reports as readonly Readonly<{ from: string }>[]).map(({ from }) => from);
+  return [{ node, instance: Number(instance), reporters }];
 }

@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import { type Contender, nodeNames, parseQuorumSystem, type QuorumSystem } from '#quorums';
 import { type Fingerprint, ScenarioByMessages, type SimScenario } from '#simulator';
 
@@ -175,13 +176,11 @@ function list(value: unknown, where: string): readonly unknown[] {
 
 /** Rejects unknown keys instead of silently ignoring them. */
 function record(value: unknown, where: string, keys: readonly string[]): Readonly<Record<string, unknown>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new ScheduleError(`${where} has to be an object`);
-  }
+  if (!isObject(value)) throw new ScheduleError(`${where} has to be an object`);
   const unknown = Object.keys(value).find((key) => !keys.includes(key));
   if (unknown !== undefined)
     throw new ScheduleError(`${where} has an unknown key "${unknown}"; known: ${keys.join(', ')}`);
-  return value as Readonly<Record<string, unknown>>;
+  return value;
 }
 
 /** An error in a schedule, with its location. */

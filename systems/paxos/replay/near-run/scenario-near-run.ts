@@ -1,5 +1,5 @@
 import { readHistory } from '#checker';
-import { OperatingError, UsageError } from '#foundation';
+import { isObject, OperatingError, UsageError } from '#foundation';
 import { readJson, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#ports';
 import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
@@ -69,8 +69,7 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
 
 /** The violations found by checkers and nodes in `results.json`. */
 function objectionsIn(results: unknown): readonly string[] {
-  if (typeof results !== 'object' || results === null || !('findings' in results)) return [];
-  const { findings } = results;
+  const findings = isObject(results) ? results['findings'] : null;
   if (!Array.isArray(findings)) return [];
   return findings.flatMap((finding: unknown) => {
     const { row, sentence } = (finding ?? {}) as Record<string, unknown>;

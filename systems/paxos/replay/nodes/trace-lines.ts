@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { isObject, jsonOrNull } from '#foundation';
 
 /**
  * The events of a trace file as JSON, by the incarnation that wrote them (from 1), without the fields that the writer adds.
@@ -8,9 +9,9 @@ export function traceByLife(path: string): ReadonlyMap<number, readonly string[]
   const lines = new Map<number, string[]>();
   if (!existsSync(path)) return lines;
   for (const line of readFileSync(path, 'utf8').split('\n')) {
-    const parsed = parsedLine(line);
-    if (parsed === null) continue;
-    const { atNs: _, incarnation, ...event } = parsed;
+    const parsed = jsonOrNull(line);
+    if (!isObject(parsed) || !('incarnation' in parsed)) continue;
+    const { atNs: _, incarnation, ...event } = parsed as Line;
     const known = lines.get(incarnation);
     if (known === undefined) lines.set(incarnation, [JSON.stringify(event)]);
     else known.push(JSON.stringify(event));
@@ -19,12 +20,3 @@ export function traceByLife(path: string): ReadonlyMap<number, readonly string[]
 }
 
 type Line = Readonly<Record<string, unknown> & { incarnation: number }>;
-
-function parsedLine(line: string): Line | null {
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null && 'incarnation' in value ? (value as Line) : null;
-  } catch {
-    return null;
-  }
-}
