@@ -1,5 +1,7 @@
-import { waitUntil } from '#foundation';
+import { SystemClock } from '#foundation';
+import type { Clock } from '#ports';
 import type { FaultyNode } from './faulty-node.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 const electionMs = 5000;
 
@@ -7,6 +9,9 @@ const electionMs = 5000;
  * Whether a running node is ready. Many systems serve no requests during an election, which healing another node may have
  * triggered.
  */
-export function becomesHealthy(node: Pick<FaultyNode, 'isHealthy'>): Promise<boolean> {
-  return waitUntil(() => node.isHealthy(), { timeoutMs: electionMs, everyMs: 100 });
+export function becomesHealthy(
+  node: Pick<FaultyNode, 'isHealthy'>,
+  clock: Clock = new SystemClock(),
+): Promise<boolean> {
+  return waitOnClock(clock, () => node.isHealthy(), { timeoutMs: electionMs, everyMs: 100 });
 }

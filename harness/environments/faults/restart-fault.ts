@@ -1,5 +1,6 @@
 import { assertNever } from '#foundation';
 import type { Clock, Fault, ProbeResult } from '#ports';
+import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { combineObservations } from './node-fault.ts';
@@ -22,7 +23,6 @@ const earlyPausesMs = [30, 300, 90, 600, 160, 450];
 const rollingPauseMs = 200;
 const swizzlePauseMs = 150;
 const proofTimeoutMs = 5_000;
-const electionMs = 5_000;
 
 /**
  * Repeatedly kills and starts nodes until it is healed. Kills since the previous probe are the proof. With `swizzle`, nodes
@@ -138,7 +138,7 @@ export class RestartFault implements PreparedFault {
     const { clock } = this.#parts;
     const seen = await Promise.all(
       this.#victims.map(async (node) => {
-        const isReady = await waitOnClock(clock, () => node.isHealthy(), { timeoutMs: electionMs, everyMs: 100 });
+        const isReady = await becomesHealthy(node, clock);
         return { inForce: false, healed: isReady, evidence: `${node.node} ${isReady ? 'is ready' : 'is not ready'}` };
       }),
     );

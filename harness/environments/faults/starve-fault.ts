@@ -1,8 +1,8 @@
 import type { Fault, ProbeResult } from '#ports';
+import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
-import { waitOnClock } from './wait-on-clock.ts';
 
 export type StarveFaultParts = Omit<NodeFaultParts, 'startTimeoutMs'>;
 
@@ -14,7 +14,6 @@ const looks = 15;
 const looksEveryMs = 37;
 /** The number of samples that must find the process stopped. */
 const stoppedLooksMin = 9;
-const electionMs = 5_000;
 
 /**
  * Starves nodes of processor time by stopping and continuing them five times a second. The proof is how often they are
@@ -66,8 +65,7 @@ export class StarveFault implements PreparedFault {
       if ((await node.life())?.state === stopped) stands += 1;
       await clock.sleep(looksEveryMs);
     }
-    const isReady =
-      stands > 0 || (await waitOnClock(clock, () => node.isHealthy(), { timeoutMs: electionMs, everyMs: 100 }));
+    const isReady = stands > 0 || (await becomesHealthy(node, clock));
     return {
       inForce: stands >= stoppedLooksMin,
       healed: stands === 0 && isReady,

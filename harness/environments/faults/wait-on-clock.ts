@@ -1,15 +1,16 @@
+import type { Patience } from '#foundation';
 import type { Clock } from '#ports';
 
 /** Waits until `condition` holds; false: not within `timeoutMs`. Unlike `waitUntil` it also works in virtual time. */
 export async function waitOnClock(
   clock: Clock,
   condition: () => boolean | Promise<boolean>,
-  { timeoutMs, everyMs = 20 }: Readonly<{ timeoutMs: number; everyMs?: number }>,
+  { timeoutMs, everyMs = 20, signal }: Patience,
 ): Promise<boolean> {
   const untilNs = clock.nowNs() + timeoutMs * 1e6;
   for (;;) {
     if (await condition()) return true;
     if (clock.nowNs() >= untilNs) return false;
-    await clock.sleep(everyMs);
+    await clock.sleep(everyMs, signal);
   }
 }

@@ -1,6 +1,6 @@
 import { invariant, OperatingError } from '#foundation';
+import { waitOnClock } from '#harness/environments';
 import type { Cluster, Steering } from '#ports';
-import { untilSeen } from './until-seen.ts';
 
 const patienceMs = 10_000;
 const statusTimeoutMs = 1_000;
@@ -19,7 +19,7 @@ export async function putLeaderInPlace(
   const steering = steeringOf(cluster);
   const patience = { timeoutMs: patienceMs, signal };
   await steering.beginRound(leader, kind);
-  const elected = await untilSeen(
+  const elected = await waitOnClock(
     cluster.clock,
     async () => {
       steering.release(() => true);
@@ -29,7 +29,7 @@ export async function putLeaderInPlace(
   );
   if (elected) {
     await steering.letGo();
-    if (await untilSeen(cluster.clock, () => leadsRound(cluster, leader, kind), patience)) return;
+    if (await waitOnClock(cluster.clock, () => leadsRound(cluster, leader, kind), patience)) return;
   }
   throw notInPlace(leader, kind);
 }
@@ -55,7 +55,7 @@ export async function openRound(
   steering.passAll();
   await steering.beginRound(leader, kind);
   const isOpen = (): Promise<boolean> => leadsRound(cluster, leader, kind);
-  if (!(await untilSeen(cluster.clock, isOpen, { timeoutMs: patienceMs, signal }))) throw notInPlace(leader, kind);
+  if (!(await waitOnClock(cluster.clock, isOpen, { timeoutMs: patienceMs, signal }))) throw notInPlace(leader, kind);
 }
 
 /** Whether `node` reports that it leads a round of this kind. */

@@ -1,4 +1,5 @@
 import { OperatingError } from '#foundation';
+import { waitOnClock } from '#harness/environments';
 import type { ActiveFault, Cluster } from '#ports';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { readPaxosFiles } from '../paxos-files.ts';
@@ -7,7 +8,6 @@ import { dividedVotes } from './divided-votes.ts';
 import { invokeOperations } from './invoke-operations.ts';
 import { type KillPlan, namesInWords } from './kill-plan.ts';
 import { leaderAmong, leadsRound, putLeaderInPlace, type RoundKind, steeringOf } from './led-cluster.ts';
-import { untilSeen } from './until-seen.ts';
 
 /** The progress of a path without the killed nodes. */
 export type PathSighting = Readonly<{
@@ -129,7 +129,7 @@ async function openFastRound(
   const canBegin = pathTest(system, 'leaderChange')(nodeSetOf(alive, cluster.nodes));
   if (!alive.includes(leader) || !canBegin || (await leadsRound(cluster, leader, 'fast'))) return;
   await steeringOf(cluster).beginRound(leader, 'fast');
-  await untilSeen(cluster.clock, () => leadsRound(cluster, leader, 'fast'), { timeoutMs: times.reopen, signal });
+  await waitOnClock(cluster.clock, () => leadsRound(cluster, leader, 'fast'), { timeoutMs: times.reopen, signal });
 }
 
 /**
@@ -164,7 +164,7 @@ async function lookForLeader(
 ): Promise<PathSighting> {
   const alive = cluster.nodes.filter((node) => !killed.includes(node));
   let leader: string | null = null;
-  await untilSeen(
+  await waitOnClock(
     cluster.clock,
     async () => {
       leader = await leaderAmong(cluster, alive);
