@@ -12,14 +12,8 @@ export type HeldMessage = Readonly<{
  * and each message between two nodes is held until it is released. Messages of a node to itself are not held.
  */
 export interface Steering {
-  /** Messages of the same link are in the order in which they were sent. */
-  readonly held: readonly HeldMessage[];
-  /** Delivers the held messages for which `isMeant` is true, in order. Returns their number. */
-  release(isMeant: (held: HeldMessage) => boolean): number;
-  /** Delivers copies of these messages and keeps the originals, so that they can arrive twice. Returns their number. */
-  repeat(isMeant: (held: HeldMessage) => boolean): number;
-  /** Delivers the held messages, and lets all others pass. Nodes still begin and recover rounds only on request. */
-  passAll(): void;
+  /** Holds the messages between nodes. */
+  readonly gate: HeldMessages;
   /** Makes `node` begin a classic or a fast round. @throws OperatingError when it does not answer */
   beginRound(node: string, kind: 'classic' | 'fast'): Promise<void>;
   /** Makes `node` recover an undecided instance of the fast round that it leads. Does nothing if it leads none. */
@@ -38,7 +32,18 @@ export type PeerPart =
   | Readonly<{ kind: 'frame'; bytes: Buffer }>;
 
 /** The held messages. */
-export type HeldMessages = Pick<Steering, 'held' | 'release' | 'repeat' | 'passAll'> & Readonly<{ open(): void }>;
+export interface HeldMessages {
+  /** Messages of the same link are in the order in which they were sent. */
+  readonly held: readonly HeldMessage[];
+  /** Delivers the held messages for which `isMeant` is true, in order. Returns their number. */
+  release(isMeant: (held: HeldMessage) => boolean): number;
+  /** Delivers copies of these messages and keeps the originals, so that they can arrive twice. Returns their number. */
+  repeat(isMeant: (held: HeldMessage) => boolean): number;
+  /** Delivers the held messages, and lets all others pass. Nodes still begin and recover rounds only on request. */
+  passAll(): void;
+  /** Drops the held messages, and lets all others pass. */
+  open(): void;
+}
 
 /** The functions that a system must provide to support playing a message schedule. */
 export interface SteeringSupport {

@@ -46,7 +46,7 @@ export function steeringContract(environment: Environment): void {
   async function eventually(condition: () => boolean | Promise<boolean>): Promise<void> {
     const deadlineNs = cluster.clock.nowNs() + timeoutMs * 1e6;
     while (!(await condition())) {
-      const held = (cluster.steering?.held ?? []).map(({ from, to, message }) => `${message.kind} ${from}→${to}`);
+      const held = (cluster.steering?.gate.held ?? []).map(({ from, to, message }) => `${message.kind} ${from}→${to}`);
       expect(cluster.clock.nowNs(), `held: ${held.join(', ')}`).toBeLessThan(deadlineNs);
       await cluster.clock.sleep(10);
     }
@@ -56,8 +56,8 @@ export function steeringContract(environment: Environment): void {
   async function release(kind: string, ...links: readonly string[]): Promise<void> {
     const isMeant = ({ message, from, to }: HeldMessage): boolean =>
       message.kind === kind && links.includes(`${from}→${to}`);
-    await eventually(() => steering.held.filter(isMeant).length >= links.length);
-    expect(steering.release(isMeant)).toBeGreaterThanOrEqual(links.length);
+    await eventually(() => steering.gate.held.filter(isMeant).length >= links.length);
+    expect(steering.gate.release(isMeant)).toBeGreaterThanOrEqual(links.length);
   }
 
   async function leads(node: string): Promise<boolean> {
@@ -82,18 +82,18 @@ export function steeringContract(environment: Environment): void {
       await cluster.clock.sleep(2_000);
       expect(await Promise.all(nodes.map(leads))).toEqual([false, false, false]);
       await steering.beginRound('n1', 'classic');
-      await eventually(() => steering.held.length === 2);
+      await eventually(() => steering.gate.held.length === 2);
       // Messages are ordered only within a link.
-      expect(steering.held.toSorted((one, other) => one.to.localeCompare(other.to))).toMatchObject([
+      expect(steering.gate.held.toSorted((one, other) => one.to.localeCompare(other.to))).toMatchObject([
         { from: 'n1', to: 'n2', message: { kind: 'phase1a' } },
         { from: 'n1', to: 'n3', message: { kind: 'phase1a' } },
       ]);
       await cluster.clock.sleep(2_000); // longer than the timeout of a silent connection
-      expect(steering.held).toHaveLength(2);
+      expect(steering.gate.held).toHaveLength(2);
 
       await release('phase1a', 'n1→n2');
-      await eventually(() => steering.held.some(({ from, to }) => from === 'n2' && to === 'n1'));
-      expect(steering.held.filter(({ message }) => message.kind === 'phase1b')).toMatchObject([{ from: 'n2' }]);
+      await eventually(() => steering.gate.held.some(({ from, to }) => from === 'n2' && to === 'n1'));
+      expect(steering.gate.held.filter(({ message }) => message.kind === 'phase1b')).toMatchObject([{ from: 'n2' }]);
       expect(await leads('n1')).toBe(false);
       await release('phase1b', 'n2→n1');
       await eventually(() => leads('n1'));
@@ -110,7 +110,7 @@ export function steeringContract(environment: Environment): void {
         completion = ended;
       });
       await release('phase2a', 'n1→n3');
-      await eventually(() => steering.held.some(({ message }) => message.kind === 'phase2b'));
+      await eventually(() => steering.gate.held.some(({ message }) => message.kind === 'phase2b'));
       expect(completion).toBeNull();
       await release('phase2b', 'n3→n1');
       await written;
@@ -139,13 +139,13 @@ export function steeringContract(environment: Environment): void {
       await eventually(() => leads('n1'));
       const quorums = { kind: 'cardinality', nodes: 3, phase1: 3, classic: 1, fast: null } as const;
       const changed = steering.changeQuorums('n1', quorums);
-      await eventually(() => steering.held.some(({ message }) => message.kind === 'phase2a'));
-      const [asked] = steering.held.filter(({ message }) => message.kind === 'phase2a');
+      await eventually(() => steering.gate.held.some(({ message }) => message.kind === 'phase2a'));
+      const [asked] = steering.gate.held.filter(({ message }) => message.kind === 'phase2a');
       expect(JSON.parse(String(asked?.message['value']))).toMatchObject({ quorums: { phase1: 3, classic: 1 } });
       await release('phase2a', 'n1→n2');
       await release('phase2b', 'n2→n1');
       await changed;
-      await eventually(() => steering.held.some(({ message }) => message.kind === 'chosen'));
+      await eventually(() => steering.gate.held.some(({ message }) => message.kind === 'chosen'));
     });
 
     test('recovers an instance of a fast round when its leader is asked to, but not when another node is', async () => {
@@ -156,7 +156,7 @@ export function steeringContract(environment: Environment): void {
       await steering.recover('n2', 1);
       await steering.recover('n1', 1);
       const asked = (): readonly HeldMessage[] =>
-        steering.held.filter(({ message }) => message.kind === 'phase1a-instance');
+        steering.gate.held.filter(({ message }) => message.kind === 'phase1a-instance');
       await eventually(() => asked().length >= 2);
       expect(asked().toSorted((one, other) => one.to.localeCompare(other.to))).toMatchObject([
         { from: 'n1', to: 'n2', message: { instance: 1 } },
@@ -166,30 +166,32 @@ export function steeringContract(environment: Environment): void {
 
     test('delivers old messages to a node that was killed and restarted', async () => {
       await steering.beginRound('n1', 'classic');
-      await eventually(() => steering.held.length === 2);
+      await eventually(() => steering.gate.held.length === 2);
       const kill = await cluster.faults.inject({ kind: 'kill', nodes: ['n2'] }, never);
       await kill.heal(never);
       await cluster.ready(timeoutMs, never);
       await release('phase1a', 'n1→n2');
-      await eventually(() => steering.held.some(({ from }) => from === 'n2'));
-      expect(steering.held.filter(({ from }) => from === 'n2')).toMatchObject([
+      await eventually(() => steering.gate.held.some(({ from }) => from === 'n2'));
+      expect(steering.gate.held.filter(({ from }) => from === 'n2')).toMatchObject([
         { to: 'n1', message: { kind: 'phase1b' } },
       ]);
     });
 
     test('still holds a message after delivering a copy', async () => {
       await steering.beginRound('n1', 'classic');
-      await eventually(() => steering.held.length === 2);
-      expect(steering.repeat(({ to }) => to === 'n2')).toBe(1);
-      await eventually(() => steering.held.some(({ from, message }) => from === 'n2' && message.kind === 'phase1b'));
-      const asked = steering.held.filter(({ message }) => message.kind === 'phase1a').map(({ to }) => to);
+      await eventually(() => steering.gate.held.length === 2);
+      expect(steering.gate.repeat(({ to }) => to === 'n2')).toBe(1);
+      await eventually(() =>
+        steering.gate.held.some(({ from, message }) => from === 'n2' && message.kind === 'phase1b'),
+      );
+      const asked = steering.gate.held.filter(({ message }) => message.kind === 'phase1a').map(({ to }) => to);
       expect(asked.toSorted()).toEqual(['n2', 'n3']);
     });
 
     test('lets a single node act on its timeouts, and still holds its messages', async () => {
       await steering.leaveToTimeouts('n2');
-      await eventually(() => steering.held.some(({ message }) => message.kind === 'phase1a'));
-      expect(new Set(steering.held.map(({ from }) => from))).toEqual(new Set(['n2']));
+      await eventually(() => steering.gate.held.some(({ message }) => message.kind === 'phase1a'));
+      expect(new Set(steering.gate.held.map(({ from }) => from))).toEqual(new Set(['n2']));
     });
 
     test('fails to begin a round on a node that is down', async () => {
@@ -199,8 +201,8 @@ export function steeringContract(environment: Environment): void {
 
     test('passes all messages, including held ones, and still begins rounds only on request', async () => {
       await steering.beginRound('n1', 'fast');
-      await eventually(() => steering.held.length === 2);
-      steering.passAll();
+      await eventually(() => steering.gate.held.length === 2);
+      steering.gate.passAll();
       // A late acceptor votes in another instance, which is not recovered without a request.
       for (const node of nodes)
         await eventually(async () => (await cluster.status(node, 5_000))?.round?.kind === 'fast');
@@ -213,15 +215,15 @@ export function steeringContract(environment: Environment): void {
 
     test('elects a leader and serves requests after steering ends, and drops the held messages', async () => {
       await steering.beginRound('n1', 'classic');
-      await eventually(() => steering.held.length === 2);
+      await eventually(() => steering.gate.held.length === 2);
       await steering.letGo();
-      expect(steering.held).toEqual([]);
+      expect(steering.gate.held).toEqual([]);
       await eventually(async () => (await Promise.all(nodes.map(leads))).includes(true));
       await using endpoint = cluster.connect('n3');
       expect(await write(endpoint, 1)).toMatchObject({ kind: 'ok' });
       // A write that is proposed while the round changes may be chosen in more than one instance.
       await eventually(async () => ((await cluster.status('n2', 5_000))?.applied ?? 0) >= 1);
-      expect(steering.held).toEqual([]);
+      expect(steering.gate.held).toEqual([]);
     });
   });
 

@@ -22,7 +22,7 @@ export async function putLeaderInPlace(
   const elected = await waitOnClock(
     cluster.clock,
     async () => {
-      steering.release(() => true);
+      steering.gate.release(() => true);
       return (await cluster.status(leader, statusTimeoutMs))?.leads === true;
     },
     patience,
@@ -52,7 +52,7 @@ export async function openRound(
   { kind, signal }: Readonly<{ kind: RoundKind; signal: AbortSignal }>,
 ): Promise<void> {
   const steering = steeringOf(cluster);
-  steering.passAll();
+  steering.gate.passAll();
   await steering.beginRound(leader, kind);
   const isOpen = (): Promise<boolean> => leadsRound(cluster, leader, kind);
   if (!(await waitOnClock(cluster.clock, isOpen, { timeoutMs: patienceMs, signal }))) throw notInPlace(leader, kind);

@@ -1,35 +1,18 @@
 import { changeCommand } from '#cluster-node';
 import { OperatingError } from '#foundation';
-import type { MessageGate } from '#harness/environments';
-import type { HeldMessage, QuorumSystem, Steering } from '#ports';
+import type { HeldMessages, QuorumSystem, Steering } from '#ports';
 import type { SimNode } from '#simulator';
 
 /** Steers simulated nodes. The network's gate controls their messages, and injected request events control their rounds. */
 export class SimSteering implements Steering {
-  readonly #gate: MessageGate;
+  readonly gate: HeldMessages;
   readonly #nodeNamed: (name: string) => SimNode;
   readonly #nodes: readonly string[];
 
-  constructor(nodes: readonly string[], gate: MessageGate, nodeNamed: (name: string) => SimNode) {
+  constructor(nodes: readonly string[], gate: HeldMessages, nodeNamed: (name: string) => SimNode) {
     this.#nodes = nodes;
-    this.#gate = gate;
+    this.gate = gate;
     this.#nodeNamed = nodeNamed;
-  }
-
-  get held(): readonly HeldMessage[] {
-    return this.#gate.held;
-  }
-
-  release(isMeant: (held: HeldMessage) => boolean): number {
-    return this.#gate.release(isMeant);
-  }
-
-  repeat(isMeant: (held: HeldMessage) => boolean): number {
-    return this.#gate.repeat(isMeant);
-  }
-
-  passAll(): void {
-    this.#gate.passAll();
   }
 
   async beginRound(name: string, kind: 'classic' | 'fast'): Promise<void> {
@@ -55,7 +38,7 @@ export class SimSteering implements Steering {
   }
 
   async letGo(): Promise<void> {
-    this.#gate.open();
+    this.gate.open();
     for (const name of this.#nodes) await this.leaveToTimeouts(name);
   }
 }

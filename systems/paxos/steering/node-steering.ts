@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { HeldMessage, HeldMessages, Steering } from '#ports';
+import type { HeldMessages, Steering } from '#ports';
 import { type QuorumSystem, systemJson } from '#quorums';
 import { postAdmin } from '../admin-client.ts';
 
@@ -14,26 +14,12 @@ const answerTimeoutMs = 5_000;
 
 /** Steers real processes. The gate of their links controls their messages, and their administration ports control their rounds. */
 export class NodeSteering implements Steering {
+  readonly gate: HeldMessages;
   readonly #parts: NodeSteeringParts;
 
   constructor(parts: NodeSteeringParts) {
+    this.gate = parts.gate;
     this.#parts = parts;
-  }
-
-  get held(): readonly HeldMessage[] {
-    return this.#parts.gate.held;
-  }
-
-  release(isMeant: (held: HeldMessage) => boolean): number {
-    return this.#parts.gate.release(isMeant);
-  }
-
-  repeat(isMeant: (held: HeldMessage) => boolean): number {
-    return this.#parts.gate.repeat(isMeant);
-  }
-
-  passAll(): void {
-    this.#parts.gate.passAll();
   }
 
   async beginRound(node: string, kind: 'classic' | 'fast'): Promise<void> {
@@ -60,7 +46,7 @@ export class NodeSteering implements Steering {
   }
 
   async letGo(): Promise<void> {
-    this.#parts.gate.open();
+    this.gate.open();
     await Promise.all(this.#parts.nodes.map((node) => this.leaveToTimeouts(node)));
   }
 

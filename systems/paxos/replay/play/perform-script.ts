@@ -63,7 +63,7 @@ class ScriptPerformer {
         step.kind === 'deliver' && !isWith(step, steps[place + 1]) ? [...done, ...(await this.#arrival(step))] : done;
       if (missing.length > 0) this.#patienceMs = impatienceMs;
       outcomes.push({ step: stepWords(step), missing });
-      if (isSeen || this.#steering.held.length === 0) continue;
+      if (isSeen || this.#steering.gate.held.length === 0) continue;
       isSeen = true;
       silence.isSeen('injected');
     }
@@ -161,8 +161,8 @@ class ScriptPerformer {
     const found = this.#find(step);
     if (found === undefined) return missing;
     const isFound = firstOnly(found);
-    if (step.isLast) this.#steering.release(isFound);
-    else this.#steering.repeat(isFound);
+    if (step.isLast) this.#steering.gate.release(isFound);
+    else this.#steering.gate.repeat(isFound);
     this.#due.set(step.to, (this.#due.get(step.to) ?? 0) + 1);
     return [];
   }
@@ -183,7 +183,7 @@ class ScriptPerformer {
     const content = canonical(message);
     const isMeant = (held: HeldMessage): boolean =>
       held.from === from && held.to === to && canonical(held.message) === content;
-    return 'sentAtMs' in message ? this.#steering.held.findLast(isMeant) : this.#steering.held.find(isMeant);
+    return 'sentAtMs' in message ? this.#steering.gate.held.findLast(isMeant) : this.#steering.gate.held.find(isMeant);
   }
 
   /** The number of messages that the node has received; null if the node does not report it. */

@@ -22,7 +22,7 @@ export class SilenceWindow {
 
   /** Records the number of held messages. */
   isSeen(when: 'injected' | 'before-heal'): void {
-    const { length } = this.#steering.held;
+    const { length } = this.#steering.gate.held;
     const evidence = `${length} messages between nodes are held back`;
     this.#record({ phase: 'probe', when, ...this.#window, effective: length > 0, evidence });
   }
