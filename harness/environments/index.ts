@@ -15,7 +15,7 @@ export {
 export type { Injectors, PreparedFault } from './faults/begun-faults.ts';
 export { BegunFaults } from './faults/begun-faults.ts';
 export type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
-export type { NodeObservation } from './faults/node-fault.ts';
+export type { NodeFaultParts, NodeObservation } from './faults/node-fault.ts';
 export { combineObservations } from './faults/node-fault.ts';
 export { QuorumChangeFault } from './faults/quorum-change-fault.ts';
 export { QuorumChanger } from './faults/quorum-changer.ts';

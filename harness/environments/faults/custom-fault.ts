@@ -10,7 +10,7 @@ type CustomFaultParts = Readonly<{
   nodes: readonly FaultyNode[];
   places: readonly ClusterNode[];
   settings: NodeControl['settings'];
-  startTimeoutMs: number;
+  readyTimeoutMs: number;
 }>;
 
 /** A custom fault from a definition. It is healed when the definition has healed it and every victim is ready. */
@@ -39,8 +39,8 @@ export class DefinedFault implements PreparedFault {
 
   async heal(signal: AbortSignal): Promise<void> {
     await this.#definition.heal(this.#control(signal), this.#victims);
-    const { startTimeoutMs } = this.#parts;
-    await Promise.all(this.#victims.map(({ name }) => this.#node(name).ready(startTimeoutMs, signal)));
+    const { readyTimeoutMs } = this.#parts;
+    await Promise.all(this.#victims.map(({ name }) => this.#node(name).ready(readyTimeoutMs, signal)));
   }
 
   get #victims(): readonly ClusterNode[] {
@@ -49,7 +49,7 @@ export class DefinedFault implements PreparedFault {
   }
 
   #control(signal: AbortSignal): NodeControl {
-    const { places, settings, startTimeoutMs } = this.#parts;
+    const { places, settings, readyTimeoutMs } = this.#parts;
     return {
       nodes: places,
       settings,
@@ -57,11 +57,11 @@ export class DefinedFault implements PreparedFault {
       replaceImage: async ({ name }, image) => {
         const node = this.#node(name);
         await (node.replaceImage?.(image) ?? refuse(`${name} is defined elsewhere, so its image cannot be replaced.`));
-        await node.start(startTimeoutMs, signal);
+        await node.start(readyTimeoutMs, signal);
       },
       hasFirstImage: async ({ name }) => this.#node(name).hasFirstImage?.() ?? true,
       kill: ({ name }) => this.#node(name).kill(),
-      start: ({ name }, as = 'restart') => this.#node(name).start(startTimeoutMs, signal, as),
+      start: ({ name }, as = 'restart') => this.#node(name).start(readyTimeoutMs, signal, as),
     };
   }
 

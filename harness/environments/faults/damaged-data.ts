@@ -4,7 +4,7 @@ import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import { cutShort, type Damage, flipBit, hasData, tearLastWrite, undo } from './damage.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 type DataTrouble = 'flipped' | 'short' | 'torn';
 
@@ -24,17 +24,15 @@ export class DamagedData implements PreparedFault {
   readonly fault: Fault;
   readonly #trouble: DataTrouble;
   readonly #nodes: readonly FaultyNode[];
-  readonly #startTimeoutMs: number;
+  readonly #readyTimeoutMs: number;
   readonly #damage = new Map<FaultyNode, Damage>();
   #isHealed = false;
 
-  constructor(
-    parts: Readonly<{ fault: Fault; trouble: DataTrouble; nodes: readonly FaultyNode[]; startTimeoutMs: number }>,
-  ) {
+  constructor(parts: NodeFaultParts & Readonly<{ trouble: DataTrouble }>) {
     this.fault = parts.fault;
     this.#trouble = parts.trouble;
     this.#nodes = parts.nodes;
-    this.#startTimeoutMs = parts.startTimeoutMs;
+    this.#readyTimeoutMs = parts.readyTimeoutMs;
   }
 
   async begin(signal: AbortSignal): Promise<void> {
@@ -48,7 +46,7 @@ export class DamagedData implements PreparedFault {
         const damage = await inflict[this.#trouble](dataDirectory);
         if (damage !== null) this.#damage.set(node, damage);
         node.expectEnd?.(true);
-        await node.start(this.#startTimeoutMs, signal).catch(() => undefined); // the probe reports the outcome
+        await node.start(this.#readyTimeoutMs, signal).catch(() => undefined); // the probe reports the outcome
       }),
     );
   }
@@ -63,7 +61,7 @@ export class DamagedData implements PreparedFault {
       this.#nodes.map(async (node) => {
         const damage = this.#damage.get(node);
         if (damage !== undefined && (await node.life()) === null) await undo(damage);
-        await node.start(this.#startTimeoutMs, signal);
+        await node.start(this.#readyTimeoutMs, signal);
         node.expectEnd?.(false);
       }),
     );

@@ -4,7 +4,7 @@ import type { Fault, ProbeResult } from '#ports';
 import type { NodeDisk } from '../disk/index.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 type DiskTrouble = 'full' | 'slow' | 'failing';
 
@@ -29,20 +29,13 @@ export class DiskFault implements PreparedFault {
   readonly fault: Fault;
   readonly #trouble: DiskTrouble;
   readonly #nodes: readonly Readonly<{ node: FaultyNode; disk: NodeDisk }>[];
-  readonly #startTimeoutMs: number;
+  readonly #readyTimeoutMs: number;
   #isHealed = false;
 
-  constructor(
-    parts: Readonly<{
-      fault: Fault;
-      trouble: DiskTrouble;
-      nodes: readonly FaultyNode[];
-      startTimeoutMs: number;
-    }>,
-  ) {
+  constructor(parts: NodeFaultParts & Readonly<{ trouble: DiskTrouble }>) {
     this.fault = parts.fault;
     this.#trouble = parts.trouble;
-    this.#startTimeoutMs = parts.startTimeoutMs;
+    this.#readyTimeoutMs = parts.readyTimeoutMs;
     this.#nodes = parts.nodes.map((node) => {
       invariant(node.disk !== undefined && node.disk !== null, 'a disk fault targets nodes with a disk', {
         node: node.node,
@@ -65,7 +58,7 @@ export class DiskFault implements PreparedFault {
     // the disk must be unused during repair
     if (this.#trouble === 'failing') await Promise.all(this.#nodes.map(({ node }) => node.kill()));
     await Promise.all(this.#nodes.map(({ disk }) => troubles[this.#trouble].end(disk)));
-    await Promise.all(this.#nodes.map(({ node }) => node.start(this.#startTimeoutMs, signal)));
+    await Promise.all(this.#nodes.map(({ node }) => node.start(this.#readyTimeoutMs, signal)));
     for (const { node } of this.#nodes) node.expectEnd?.(false);
   }
 

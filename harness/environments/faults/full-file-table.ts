@@ -1,10 +1,9 @@
 import { OperatingError } from '#foundation';
-import type { Clock, ProbeResult } from '#ports';
+import type { Clock, Fault, ProbeResult } from '#ports';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { type FileTable, fileTable, limitFiles } from './file-table.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
-import type { StarveFaultParts } from './starve-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 /** Closed files and connections free descriptors, so the limit is adjusted again at this interval. */
 const refillEveryMs = 100;
@@ -14,14 +13,14 @@ const refillEveryMs = 100;
  * table in the kernel.
  */
 export class FullFileTable implements PreparedFault {
-  readonly fault: StarveFaultParts['fault'];
-  readonly #parts: StarveFaultParts;
+  readonly fault: Fault;
+  readonly #parts: NodeFaultParts;
   readonly #healed = new AbortController();
   /** The limits before the fault, by process. */
   readonly #before = new Map<number, number>();
   #work: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: StarveFaultParts) {
+  constructor(parts: NodeFaultParts) {
     this.fault = parts.fault;
     this.#parts = parts;
   }

@@ -17,7 +17,7 @@ async function probed(left: readonly number[]): Promise<unknown> {
     ready: async () => undefined,
     isHealthy: async () => isAlive,
   };
-  const fault = new KillFault({ fault: { kind: 'kill', nodes: ['n1'] }, nodes: [node], startTimeoutMs: 1 });
+  const fault = new KillFault({ fault: { kind: 'kill', nodes: ['n1'] }, nodes: [node], readyTimeoutMs: 1 });
   await fault.begin();
   return fault.probe();
 }

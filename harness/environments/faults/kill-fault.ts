@@ -1,7 +1,7 @@
 import type { ActiveFault, Fault, ProbeResult } from '#ports';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
-import { combineObservations, type NodeObservation } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 /**
  * Sends SIGKILL to each node. The proof is that its process has ended, its ports are closed and no other one replaces it. Healing
@@ -10,14 +10,14 @@ import { combineObservations, type NodeObservation } from './node-fault.ts';
 export class KillFault implements ActiveFault {
   readonly fault: Fault;
   readonly #nodes: readonly FaultyNode[];
-  readonly #startTimeoutMs: number;
+  readonly #readyTimeoutMs: number;
   readonly #killed = new Map<FaultyNode, NodeLife>();
   readonly #portsBefore = new Map<FaultyNode, readonly number[]>();
 
-  constructor(parts: Readonly<{ fault: Fault; nodes: readonly FaultyNode[]; startTimeoutMs: number }>) {
+  constructor(parts: Omit<NodeFaultParts, 'clock'>) {
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
-    this.#startTimeoutMs = parts.startTimeoutMs;
+    this.#readyTimeoutMs = parts.readyTimeoutMs;
   }
 
   async begin(): Promise<void> {
@@ -36,7 +36,7 @@ export class KillFault implements ActiveFault {
   }
 
   async heal(signal: AbortSignal): Promise<void> {
-    await Promise.all([...this.#killed.keys()].map((node) => node.start(this.#startTimeoutMs, signal)));
+    await Promise.all([...this.#killed.keys()].map((node) => node.start(this.#readyTimeoutMs, signal)));
   }
 
   async #observe(node: FaultyNode): Promise<NodeObservation> {

@@ -48,22 +48,13 @@ export class NodeFaultInjector extends BegunFaults {
 
 /** The injector of each kind of fault. The compiler reports a kind that has none. */
 function injectors(parts: NodeFaultInjectorParts): Injectors {
-  const {
-    nodes,
-    links,
-    badLinks = null,
-    packets = null,
-    clock,
-    readyTimeoutMs,
-    readyTimeoutMs: startTimeoutMs,
-  } = parts;
+  const { nodes, links, badLinks = null, packets = null, clock, readyTimeoutMs } = parts;
   const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
   const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
     fault,
     nodes: fault.nodes.map((name) => nodeNamed(name, nodes)),
     clock,
     readyTimeoutMs,
-    startTimeoutMs,
   });
   return {
     partition: (fault) => new PartitionFault(fault, links),
@@ -85,7 +76,7 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
     own: (fault) => {
       const { customFaults = {}, settings = {} } = parts.system ?? {};
       const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
-      return new DefinedFault({ fault, definition, nodes, places, settings, startTimeoutMs });
+      return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
     },
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),
     quorums: (fault, prepare) => new QuorumChangeFault({ fault, changer, clock, prepare }),

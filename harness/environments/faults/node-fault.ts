@@ -2,13 +2,12 @@ import { invariant } from '#foundation';
 import type { Clock, Fault, ProbeResult } from '#ports';
 import type { FaultyNode } from './faulty-node.ts';
 
-/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limits are for a heal. */
+/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal. */
 export type NodeFaultParts<F = Fault> = Readonly<{
   fault: F;
   nodes: readonly FaultyNode[];
   clock: Clock;
   readyTimeoutMs: number;
-  startTimeoutMs: number;
 }>;
 
 /** The result of a probe for one node: the fault is in force, fully healed, or neither. */

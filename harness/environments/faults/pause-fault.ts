@@ -14,7 +14,7 @@ export class PauseFault implements ActiveFault {
   readonly #readyTimeoutMs: number;
   readonly #paused = new Set<FaultyNode>();
 
-  constructor(parts: Omit<NodeFaultParts, 'clock' | 'startTimeoutMs'>) {
+  constructor(parts: Omit<NodeFaultParts, 'clock'>) {
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#readyTimeoutMs = parts.readyTimeoutMs;

@@ -1,6 +1,7 @@
 import type { ActiveFault, Fault, ProbeResult } from '#ports';
 import type { FaultyNode } from './faulty-node.ts';
 import { KillFault } from './kill-fault.ts';
+import type { NodeFaultParts } from './node-fault.ts';
 
 /**
  * Kills each node and cuts the power to its disk, which loses unsynced data. The proof is that the process has ended and
@@ -12,7 +13,7 @@ export class PowerFault implements ActiveFault {
   readonly #kill: KillFault;
   readonly #lost = new Map<string, boolean>();
 
-  constructor(parts: Readonly<{ fault: Fault; nodes: readonly FaultyNode[]; startTimeoutMs: number }>) {
+  constructor(parts: Omit<NodeFaultParts, 'clock'>) {
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#kill = new KillFault(parts);

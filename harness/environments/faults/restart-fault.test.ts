@@ -39,7 +39,7 @@ test('one kill confirms a rolling restart, however slowly the node starts, and e
     fault: { kind: 'restart', variant: 'rolling', nodes: ['n1'] },
     nodes: [node],
     clock: new TestClock(),
-    startTimeoutMs: 1,
+    readyTimeoutMs: 1,
   });
   await fault.begin(signal);
   expect(await fault.probe()).toMatchObject({ effective: true });

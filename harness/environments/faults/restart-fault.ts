@@ -1,17 +1,12 @@
 import { assertNever } from '#foundation';
-import type { Clock, Fault, ProbeResult } from '#ports';
+import type { Fault, ProbeResult } from '#ports';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations } from './node-fault.ts';
+import { combineObservations, type NodeFaultParts } from './node-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
-export type RestartFaultParts = Readonly<{
-  fault: Extract<Fault, { kind: 'restart' }>;
-  nodes: readonly FaultyNode[];
-  clock: Clock;
-  startTimeoutMs: number;
-}>;
+type RestartFaultParts = NodeFaultParts<Extract<Fault, { kind: 'restart' }>>;
 
 /** The pauses between the kills of a storm, used in rotation. */
 const stormPausesMs = [60, 250, 120, 400];
@@ -78,21 +73,21 @@ export class RestartFault implements PreparedFault {
   }
 
   async heal(signal: AbortSignal): Promise<void> {
-    const { clock, startTimeoutMs } = this.#parts;
+    const { clock, readyTimeoutMs } = this.#parts;
     this.#healed.abort();
     await this.#work;
     await Promise.allSettled(this.#starts);
     const starts: Promise<void>[] = [];
     for (const [place, node] of this.#victims.toReversed().entries()) {
       if (this.fault.variant === 'swizzle' && place > 0) await clock.sleep(swizzlePauseMs, signal);
-      starts.push(node.start(startTimeoutMs, signal));
+      starts.push(node.start(readyTimeoutMs, signal));
     }
     await Promise.allSettled(starts);
     await Promise.all(starts);
   }
 
   async #killAgain(): Promise<void> {
-    const { clock, startTimeoutMs } = this.#parts;
+    const { clock, readyTimeoutMs } = this.#parts;
     const { signal } = this.#healed;
     const rest = (pauseMs: number | undefined): Promise<void> =>
       clock.sleep(pauseMs ?? 0, signal).catch(() => undefined); // aborted by the heal
@@ -102,7 +97,7 @@ export class RestartFault implements PreparedFault {
       switch (this.fault.variant) {
         case 'rolling':
           await this.#kill(node);
-          await node.start(startTimeoutMs, new AbortController().signal);
+          await node.start(readyTimeoutMs, new AbortController().signal);
           await rest(rollingPauseMs);
           break;
         case 'storm':
@@ -129,7 +124,7 @@ export class RestartFault implements PreparedFault {
   }
 
   #start(node: FaultyNode): void {
-    const start = node.start(this.#parts.startTimeoutMs, new AbortController().signal);
+    const start = node.start(this.#parts.readyTimeoutMs, new AbortController().signal);
     start.catch(() => undefined);
     this.#starts.push(start);
   }

@@ -4,8 +4,6 @@ import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
-export type StarveFaultParts = Omit<NodeFaultParts, 'startTimeoutMs'>;
-
 const stopped = 'T';
 /** The node runs for one tenth of the time. */
 const standsMs = 180;
@@ -21,11 +19,11 @@ const stoppedLooksMin = 9;
  */
 export class StarveFault implements PreparedFault {
   readonly fault: Fault;
-  readonly #parts: StarveFaultParts;
+  readonly #parts: NodeFaultParts;
   readonly #healed = new AbortController();
   #work: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: StarveFaultParts) {
+  constructor(parts: NodeFaultParts) {
     this.fault = parts.fault;
     this.#parts = parts;
   }

@@ -1,4 +1,4 @@
-import type { BadLinks, CuttableLinks, FaultyNode, Injectors } from '#harness/environments';
+import type { BadLinks, CuttableLinks, Injectors, NodeFaultParts } from '#harness/environments';
 import {
   BegunFaults,
   type ClockedNode,
@@ -55,19 +55,20 @@ export class SimFaultInjector extends BegunFaults {
       kill: (fault) => new SimNodeFault(fault, target),
       pause: (fault) => new SimNodeFault(fault, target),
       link: (fault) => new LinkFault({ fault, links: target.badLinks, clock }),
-      restart: (fault) => new RestartFault({ fault, ...nodesOf(fault.nodes, target), startTimeoutMs: readyTimeoutMs }),
-      starve: (fault) => new StarveFault({ fault, ...nodesOf(fault.nodes, target), readyTimeoutMs }),
+      restart: (fault) => new RestartFault(partsOf(fault, target)),
+      starve: (fault) => new StarveFault(partsOf(fault, target)),
       clock: (fault) => new ClockFault({ fault, nodes: target.nodes.map((name) => clocked(name, target)), clock }),
       quorums: (fault, prepare) => new QuorumChangeFault({ fault, changer, clock, prepare }),
     } satisfies Injectors<(typeof simulatedKinds)[number]>);
   }
 }
 
-function nodesOf(
-  names: readonly string[],
+function partsOf<F extends Readonly<{ nodes: readonly string[] }>>(
+  fault: F,
   target: SimFaultTarget,
-): Readonly<{ nodes: readonly FaultyNode[]; clock: Clock }> {
-  return { nodes: names.map((name) => new SimFaultyNode(target.nodeNamed(name), target)), clock: target.clock };
+): NodeFaultParts<F> {
+  const nodes = fault.nodes.map((name) => new SimFaultyNode(target.nodeNamed(name), target));
+  return { fault, nodes, clock: target.clock, readyTimeoutMs };
 }
 
 /** Kills or pauses nodes. The proof is the number of steps that they take. */
