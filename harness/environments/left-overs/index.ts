@@ -10,10 +10,4 @@ export {
   readProcessStat,
   readProcFile,
 } from './process-identity.ts';
-export {
-  type LeftOver,
-  liveRunDirectories,
-  type Removal,
-  removeLeftOvers,
-  resumeProcesses,
-} from './remove-left-overs.ts';
+export { liveRunDirectories, removeLeftOvers, resumeProcesses, runDirectories } from './remove-left-overs.ts';

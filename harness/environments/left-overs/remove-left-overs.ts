@@ -1,4 +1,4 @@
-import { type Dirent, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage, isObject, jsonOrNull, waitUntil } from '#foundation';
 import { removeDisks } from '../disk/index.ts';
@@ -30,7 +30,7 @@ const killTimeoutMs = 5_000;
  * when its controller has ended: no process has its pid, start time and boot. Live runs are not touched, nor are other
  * processes that were later given a pid of such a run.
  */
-export async function removeLeftOvers(storeDirectory: string, signal?: AbortSignal): Promise<Removal> {
+export async function removeLeftOvers(storeDirectory: string): Promise<Removal> {
   if (!hasProc()) {
     const notice = 'processes of killed runs cannot be recognised here: this machine has no /proc.';
     return { removed: [], notice, failures: [] };
@@ -40,7 +40,7 @@ export async function removeLeftOvers(storeDirectory: string, signal?: AbortSign
   for (const runDirectory of runDirectories(storeDirectory)) {
     const record = readRecord(join(runDirectory, ownedFileName));
     if (record === null || !hasSurelyEnded(record.claim.controller)) continue;
-    const { killed, failure } = await removeOf(runDirectory, record, signal);
+    const { killed, failure } = await removeOf(runDirectory, record);
     removed.push(...killed);
     if (failure !== null) failures.push(`${runDirectory}: ${failure}`);
   }
@@ -67,7 +67,6 @@ type OwnedRecord = Readonly<{ claim: Claim; processes: readonly OwnedProcess[] }
 async function removeOf(
   runDirectory: string,
   record: OwnedRecord,
-  signal?: AbortSignal,
 ): Promise<Readonly<{ killed: readonly LeftOver[]; failure: string | null }>> {
   const { runId, mark } = record.claim;
   const killed = new Map<number, LeftOver>();
@@ -82,7 +81,7 @@ async function removeOf(
       }
       return living.length === 0;
     },
-    { timeoutMs: killTimeoutMs, ...(signal && { signal }) },
+    { timeoutMs: killTimeoutMs },
   );
   return {
     killed: [...killed.values()],
@@ -91,19 +90,11 @@ async function removeOf(
 }
 
 /** Removes the disks of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
-async function tidyUp(runDirectory: string, record: OwnedRecord): Promise<string | null> {
+async function tidyUp(runDirectory: string, { processes }: OwnedRecord): Promise<string | null> {
   try {
     await removeDisks(runDirectory);
-  } catch (error) {
-    return errorMessage(error);
-  }
-  return closeRecord(runDirectory, record);
-}
-
-/** Removes the record of a run whose processes have all ended. Otherwise returns the reason for keeping it. */
-function closeRecord(runDirectory: string, { processes }: OwnedRecord): string | null {
-  if (!processes.every(({ process: identity }) => hasSurelyEnded(identity))) return 'a process belongs to another user';
-  try {
+    if (!processes.every(({ process: identity }) => hasSurelyEnded(identity)))
+      return 'a process belongs to another user';
     rmSync(join(runDirectory, ownedFileName), { force: true });
     return null;
   } catch (error) {
@@ -143,19 +134,15 @@ function signalProcess(identity: ProcessIdentity, signal: 'SIGKILL' | 'SIGCONT')
   }
 }
 
-function runDirectories(storeDirectory: string): readonly string[] {
+/** The directories of all runs in a store. A run is stored in STORE/PRESET/RUN. */
+export function runDirectories(storeDirectory: string): readonly string[] {
   return subdirectories(storeDirectory).flatMap(subdirectories);
 }
 
 function subdirectories(directory: string): readonly string[] {
-  return entries(directory)
-    .filter((entry) => entry.isDirectory())
-    .map((entry) => join(directory, entry.name));
-}
-
-function entries(directory: string): readonly Dirent[] {
   try {
-    return readdirSync(directory, { withFileTypes: true });
+    const entries = readdirSync(directory, { withFileTypes: true });
+    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => join(directory, name));
   } catch {
     return [];
   }

@@ -1,7 +1,6 @@
-import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { statSync } from 'node:fs';
 import { invariant, UsageError } from '#foundation';
-import { adminPortsOf } from '#harness/environments';
+import { adminPortsOf, runDirectories } from '#harness/environments';
 import type { Address, QuorumNode } from '#ports';
 import { paxosContact } from '../paxos-system.ts';
 
@@ -44,18 +43,9 @@ function addressIn(text: string): Address {
   throw new UsageError(`--node takes HOST:PORT, such as 127.0.0.1:7003, not "${text}".`);
 }
 
-/** The directories of all runs, the newest first. A run is stored in STORE/PRESET/RUN. */
+/** The directories of all runs, the newest first. */
 function runsIn(store: string): readonly string[] {
-  const runs = foldersIn(store).flatMap(foldersIn);
+  const runs = runDirectories(store);
   const begun = new Map(runs.map((run) => [run, statSync(run).birthtimeMs]));
   return runs.toSorted((one, other) => (begun.get(other) ?? 0) - (begun.get(one) ?? 0));
-}
-
-function foldersIn(directory: string): readonly string[] {
-  try {
-    const entries = readdirSync(directory, { withFileTypes: true });
-    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => join(directory, name));
-  } catch {
-    return [];
-  }
 }
