@@ -1,5 +1,11 @@
 import { namedFaults } from '#nemesis';
+import type { SystemTable } from '#ports';
 import type { FaultCoverage } from '../judge/fault-coverage.ts';
+
+/** The planned faults, with the gaps as notes. */
+export function coverageTable(coverage: readonly FaultCoverage[]): SystemTable {
+  return { heading: 'Coverage', rows: coverageRows(coverage), notes: neverHappened(coverage) };
+}
 
 /** The faults that were planned, one row each. */
 export function coverageRows(coverage: readonly FaultCoverage[]): readonly (readonly (string | number)[])[] {

@@ -1,10 +1,9 @@
-import type { ExplanationForms, VerdictKind } from '#checker';
+import type { ExplanationForms } from '#checker';
 import { escapedXml } from '#foundation';
 import type { SystemDrawing, SystemTable } from '#ports';
-import type { FaultCoverage } from '../../judge/fault-coverage.ts';
 import type { Judgement } from '../../judge/judge-run.ts';
-import { coverageRows, neverHappened } from '../coverage-rows.ts';
-import { verdictSentence } from '../summary.ts';
+import { coverageTable } from '../coverage-rows.ts';
+import { findingGroups, verdictSentence } from '../summary.ts';
 import { browserScript } from './browser-script.ts';
 import { htmlPage } from './html-page.ts';
 import { overviewSvg } from './overview-svg.ts';
@@ -40,7 +39,7 @@ export function reportPage({ judgement, data, reproduce, explanation, drawing }:
     '<h2>The run over time</h2>',
     chart(data),
     ...tableSection('Fault windows', windowRows(judgement)),
-    ...(facts.windows.length === 0 ? [] : coverageSection(facts.coverage)),
+    ...(facts.windows.length === 0 ? [] : systemTable(coverageTable(facts.coverage))),
     listSection('Evidence', evidence),
     ...tableSection('Operations', operationRows(judgement)),
     ...systemTable(facts.system.table && { ...facts.system.table, rows: [['', ''], ...facts.system.table.rows] }),
@@ -71,22 +70,13 @@ function violationSection(explanation: ExplanationForms | null): readonly string
 /** One bug can cause a hundred findings, which would push the votes and the diagram out of sight. */
 const findingsShown = 5;
 
-const headings: Readonly<Record<VerdictKind, string>> = {
-  invalid: 'Violations found',
-  unknown: 'Missing evidence',
-  valid: 'Worth knowing',
-};
-
-function findingSections({ verdict: decided, findings }: Judgement): readonly string[] {
-  const kinds: readonly VerdictKind[] = ['invalid', 'unknown', 'valid'];
-  return kinds.flatMap((kind) => {
-    const sentences = findings.filter(({ verdict }) => verdict === kind).map(({ sentence }) => sentence);
-    if (sentences.length === 0) return [];
+function findingSections(judgement: Judgement): readonly string[] {
+  return findingGroups(judgement).flatMap(({ kind, heading, sentences }) =>
     // A violation often stops the cluster, so other evidence is missing too.
-    return decided === 'invalid' && kind === 'unknown'
+    judgement.verdict === 'invalid' && kind === 'unknown'
       ? [`<details><summary>Other missing evidence (${sentences.length})</summary>${list(sentences)}</details>`]
-      : [listSection(headings[kind], sentences.slice(0, findingsShown)), ...folded(sentences.slice(findingsShown))];
-  });
+      : [listSection(heading, sentences.slice(0, findingsShown)), ...folded(sentences.slice(findingsShown))],
+  );
 }
 
 function folded(sentences: readonly string[]): readonly string[] {
@@ -144,11 +134,6 @@ function drawingSection(drawing: SystemDrawing | null): readonly string[] {
     ...(svg === null ? [] : [`<div class="scroll" tabindex="0">${svg}</div>`]),
     ...notes.map((note) => `<p class="faint">${escapedXml(note)}</p>`),
   ];
-}
-
-function coverageSection(coverage: readonly FaultCoverage[]): readonly string[] {
-  const left = neverHappened(coverage).map((line) => `<p class="faint">${escapedXml(line)}</p>`);
-  return [...tableSection('Coverage', coverageRows(coverage)), ...left];
 }
 
 function windowRows({ facts }: Judgement): readonly (readonly Cell[])[] {
