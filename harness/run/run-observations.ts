@@ -56,15 +56,13 @@ export function nodeFiles(
       trace: join('nodes', node, 'trace.jsonl'),
       log: join('nodes', node, 'node.log'),
     }));
-  return mapPaths(collected, (path) => join(files.directory, path)).map(({ node, journal, trace, log }) => ({
-    node,
-    journal: ifThere(journal),
-    trace: ifThere(trace),
-    log: ifThere(log),
-  }));
+  return mapPaths(collected, (path) => {
+    const file = join(files.directory, path);
+    return existsSync(file) ? file : null;
+  });
 }
 
-function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => string): readonly CollectedNode[] {
+function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => string | null): readonly CollectedNode[] {
   const changed = (path: string | null): string | null => (path === null ? null : change(path));
   return nodes.map(({ node, journal, trace, log }) => ({
     node,
@@ -72,8 +70,4 @@ function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => str
     trace: changed(trace),
     log: changed(log),
   }));
-}
-
-function ifThere(path: string | null): string | null {
-  return path !== null && existsSync(path) ? path : null;
 }

@@ -8,20 +8,16 @@ export async function together(
 ): Promise<void> {
   const failed = new AbortController();
   const either = AbortSignal.any([signal, failed.signal]);
-  let failure: Readonly<{ error: unknown }> | null = null;
+  const failures: unknown[] = [];
   await Promise.all(
     parts.map(async (part) => {
       try {
         await part(either);
       } catch (error) {
-        failure ??= { error };
+        failures.push(error);
         failed.abort();
       }
     }),
   );
-  throwFirst(failure);
-}
-
-function throwFirst(failure: Readonly<{ error: unknown }> | null): void {
-  if (failure !== null) throw failure.error;
+  if (failures.length > 0) throw failures[0];
 }
