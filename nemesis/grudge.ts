@@ -97,7 +97,7 @@ function ringDistance(a: number, b: number, size: number): number {
   return Math.min(apart, size - apart);
 }
 
-function without(nodes: readonly string[], dropped: readonly string[]): readonly string[] {
+export function without(nodes: readonly string[], dropped: readonly string[]): readonly string[] {
   return nodes.filter((node) => !dropped.includes(node));
 }
 

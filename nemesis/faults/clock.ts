@@ -3,6 +3,7 @@ import type { ClockMode, ClockSkew, Rng } from '#ports';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { drawVictims, printTarget, type Target } from '../target.ts';
 import type { FaultType, OnNodes } from './fault-type.ts';
+import { logarithmic } from './link.ts';
 import { targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
 type WrongClocks = Readonly<{ kind: 'clock'; variant: string; skews: Readonly<Record<string, ClockSkew>> }>;
@@ -80,13 +81,14 @@ export function clockModeFor(specs: readonly ClockSpec[], asked: ClockMode | nul
 
 /** Draws the clock change for one node. */
 export function drawClockSkew(variant: ClockVariant, rng: Rng): ClockSkew {
+  const drawJumpMs = (): number => logarithmic(rng, jumpMinMs, jumpMaxMs);
   switch (variant) {
     case 'bump':
-      return { kind: 'jump', offsetMs: drawJumpMs(rng) };
+      return { kind: 'jump', offsetMs: drawJumpMs() };
     case 'back':
-      return { kind: 'jump', offsetMs: -drawJumpMs(rng) };
+      return { kind: 'jump', offsetMs: -drawJumpMs() };
     case 'strobe':
-      return { kind: 'strobe', offsetsMs: [-drawJumpMs(rng), drawJumpMs(rng)], everyMs: rng.int(50, 150) };
+      return { kind: 'strobe', offsetsMs: [-drawJumpMs(), drawJumpMs()], everyMs: rng.int(50, 150) };
     case 'rate':
       return { kind: 'rate', rate: (1000 + rng.pick([-1, 1]) * rng.int(perMilleMin, perMilleMax)) / 1000 };
     default:
@@ -120,8 +122,3 @@ const jumpMaxMs = 60_000;
 /** A smaller change of speed could not be distinguished from a slow answer within a window. */
 const perMilleMin = 40;
 const perMilleMax = 100;
-
-/** Draws from a logarithmic scale, so that small jumps are as likely as large ones. */
-function drawJumpMs(rng: Rng): number {
-  return Math.round(jumpMinMs * (jumpMaxMs / jumpMinMs) ** rng.fraction());
-}

@@ -95,6 +95,6 @@ function troubleText(trouble: LinkTrouble): string {
 }
 
 /** Draws from a logarithmic scale, so that small values are as likely as large ones. */
-function logarithmic(rng: Rng, min: number, max: number): number {
+export function logarithmic(rng: Rng, min: number, max: number): number {
   return Math.round(min * (max / min) ** rng.fraction());
 }

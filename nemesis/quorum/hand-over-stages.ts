@@ -1,5 +1,5 @@
 import type { FaultStage } from '#ports';
-import { without } from './named-quorums.ts';
+import { without } from '../grudge.ts';
 
 /** Longer than most election timeouts. */
 const aloneMs = 700;

@@ -1,5 +1,6 @@
 import { invariant } from '#foundation';
 import { fullNodeSet, type QuorumFamily } from '#quorums';
+import { without } from '../grudge.ts';
 import type { QuorumPath } from './quorum-variant.ts';
 import { settlesCollisions } from './settles-collisions.ts';
 
@@ -76,8 +77,4 @@ export class NamedQuorums {
       return areOpen(others) ? others : members;
     }, from);
   }
-}
-
-export function without(nodes: readonly string[], dropped: readonly string[]): readonly string[] {
-  return nodes.filter((node) => !dropped.includes(node));
 }

@@ -1,6 +1,5 @@
 import type { Fault, Grudge } from '#ports';
-import { completeGrudge } from '../grudge.ts';
-import { without } from './named-quorums.ts';
+import { completeGrudge, without } from '../grudge.ts';
 import type { QuorumVariant } from './quorum-variant.ts';
 
 /** Cuts the links between `members` and all other nodes. */

@@ -1,7 +1,7 @@
 import { assertNever } from '#foundation';
 import type { Fault, FaultStage } from '#ports';
-import { grudgeLinks, grudgeOf } from '../grudge.ts';
-import { type NamedQuorums, without } from './named-quorums.ts';
+import { grudgeLinks, grudgeOf, without } from '../grudge.ts';
+import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type QuorumChoice, quorumChoiceText } from './quorum-variant.ts';

@@ -1,4 +1,5 @@
-import { type NamedQuorums, without } from './named-quorums.ts';
+import { without } from '../grudge.ts';
+import type { NamedQuorums } from './named-quorums.ts';
 
 /** A phase-2 and a phase-1 quorum with the smallest overlap that the quorum system allows. */
 export type TightSets = Readonly<{

@@ -1,7 +1,7 @@
 import type { FaultStage, Grudge } from '#ports';
-import { cutClients, grudgeOf } from '../grudge.ts';
+import { cutClients, grudgeOf, without } from '../grudge.ts';
 import { handOverStages } from './hand-over-stages.ts';
-import { type NamedQuorums, without } from './named-quorums.ts';
+import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type TightSets, tightSets } from './tight-sets.ts';

@@ -1,4 +1,4 @@
-import type { NemesisEvent } from '#nemesis';
+import { isolate, type NemesisEvent } from '#nemesis';
 import type { Cluster, Fault, Recorder, Steering } from '#ports';
 
 /**
@@ -13,7 +13,7 @@ export class SilenceWindow {
   constructor({ nodes }: Pick<Cluster, 'nodes'>, steering: Steering, recorder: Recorder) {
     this.#steering = steering;
     this.#recorder = recorder;
-    this.#window = { window: 0, fault: everybodySilent(nodes) };
+    this.#window = { window: 0, fault: { kind: 'partition', variant: 'steered', grudge: isolate(nodes, nodes) } };
   }
 
   begins(): void {
@@ -37,9 +37,4 @@ export class SilenceWindow {
   #record(value: NemesisEvent): void {
     this.#recorder.record({ process: 'nemesis', type: 'info', f: 'partition', value });
   }
-}
-
-function everybodySilent(nodes: readonly string[]): Fault {
-  const grudge = Object.fromEntries(nodes.map((node) => [node, nodes.filter((other) => other !== node)]));
-  return { kind: 'partition', variant: 'steered', grudge };
 }
