@@ -1,28 +1,14 @@
 import { mutants } from '#cluster-node';
 import { shellQuoted } from '#foundation';
 import { resultOfCommand, verdictOfResult } from '#harness/nightly';
-import { type Environment } from '#ports';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
-import { type DelayTable } from '#quorums/report';
 import { type PaxosFacts } from '../audit/paxos-facts.ts';
 import { type Certificate, type Control, type Trial } from './certificate.ts';
-import { measureAnswerTimes } from './measure-answer-times.ts';
+import { type AnswerTimesRequest, measureAnswerTimes } from './measure-answer-times.ts';
 import { runSeconds, runsWithin } from './runs-within.ts';
 
-export type CertifiedTests = Readonly<{
-  candidate: QuorumSystem;
-  today: QuorumSystem;
-  environment: Environment;
-  /** The delays between the nodes, for the answer times; null: there are none. */
-  delays: DelayTable | null;
-  store: string;
-  /** For the names of directories, for example `20261122T014915`. */
-  startedAt: string;
-  timeLimitMs: number;
-  nowMs: () => number;
-  signal: AbortSignal;
-  say: (line: string) => void;
-}>;
+export type CertifiedTests = Omit<AnswerTimesRequest, 'settings' | 'hasTime'> &
+  Readonly<{ candidate: QuorumSystem; today: QuorumSystem; timeLimitMs: number; nowMs: () => number }>;
 
 type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
 

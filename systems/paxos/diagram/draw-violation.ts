@@ -1,17 +1,10 @@
-import type { Op } from '#checker';
 import { isRound, settingOf } from '#cluster-node';
-import type { BrokenInstance, CollectedNode, SystemDrawing } from '#ports';
+import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#ports';
 import { quorumFamily } from '#quorums';
 import { instanceDiagram, type RecordedEvent } from '#simulator';
 import { type AuditedPaxosPlan, kindOfRound } from '../audit/audit-paxos.ts';
 import { readEventsFile } from './events-file.ts';
 import { type RunEvents, realRunEvents } from './real-run-events.ts';
-
-/** The harness's data about a run. `faults`: descriptions of when they began and ended. `directory`: the run's directory. */
-export type DrawnRun = Readonly<{ ops: readonly Op[]; faults: readonly FaultMark[]; directory: string }>;
-
-/** A fault begins or ends at some nodes. */
-export type FaultMark = Readonly<{ atMs: number; nodes: readonly string[]; words: string }>;
 
 const rowsMax = 80;
 const legend =
@@ -57,7 +50,7 @@ function simulatedRunEvents(files: readonly CollectedNode[]): RunEvents {
 function withFaults(
   events: readonly RecordedEvent[],
   names: readonly string[],
-  faults: readonly FaultMark[],
+  faults: DrawnRun['faults'],
 ): readonly RecordedEvent[] {
   const marks = faults.map(({ atMs, nodes, words }): RecordedEvent => {
     const at = names.flatMap((name, node) => (nodes.includes(name) ? [node] : []));

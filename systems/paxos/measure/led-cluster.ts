@@ -1,11 +1,10 @@
+import type { RoundKind } from '#cluster-node';
 import { invariant, OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
 import type { Cluster, Steering } from '#ports';
 
 const patienceMs = 10_000;
 const statusTimeoutMs = 1_000;
-
-export type RoundKind = 'classic' | 'fast';
 
 /**
  * Makes `leader` the leader of an open round of this kind, and then ends the steering. The cluster has to be steered.

@@ -1,30 +1,25 @@
 import { medianInterval } from '#foundation';
 import { openRun, writeJson } from '#harness/run';
-import type { Cluster, Environment } from '#ports';
-import { nodeNames, type QuorumSystem, withoutFast } from '#quorums';
+import type { Cluster } from '#ports';
+import { nodeNames, withoutFast } from '#quorums';
 import { type DelayTable, geographyOf } from '#quorums/report';
 import { readPaxosFiles } from '../paxos-files.ts';
 import { paxosSystem } from '../paxos-system.ts';
 import { preparePaxosRun } from '../plan/prepare-paxos-run.ts';
 import { clientOf, clientsDecided } from './decided-operations.ts';
 import { openRound, steeringOf } from './led-cluster.ts';
+import type { AvailabilityRequest } from './measure-availability.ts';
 import { measureThroughput } from './measure-throughput.ts';
 
 /** The paths on which clients wait for an answer. */
 export type AnsweringPath = 'fast' | 'classic';
 
-export type LatencyRequest = Readonly<{
-  system: QuorumSystem;
-  path: AnsweringPath;
-  environment: Environment;
-  /** Delays between the nodes, the leader, and the nodes that have clients; null: no delays, n1 leads, all have clients. */
-  delays: DelayTable | null;
-  seed: number;
-  storeDirectory: string;
-  /** For the name of the directory, for example `20261122T014915`. */
-  startedAt: string;
-  signal: AbortSignal;
-}>;
+export type LatencyRequest = Omit<AvailabilityRequest, 'predictions' | 'say'> &
+  Readonly<{
+    path: AnsweringPath;
+    /** Delays between the nodes, the leader, and the nodes that have clients; null: no delays, n1 leads, all have clients. */
+    delays: DelayTable | null;
+  }>;
 
 /** The answer times of one cluster, measured with one operation at a time. */
 export type MeasuredLatency = Readonly<{

@@ -1,3 +1,4 @@
+import type { RoundKind } from '#cluster-node';
 import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
 import type { ActiveFault, Cluster } from '#ports';
@@ -7,7 +8,7 @@ import { type DecidingStep, decidedOperations, recoveredOperations } from './dec
 import { dividedVotes } from './divided-votes.ts';
 import { invokeOperations } from './invoke-operations.ts';
 import { type KillPlan, namesInWords } from './kill-plan.ts';
-import { leaderAmong, leadsRound, putLeaderInPlace, type RoundKind, steeringOf } from './led-cluster.ts';
+import { leaderAmong, leadsRound, putLeaderInPlace, steeringOf } from './led-cluster.ts';
 
 /** The progress of a path without the killed nodes. */
 export type PathSighting = Readonly<{

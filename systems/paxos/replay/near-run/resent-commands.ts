@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeCommand, decodeInputs, inputsDirectory, type Value } from '#cluster-node';
+import { decodeCommand, decodeInputs, inputsDirectory, type KeyValueOperation, type Value } from '#cluster-node';
 import { numberOfPadded } from '#foundation';
 import { NodeFiles } from '#harness/environments';
 import type { RunFiles } from '#harness/run';
@@ -58,9 +58,7 @@ function resentCommand(value: Value, again: Readonly<{ afterMs: number; node: st
   return [{ client, operation: JSON.stringify(operationParts(command.operation)), ...again }];
 }
 
-type Operation = NonNullable<ReturnType<typeof decodeCommand>>['operation'];
-
-function operationParts(operation: Operation): readonly unknown[] {
+function operationParts(operation: KeyValueOperation): readonly unknown[] {
   switch (operation.f) {
     case 'read':
       return ['read', operation.key];

@@ -3,7 +3,7 @@ import { currentRulesVersion } from '#cluster-node';
 import { faultWindows } from '#harness/judge';
 import { clientOfProcess } from '#harness/run';
 import { clientsSender, faultType, grudgeLinks } from '#nemesis';
-import type { Fault, WindowFault } from '#ports';
+import type { ClockSkew, Fault, WindowFault } from '#ports';
 import { nodeNames, systemJson } from '#quorums';
 import type { SimFault, SimOperation, SimScenario } from '#simulator';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
@@ -147,11 +147,7 @@ function diskFault(
 }
 
 /** Simulated wall clocks cannot strobe, so the larger of the two offsets is used. */
-function offsetOf(
-  skew:
-    | Readonly<{ kind: 'jump'; offsetMs: number }>
-    | Readonly<{ kind: 'strobe'; offsetsMs: readonly [number, number] }>,
-): number {
+function offsetOf(skew: Exclude<ClockSkew, { kind: 'rate' }>): number {
   if (skew.kind === 'jump') return skew.offsetMs;
   const [one, other] = skew.offsetsMs;
   return Math.abs(one) > Math.abs(other) ? one : other;
