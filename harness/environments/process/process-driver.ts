@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { waitUntil } from '#foundation';
-import type { NodeAddress, ProcessSetup, System } from '#ports';
+import { fileURLToPath } from 'node:url';
+import { programRoot, waitUntil } from '#foundation';
+import type { Installation, NodeAddress, ProcessSetup, System } from '#ports';
 import { type ClockInterposition, NodeClocks, removeFaketimeMemory } from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
-import { installedHere } from '../installation.ts';
 import { isAlive, type OwnedProcesses, type ProcessIdentity, readProcessStat } from '../left-overs/index.ts';
 import type { ProxyNetwork } from '../links/proxy-network.ts';
 import { NodeFiles } from '../node-files.ts';
@@ -48,6 +48,8 @@ type Process = {
 };
 
 const endTimeoutMs = 2_000;
+/** The Node binary and the sources of the controller. */
+const installedHere: Installation = { node: process.execPath, sources: fileURLToPath(programRoot) };
 
 /** A node as a child process. All its starts have the same data directory, and each has new ports. */
 export class ProcessDriver implements NodeDriver {
