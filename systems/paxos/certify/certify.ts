@@ -20,7 +20,6 @@ import { paxosSimulation } from '../simulated/paxos-simulation.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { performTests } from './perform-tests.ts';
-import { withEarlierFields } from './with-earlier-fields.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
 export type CertifyOptions = Readonly<
@@ -186,4 +185,9 @@ function commandOf(file: string, options: CertifyOptions): string {
     ...given,
     `--time-limit ${shellQuoted(options.timeLimit)}`,
   ].join(' ');
+}
+
+/** Adds the name under which earlier releases wrote `takesQuorums`, for programs that read certificates. */
+function withEarlierFields(certificate: Certificate): Certificate & Readonly<{ isBuiltIn: boolean }> {
+  return { ...certificate, isBuiltIn: certificate.takesQuorums };
 }
