@@ -33,7 +33,6 @@ export async function connectEtcd(port: number): Promise<Connection> {
         stream.resume();
         stream.end(putRequest(key, value));
       }),
-    close: () => session.destroy(),
   };
 }
 

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { medianInterval, textTable } from '#foundation';
@@ -33,26 +33,20 @@ async function measure({ linkDelayMs, followers }: (typeof cases)[number]): Prom
   const sizes = { nodes: '10', phase1: '8', classic: '3', fast: '7' };
   const plan = preparePaxosRun('register', { ...sizes, seed: '1', nemesis: 'none' });
   const environment = await environmentNamed('process', []);
-  const directory = await mkdtemp(join(tmpdir(), 'ballotproof-bench-'));
-  try {
-    const place = { runId: 'bench', directory, seed: 1, linkDelayMs };
-    await using cluster = await environment.start(paxosSystem(plan), place, signal);
-    const leader = await stableLeader(cluster);
-    const others = cluster.nodes.filter((node) => node !== leader);
-    const down = followers.flatMap((position) => others[position] ?? []);
-    await using connections = new AsyncDisposableStack();
-    const up = cluster.nodes.filter((node) => !down.includes(node));
-    const homes = up.map((node) => connections.use(cluster.connect(node)));
-    const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
-    await cluster.faults.inject({ kind: 'kill', nodes: down }, signal);
-    const colliding = await writeInTurns(homes, { turns: pairs, writers: 2 });
-    const syncMs = await slowSyncMs(cluster, up);
-    return Object.entries({ single, colliding }).map(([kind, timings]) =>
-      rowOf(kind, timings, { linkDelayMs, syncMs }),
-    );
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'ballotproof-bench-'));
+  const place = { runId: 'bench', directory: directory.path, seed: 1, linkDelayMs };
+  await using cluster = await environment.start(paxosSystem(plan), place, signal);
+  const leader = await stableLeader(cluster);
+  const others = cluster.nodes.filter((node) => node !== leader);
+  const down = followers.flatMap((position) => others[position] ?? []);
+  await using connections = new AsyncDisposableStack();
+  const up = cluster.nodes.filter((node) => !down.includes(node));
+  const homes = up.map((node) => connections.use(cluster.connect(node)));
+  const single = await writeInTurns(homes, { turns: pairs, writers: 1 });
+  await cluster.faults.inject({ kind: 'kill', nodes: down }, signal);
+  const colliding = await writeInTurns(homes, { turns: pairs, writers: 2 });
+  const syncMs = await slowSyncMs(cluster, up);
+  return Object.entries({ single, colliding }).map(([kind, timings]) => rowOf(kind, timings, { linkDelayMs, syncMs }));
 }
 
 /** Waits until a node has led one fast round for a second. Seven nodes could not finish an election that is still contested. */

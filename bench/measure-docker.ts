@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { OperatingError } from '#foundation';
@@ -18,20 +18,20 @@ async function withCluster(
   nodeCount: number,
   use: (cluster: Cluster) => Promise<void>,
 ): Promise<Readonly<{ startMs: number; removalMs: number }>> {
-  const directory = await mkdtemp(join(tmpdir(), 'ballotproof-bench-'));
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'ballotproof-bench-'));
   const plan = preparePaxosRun('register', { seed: '7', nodes: String(nodeCount), nemesis: 'none' });
-  try {
-    const startedMs = performance.now();
-    await using cluster = await environment.start(paxosSystem(plan), { runId: 'bench', directory, seed: 7 }, never);
-    await firstCompletedOp(cluster);
-    const startMs = since(startedMs);
-    await use(cluster);
-    const removedMs = performance.now();
-    await cluster[Symbol.asyncDispose]();
-    return { startMs, removalMs: since(removedMs) };
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  const startedMs = performance.now();
+  await using cluster = await environment.start(
+    paxosSystem(plan),
+    { runId: 'bench', directory: directory.path, seed: 7 },
+    never,
+  );
+  await firstCompletedOp(cluster);
+  const startMs = since(startedMs);
+  await use(cluster);
+  const removedMs = performance.now();
+  await cluster[Symbol.asyncDispose]();
+  return { startMs, removalMs: since(removedMs) };
 }
 
 function since(startMs: number): number {

@@ -83,7 +83,7 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
     warmUpSeconds: positive('warm-up', values['warm-up']),
     clusterSizes: values.nodes.split(',').map(clusterSize),
     protocols: values.protocols.split(',').map(protocolNamed),
-    clientCounts: values.clients.split(',').map(numberOfClients),
+    clientCounts: values.clients.split(',').map((text) => count('clients', text)),
     withEtcd: values['no-etcd'] !== true,
     profileDirectory: values.profile ?? null,
     recordsInputs: values['record-inputs'] === true,
@@ -122,11 +122,6 @@ export function positive(option: string, text: string): number {
   if (!(value > 0 && value <= 3_600))
     throw new BenchUsageError(`--${option} ${text} is not a number of seconds, or a time such as 500ms, up to 1h.`);
   return value;
-}
-
-/** @throws BenchUsageError */
-export function numberOfClients(text: string): number {
-  return count('clients', text);
 }
 
 /** Parses a count of at least one. @throws BenchUsageError */

@@ -48,25 +48,17 @@ export async function startPaxosCluster(
     protocol: Protocol;
     nodes: number;
     sizes: QuorumSizes;
-    profileDirectory: string | null;
-    recordsInputs: boolean;
+    profileDirectory?: string | null;
+    recordsInputs?: boolean;
     linkDelayMs?: number;
   }>,
 ): Promise<PaxosCluster> {
-  const { protocol, nodes, sizes, profileDirectory, recordsInputs, linkDelayMs = 0 } = options;
+  const { protocol, nodes, sizes, profileDirectory = null, recordsInputs = false, linkDelayMs = 0 } = options;
   const names = Array.from({ length: nodes }, (_, index) => `n${index + 1}`);
   const ports = await freePorts(4 * nodes);
   const portOf = (index: number, offset: number): number => ports[4 * index + offset] ?? 0;
-  const all = names.map((_, index) => index);
-  const peerPorts = all.map((index) => portOf(index, 0));
-  const links =
-    linkDelayMs === 0
-      ? null
-      : new DelayedLinks(
-          all.map((index) => portOf(index, 3)),
-          peerPorts,
-          linkDelayMs,
-        );
+  const portsAt = (offset: number): number[] => names.map((_, index) => portOf(index, offset));
+  const links = linkDelayMs === 0 ? null : new DelayedLinks(portsAt(3), portsAt(0), linkDelayMs);
   const reachedAt = links === null ? 0 : 3;
   const nodeArgs = profileDirectory === null ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileDirectory}`];
   const started = names.map((name, index) => {
@@ -94,15 +86,15 @@ export async function startPaxosCluster(
   await untilReady(
     started,
     async () => {
-      const statuses = await Promise.all(names.map((_, index) => nodeStatus(portOf(index, 2))));
+      const statuses = await Promise.all(portsAt(2).map(nodeStatus));
       return statuses.every(({ leader, isFast }) => leader !== null && isFast === (sizes.fast !== null));
     },
     readyTimeoutMs,
   );
   return {
     kind: 'paxos',
-    clientPorts: names.map((_, index) => portOf(index, 1)),
-    adminPorts: names.map((_, index) => portOf(index, 2)),
+    clientPorts: portsAt(1),
+    adminPorts: portsAt(2),
     [Symbol.asyncDispose]: async () => {
       await Promise.all(started.map((child) => child.stop()));
       await links?.[Symbol.asyncDispose]();

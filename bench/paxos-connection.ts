@@ -50,7 +50,6 @@ export async function connectPaxos(port: number, client: string): Promise<Connec
         write(request);
       });
     },
-    close: () => socket.destroy(),
   };
 }
 

@@ -63,13 +63,7 @@ export async function benchmarkQuorums(
       mkdirSync(path);
       const used: QuorumSizes = kind === 'fast' ? sizes : { ...sizes, fast: null };
       const protocol = kind === 'fast' ? 'fast-flexible' : 'flexible';
-      await using cluster = await startPaxosCluster(children, path, {
-        protocol,
-        nodes,
-        sizes: used,
-        profileDirectory: null,
-        recordsInputs: false,
-      });
+      await using cluster = await startPaxosCluster(children, path, { protocol, nodes, sizes: used });
       told({ kind, nodes, sizes: used, ...(await watch(cluster, seconds, clients)) });
     }
   }

@@ -1,4 +1,4 @@
-import { BenchUsageError, numberOfClients, optionValues, positive } from './options.ts';
+import { BenchUsageError, count, optionValues, positive } from './options.ts';
 import { type QuorumBenchOptions, quorumSettings } from './quorum-benchmark.ts';
 
 /** Parses the arguments of `npm run bench -- quorum`. @throws BenchUsageError */
@@ -11,7 +11,7 @@ export function parseQuorumBenchOptions(argv: readonly string[]): QuorumBenchOpt
   return {
     settings: values.nodes.split(',').map((nodes) => settingOf(nodes)),
     seconds: positive('seconds', values.seconds),
-    clients: numberOfClients(values.clients),
+    clients: count('clients', values.clients),
   };
 }
 

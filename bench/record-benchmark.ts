@@ -58,8 +58,7 @@ async function comparedPairs(
   const start = (name: string, recordsInputs: boolean): Promise<PaxosCluster> => {
     mkdirSync(join(path, name), { recursive: true });
     const sizes = quorumSizes(protocol, nodes);
-    const parts = { protocol, nodes, sizes, profileDirectory: null, recordsInputs };
-    return startPaxosCluster(children, join(path, name), parts);
+    return startPaxosCluster(children, join(path, name), { protocol, nodes, sizes, recordsInputs });
   };
   await using recordingCluster = await start('recording', true);
   await using plainCluster = await start('plain', false);

@@ -1,4 +1,4 @@
-import { clusterSize, count, numberOfClients, optionValues, positive, protocolNamed } from './options.ts';
+import { clusterSize, count, optionValues, positive, protocolNamed } from './options.ts';
 import type { RecordBenchOptions } from './record-benchmark.ts';
 
 /** Parses the arguments of `npm run bench -- record`. @throws BenchUsageError */
@@ -15,7 +15,7 @@ export function parseRecordBenchOptions(argv: readonly string[]): RecordBenchOpt
   return {
     protocols: values.protocols.split(',').map(protocolNamed),
     nodes: clusterSize(values.nodes),
-    clients: numberOfClients(values.clients),
+    clients: count('clients', values.clients),
     clusters: count('clusters', values.clusters),
     pairs: count('pairs', values.pairs),
     secondsPerSlice: positive('seconds', values.seconds),
