@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { QuorumNode, QuorumSystem, QuorumsFault } from '#ports';
-import { TestClock } from '../testing/test-clock.ts';
+import { standaloneClock } from '../../../systems/paxos/simulated/virtual-clock.ts';
 import { BegunFaults, type PreparedFault } from './begun-faults.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
@@ -46,7 +46,7 @@ class TestCluster {
   }));
 
   inject(changed: Partial<QuorumsFault> = {}, prepare = (): PreparedFault => expect.fail('there is no other fault')) {
-    const clock = new TestClock();
+    const clock = standaloneClock();
     const changer = new QuorumChanger(this.nodes, clock);
     this.faults = new BegunFaults({
       quorums: () => new QuorumChangeFault({ fault: { ...fault, ...changed }, changer, clock, prepare }),

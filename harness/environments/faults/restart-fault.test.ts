@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TestClock } from '../testing/test-clock.ts';
+import { standaloneClock } from '../../../systems/paxos/simulated/virtual-clock.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
 import { RestartFault } from './restart-fault.ts';
 
@@ -38,7 +38,7 @@ test('one kill confirms a rolling restart, however slowly the node starts, and e
   const fault = new RestartFault({
     fault: { kind: 'restart', variant: 'rolling', nodes: ['n1'] },
     nodes: [node],
-    clock: new TestClock(),
+    clock: standaloneClock(),
     readyTimeoutMs: 1,
   });
   await fault.begin(signal);
