@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Op } from '#checker';
-import { waitUntil } from '#foundation';
+import { fileTextOrNull, waitUntil } from '#foundation';
 import { type Controller, registerArguments, startBallotproof } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 
@@ -27,11 +27,7 @@ export async function startRun(shell: Shell, options: string, seed: number, opsM
 
 /** The complete lines of a file whose last line may be partial; empty if the file does not exist. */
 export function linesOf(path: string): string[] {
-  try {
-    return readFileSync(path, 'utf8').split('\n').slice(0, -1);
-  } catch {
-    return [];
-  }
+  return (fileTextOrNull(path) ?? '').split('\n').slice(0, -1);
 }
 
 /** The history that the run's recorder has written so far. */
@@ -47,11 +43,7 @@ export function processesOf({ directory }: RunningRun): number[] {
 }
 
 function linesOfCommand(pid: string): string[] {
-  try {
-    return readFileSync(join('/proc', pid, 'cmdline'), 'utf8').split('\0');
-  } catch {
-    return []; // the process has exited
-  }
+  return fileTextOrNull(join('/proc', pid, 'cmdline'))?.split('\0') ?? []; // null: the process has exited
 }
 
 function directoryOf(shell: Shell, seed: number): string | null {

@@ -1,5 +1,6 @@
-import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileTextOrNull } from '#foundation';
 
 const fileName = 'admin-ports.jsonl';
 
@@ -28,12 +29,7 @@ export class AdminPorts implements Disposable {
 
 /** The administration ports of the run in `runDirectory`, by node. Empty if it has ended; stale if its controller was killed. */
 export function adminPortsOf(runDirectory: string): ReadonlyMap<string, number> {
-  let text: string;
-  try {
-    text = readFileSync(join(runDirectory, fileName), 'utf8');
-  } catch {
-    return new Map();
-  }
+  const text = fileTextOrNull(join(runDirectory, fileName)) ?? '';
   const lines = text.split('\n').slice(0, -1); // the last line may be incomplete
   return new Map(lines.map((line) => JSON.parse(line) as Line).map(({ node, port }) => [node, port]));
 }

@@ -1,16 +1,6 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { OperatingError } from '#foundation';
+import { fileTextOrNull, OperatingError } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 /** The files of a run. Paths are absolute. */
@@ -100,12 +90,8 @@ export function writeJson(path: string, value: unknown): void {
 
 /** Reads the JSON file `path`. Returns undefined if it does not exist. @throws OperatingError RUN_UNREADABLE */
 export function readJson(path: string): unknown {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch {
-    return undefined;
-  }
+  const text = fileTextOrNull(path);
+  if (text === null) return undefined;
   try {
     return JSON.parse(text);
   } catch (error) {

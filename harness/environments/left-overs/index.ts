@@ -8,6 +8,5 @@ export {
   isProcessIdentity,
   type ProcessIdentity,
   readProcessStat,
-  readProcFile,
 } from './process-identity.ts';
 export { liveRunDirectories, removeLeftOvers, resumeProcesses, runDirectories } from './remove-left-overs.ts';

@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { fileTextOrNull } from '#foundation';
 import { directoryVariable } from './owned-processes.ts';
-import { hasProc, readProcessStat, readProcFile } from './process-identity.ts';
+import { hasProc, readProcessStat } from './process-identity.ts';
 
 /** The processes of runs in `store` whose controller is gone: their parent is the init process. */
 export function orphans(store: string): readonly number[] {
@@ -11,7 +12,7 @@ export function orphans(store: string): readonly number[] {
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
     .filter((pid) => {
-      const variables = readProcFile(`/proc/${pid}/environ`)?.split('\0') ?? [];
+      const variables = fileTextOrNull(`/proc/${pid}/environ`)?.split('\0') ?? [];
       return variables.some((variable) => variable.startsWith(beginning)) && readProcessStat(pid)?.parentPid === 1;
     });
 }

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
+import { fileTextOrNull } from '#foundation';
 
 /**
  * Identifies a process uniquely, even though pids are reused. `startTicks`: its start in clock ticks since the boot
@@ -71,7 +72,7 @@ export function isProcessIdentity(value: unknown): value is ProcessIdentity {
 
 /** Null when there is no such process, or /proc hides it. */
 export function readProcessStat(pid: number): ProcessStat | null {
-  const text = readProcFile(`/proc/${pid}/stat`);
+  const text = fileTextOrNull(`/proc/${pid}/stat`);
   if (text === null) return null;
   // The second field is the program's name in parentheses; the name may contain spaces and parentheses.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
@@ -81,15 +82,6 @@ export function readProcessStat(pid: number): ProcessStat | null {
     parentPid: Number(fields[1]),
     session: Number(fields[3]),
   };
-}
-
-/** The text of a file in /proc; null when the process has ended or belongs to another user. */
-export function readProcFile(path: string): string | null {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return null;
-  }
 }
 
 function isSameLife({ startTicks }: ProcessIdentity, stat: ProcessStat): boolean {

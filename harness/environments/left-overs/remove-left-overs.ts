@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorMessage, isObject, jsonOrNull, waitUntil } from '#foundation';
+import { errorMessage, fileTextOrNull, isObject, jsonOrNull, waitUntil } from '#foundation';
 import { removeDisks } from '../disk/index.ts';
 import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
 import {
@@ -10,7 +10,6 @@ import {
   isAlive,
   isProcessIdentity,
   type ProcessIdentity,
-  readProcFile,
 } from './process-identity.ts';
 
 /** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
@@ -118,7 +117,7 @@ function markedProcesses(mark: string): readonly ProcessIdentity[] {
   const wanted = `${markVariable}=${mark}`;
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .filter((pid) => readProcFile(`/proc/${pid}/environ`)?.split('\0').includes(wanted))
+    .filter((pid) => fileTextOrNull(`/proc/${pid}/environ`)?.split('\0').includes(wanted))
     .map((pid) => identifyProcess(Number(pid)))
     .filter((identity) => identity !== null);
 }
@@ -150,13 +149,7 @@ function subdirectories(directory: string): readonly string[] {
 
 /** Null when there is no such file, or its first line cannot be read. A torn last line is ignored. */
 function readRecord(path: string): OwnedRecord | null {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch {
-    return null;
-  }
-  const [claim, ...processes] = text.split('\n').map(jsonOrNull);
+  const [claim, ...processes] = (fileTextOrNull(path) ?? '').split('\n').map(jsonOrNull);
   return isClaim(claim) ? { claim, processes: processes.filter(isOwnedProcess) } : null;
 }
 

@@ -1,6 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
+import { fileTextOrNull } from '#foundation';
 import type { Link } from '#nemesis';
-import { readProcFile } from '../left-overs/index.ts';
 
 /** A TCP connection in /proc/net/tcp that is established: its local and remote address, and the inode of its socket. */
 const established = /^\s*\d+: \w*(\w{8}:\w{4}) \w*(\w{8}:\w{4}) 01 (?:\S+\s+){5}(\d+)/gm;
@@ -21,7 +21,7 @@ export function directConnections(pidsByNode: ReadonlyMap<string, readonly numbe
 
 /** The ends of all TCP connections on this machine. An address is hexadecimal: `0100007F:1F90`. */
 export function establishedConnections(): readonly Readonly<Record<'local' | 'remote' | 'inode', string>>[] {
-  const tables = ['tcp', 'tcp6'].map((name) => readProcFile(`/proc/net/${name}`) ?? '').join('\n');
+  const tables = ['tcp', 'tcp6'].map((name) => fileTextOrNull(`/proc/net/${name}`) ?? '').join('\n');
   return Array.from(tables.matchAll(established), ([, local = '', remote = '', inode = '']) => ({
     local,
     remote,

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
-import { readProcessStat, readProcFile } from '../left-overs/index.ts';
+import { fileTextOrNull } from '#foundation';
+import { readProcessStat } from '../left-overs/index.ts';
 
 /** The environment variable that marks every process of a node. */
 export const nodeVariable = 'BALLOTPROOF_NODE';
@@ -15,7 +16,8 @@ export function nodePids({ session, mark }: Readonly<{ session: number | null; m
       const stat = Number.isInteger(pid) ? readProcessStat(pid) : null;
       if (stat === null || stat.state === 'Z') return false;
       return (
-        stat.session === session || readProcFile(`/proc/${pid}/environ`)?.includes(`${nodeVariable}=${mark}\0`) === true
+        stat.session === session ||
+        fileTextOrNull(`/proc/${pid}/environ`)?.includes(`${nodeVariable}=${mark}\0`) === true
       );
     });
 }
