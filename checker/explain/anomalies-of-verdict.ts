@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import type { Verdict } from '../verdict.ts';
 
 /** An anomaly reported in a transaction verdict, with its first example. */
@@ -25,8 +26,4 @@ export function rowsIn(value: unknown): readonly number[] {
   const own = typeof row === 'number' ? [row] : [];
   const several = Array.isArray(rows) ? rows.filter((each) => typeof each === 'number') : [];
   return [...new Set([...own, ...several, ...Object.values(others).flatMap(rowsIn)])];
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,8 +1,13 @@
 import { ColumnMemory } from './column-memory.ts';
 
-/** The next capacity for an array that must hold `length` entries. Doubling keeps the cost per entry constant. */
-function roomFor(length: number, present: number): number {
-  return Math.max(length, 2 * present, 1024);
+/** A copy of a full array with more room. Doubling keeps the cost per entry constant. */
+function grown<T extends Int32Array | Float64Array>(full: T, kind: new (room: number) => T, memory: ColumnMemory): T {
+  const room = Math.max(2 * full.length, 1024);
+  memory.take(room * full.BYTES_PER_ELEMENT);
+  const entries = new kind(room);
+  entries.set(full);
+  memory.release(full.byteLength);
+  return entries;
 }
 
 /** A growable typed array of integers. */
@@ -18,14 +23,7 @@ export class Int32Column {
 
   /** @throws HistoryError HISTORY_TOO_LARGE */
   push(entry: number): void {
-    if (this.length === this.#entries.length) {
-      const room = roomFor(this.length + 1, this.length);
-      this.#memory.take(room * Int32Array.BYTES_PER_ELEMENT);
-      const grown = new Int32Array(room);
-      grown.set(this.#entries);
-      this.#memory.release(this.#entries.byteLength);
-      this.#entries = grown;
-    }
+    if (this.length === this.#entries.length) this.#entries = grown(this.#entries, Int32Array, this.#memory);
     this.#entries[this.length++] = entry;
   }
 
@@ -57,14 +55,7 @@ export class Float64Column {
 
   /** @throws HistoryError HISTORY_TOO_LARGE */
   push(entry: number): void {
-    if (this.length === this.#entries.length) {
-      const room = roomFor(this.length + 1, this.length);
-      this.#memory.take(room * Float64Array.BYTES_PER_ELEMENT);
-      const grown = new Float64Array(room);
-      grown.set(this.#entries);
-      this.#memory.release(this.#entries.byteLength);
-      this.#entries = grown;
-    }
+    if (this.length === this.#entries.length) this.#entries = grown(this.#entries, Float64Array, this.#memory);
     this.#entries[this.length++] = entry;
   }
 

@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import { parseExactJson } from './formats/exact-json.ts';
 import { MalformedForm } from './formats/form-scanner.ts';
 import { malformed } from './formats/place.ts';
@@ -38,7 +39,7 @@ type Place = Readonly<{ file: string; line: number; expectedIndex: number }>;
 function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
   const expected = (what: string): HistoryError => malformed({ file, line, column: 1 }, what, text);
   const parsed = parsedExactly(text, expected);
-  if (!isRecord(parsed)) throw expected('one JSON object');
+  if (!isObject(parsed)) throw expected('one JSON object');
   const { index, process, type, f, key, timeNs, error, node, final } = parsed;
   if (index !== expectedIndex) throw expected(`"index": ${expectedIndex}, one more than on the line before`);
   if (process !== 'nemesis' && !isCount(process)) throw expected('"process": a whole number from 0, or "nemesis"');
@@ -89,14 +90,6 @@ function lostNumber(value: unknown): bigint | InexactNumber | null {
     if (lost !== null) return lost;
   }
   return null;
-}
-
-type Fields = Readonly<
-  Partial<Record<'index' | 'process' | 'type' | 'f' | 'key' | 'value' | 'timeNs' | 'error' | 'node' | 'final', unknown>>
->;
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isCount(value: unknown): value is number {
