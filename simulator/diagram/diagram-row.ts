@@ -79,7 +79,7 @@ export function diagramRow(event: RecordedEvent, names: readonly string[]): Diag
     case 'trace':
       return mark(event.node, event.trace.kind === 'decided' ? 'chosen' : 'does', traceWords(event.trace, names));
     case 'crashed':
-      return mark(event.node, 'crash', `crashes${appends[event.append]}`);
+      return mark(event.node, 'crash', crashWords[event.append]);
     case 'started':
       return mark(event.node, 'start', `starts${event.tornBytes > 0 ? ' and truncates a half-written record' : ''}`);
     case 'halted':
@@ -103,12 +103,12 @@ export function diagramRow(event: RecordedEvent, names: readonly string[]): Diag
 }
 
 const lossWords = { cut: 'cut off', lost: 'lost', dropped: 'dropped', down: 'the receiver is down' } as const;
-const appends = {
-  idle: '',
-  lost: '; its current write is lost',
-  torn: '; part of its current write is on disk',
-  garbled: '; its current write is on disk with a wrong byte',
-  whole: '; its current write is on disk',
+export const crashWords = {
+  idle: 'crashes',
+  lost: 'crashes; its current write is lost',
+  torn: 'crashes; part of its current write is on disk',
+  garbled: 'crashes; its current write is on disk with a wrong byte',
+  whole: 'crashes; its current write is on disk',
 } as const;
 
 /** Milliseconds, to the microsecond. */

@@ -1,7 +1,7 @@
 import { clientsColumn, type DiagramMark, type DiagramRow } from './diagram-row.ts';
 
 const columnWidth = 10;
-const symbols: Readonly<Record<DiagramMark, string>> = {
+export const symbols: Readonly<Record<DiagramMark, string>> = {
   does: 'o',
   disk: '■',
   chosen: '★',

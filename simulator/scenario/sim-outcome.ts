@@ -1,19 +1,7 @@
+import type { OracleName } from '../cluster/oracles/violation.ts';
+
 /** The possible sources of a violation: an oracle, a checker of client histories, a node that stopped, or a stall. */
-export type SimJudge =
-  | 'agreement'
-  | 'picking'
-  | 'durability'
-  | 'regression'
-  | 'divergence'
-  | 'early-answer'
-  | 'report'
-  | 'repetition'
-  | 'reads'
-  | 'linearizability'
-  | 'transactions'
-  | 'halt'
-  | 'stall'
-  | 'progress-without-quorum';
+export type SimJudge = OracleName | 'linearizability' | 'transactions' | 'halt' | 'stall';
 
 /** The checks whose violations prove a protocol bug. A node may stop, and a cluster may stall, for other reasons. */
 export const convictingJudges: ReadonlySet<SimJudge> = new Set<SimJudge>([

@@ -1,5 +1,6 @@
 import type { ProtocolOptions, ReadMode, RulesVersion } from '#cluster-node';
 import type { QuorumSystem } from '#quorums';
+import { type NetworkTiming } from '../cluster/sim-network.ts';
 
 /**
  * Everything that a simulated run depends on, as plain data: the same scenario gives the same run, event by event.
@@ -47,14 +48,7 @@ export type SimScenario = Readonly<{
 }>;
 
 /** Fractions from 0 to 1, delays in milliseconds. */
-export type SimNetworkSetting = Readonly<{
-  delayMinMs: number;
-  delayMaxMs: number;
-  /** This fraction of the messages takes ten times as long. */
-  straggling: number;
-  lost: number;
-  duplicated: number;
-}>;
+export type SimNetworkSetting = Omit<NetworkTiming, 'linkDelayMs' | 'linkDelaysMs'>;
 
 /**
  * The duration of a sync, drawn uniformly from the range. `garbled`: the fraction of appends interrupted by a crash that end up

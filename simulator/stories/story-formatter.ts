@@ -1,5 +1,6 @@
 import { asValue, decodeCommand } from '#cluster-node';
 import {
+  crashWords,
   lossOf,
   messageWords,
   outcomeWords,
@@ -16,13 +17,6 @@ import { readableText } from './readable-text.ts';
 const periodic: ReadonlySet<string> = new Set(['any', 'lease-request', 'lease-grant']);
 
 const losses = { cut: 'cut off', lost: 'lost', dropped: 'lost', down: 'down' } as const;
-const appends = {
-  idle: '',
-  lost: '; its current write is lost',
-  torn: '; part of its current write is on disk',
-  garbled: '; its current write is on disk with a wrong byte',
-  whole: '; its current write is on disk',
-} as const;
 
 /**
  * Formats events with the texts of the message diagram, as lines instead of columns. Remembers which periodic messages
@@ -70,7 +64,7 @@ export class StoryFormatter {
       case 'started':
         return this.#start(event);
       case 'crashed':
-        return this.#end(event.node, `crashes${appends[event.append]}`);
+        return this.#end(event.node, crashWords[event.append]);
       case 'halted':
         return this.#end(event.node, `stops: ${readableText(event.reason, names)}`);
       case 'damaged':
