@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { jsonOrNull } from '#foundation';
 import { parseMessage } from './parse-message.ts';
 import type { ReplicaEvent } from './protocol/effects.ts';
 import { asValue } from './protocol/value.ts';
@@ -110,7 +111,7 @@ function wholeLines(bytes: Buffer): Readonly<{ lines: readonly string[]; goodByt
 }
 
 function parsedHead(line: string): LifeName {
-  const head = parsedJson(line);
+  const head = jsonOrNull(line);
   if (typeof head === 'object' && head !== null && 'version' in head && 'node' in head && 'incarnation' in head) {
     const { version, node, incarnation } = head;
     if (version === inputsVersion && typeof node === 'string' && typeof incarnation === 'number')
@@ -121,17 +122,8 @@ function parsedHead(line: string): LifeName {
   throw new InputsDamage(`the header is ${opening}; expected format version ${inputsVersion}`);
 }
 
-/** Null for invalid JSON; no valid line is null. */
-function parsedJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
-}
-
 function parsedBatch(line: string, number: number): InputBatch {
-  const parsed = parsedJson(line);
+  const parsed = jsonOrNull(line);
   if (Array.isArray(parsed)) {
     const [nowMs, wallMs, checksum, items, failure = null]: unknown[] = parsed;
     if (isNumber(nowMs) && isNumber(wallMs) && isNumber(checksum) && Array.isArray(items)) {

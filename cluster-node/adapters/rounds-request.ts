@@ -1,3 +1,4 @@
+import { isObject, jsonOrNull } from '#foundation';
 import type { ReplicaEvent } from '../protocol/effects.ts';
 
 /** A request for a round, from `POST /rounds`. */
@@ -8,19 +9,11 @@ export type RoundsEvent = Extract<ReplicaEvent, { kind: 'begin-round' | 'recover
  * `{"by":"timeouts"}`; null: it is invalid.
  */
 export function parseRoundsRequest(body: string): RoundsEvent | null {
-  const asked = parsed(body);
-  if (typeof asked !== 'object' || asked === null || Object.keys(asked).length !== 1) return null;
-  const { begin, recover, by } = asked as Record<string, unknown>;
+  const asked = jsonOrNull(body);
+  if (!isObject(asked) || Object.keys(asked).length !== 1) return null;
+  const { begin, recover, by } = asked;
   if (begin === 'classic' || begin === 'fast') return { kind: 'begin-round', roundKind: begin };
   if (typeof recover === 'number' && Number.isSafeInteger(recover) && recover > 0)
     return { kind: 'recover', instance: recover };
   return by === 'timeouts' ? { kind: 'rounds-by-timeouts' } : null;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -10,18 +10,26 @@ import type { Rounds } from './rounds.ts';
 /** The status of a replica for operators. Counters begin at 0 with each start of the node. */
 export type ReplicaStatus = Readonly<{
   round: Round;
+  /** True while this node believes that it leads (phase 1 is complete, and it is not deposed). */
   leads: boolean;
   leader: number | null;
+  /** True while a fast round is open for the next instance, as far as this node knows. */
   isFast: boolean;
+  /** The instance after the highest one that this node knows to be in use. */
   nextInstance: number;
+  /** Every instance up to this one is known to be chosen. 0: none. */
   chosenThrough: number;
+  /** Every instance up to this one is applied to the state machine. 0: none. */
   applied: number;
+  /** Decisions that this node found by counting votes as the coordinator of their round. */
   decisions: Readonly<{ fast: number; classic: number }>;
   collisions: Readonly<{ certain: number; suspected: number }>;
+  /** Coordinated recoveries that the coordinator of this node began. */
   recoveries: number;
   picks: Readonly<{ K1: number; K2a: number; K2b: number; K2c: number; broken: number }>;
+  /** Complete sentences. A node with an alarm stops soon after it. */
   alarms: readonly string[];
-  /** The number of reads that this node, as the leader, served with a lease. */
+  /** Reads that this node, as the leader, served with a lease. */
   leaseReads: number;
   /**
    * The quorums since they were last changed, with the number of changes; null: those of the configuration. `isSettled`: the change

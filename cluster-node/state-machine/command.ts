@@ -1,15 +1,10 @@
 import { assertNever } from '#foundation';
-import type { KeyValueOperation, Scalar } from '../client-protocol.ts';
+import type { ClientRequest, KeyValueOperation, Scalar } from '../client-protocol.ts';
 import { asValue, type Value } from '../protocol/value.ts';
 import { parseAnyTransaction } from './transaction.ts';
 
 /** An operation with the client and the sequence number that identify it, so that it is executed at most once. */
-export type Command = Readonly<{
-  client: string;
-  sequence: number;
-  acknowledged: number;
-  operation: KeyValueOperation;
-}>;
+export type Command = Omit<ClientRequest, 'kind' | 'id'>;
 
 /** Encodes a command as a value for the log: a JSON array, because thousands of them are held in memory. */
 export function encodeCommand(command: Command): Value {

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { fileTextOrNull } from '#foundation';
 
 const main = join(import.meta.dirname, '..', 'main.ts');
 const listeningMaxMs = 20_000;
@@ -47,12 +47,8 @@ export class SpawnedNode implements AsyncDisposable {
 
   /** The resident memory in bytes; 0 after its exit. */
   residentBytes(): number {
-    try {
-      const status = readFileSync(`/proc/${this.pid}/status`, 'utf8');
-      return 1_024 * Number(/^VmRSS:\s+(?<kib>\d+) kB$/m.exec(status)?.groups?.['kib'] ?? 0);
-    } catch {
-      return 0;
-    }
+    const status = fileTextOrNull(`/proc/${this.pid}/status`) ?? '';
+    return 1_024 * Number(/^VmRSS:\s+(?<kib>\d+) kB$/m.exec(status)?.groups?.['kib'] ?? 0);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

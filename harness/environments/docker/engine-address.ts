@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { isCheckout } from '#foundation';
+import { fileTextOrNull, isCheckout, jsonOrNull } from '#foundation';
 
 /** Where a container engine listens. `name` is for messages; `options` are for the client; `variables` direct the `docker` command to it. */
 export type EngineAddress = Readonly<{
@@ -87,11 +87,7 @@ function currentContext(directory: string): string | null {
 
 /** Null when there is no such file, or it is not JSON. */
 function readJson(path: string): unknown {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    return null;
-  }
+  return jsonOrNull(fileTextOrNull(path) ?? '');
 }
 
 function textAt(value: unknown, ...path: readonly string[]): string | null {
