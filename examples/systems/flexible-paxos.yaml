@@ -1,0 +1,17 @@
+dockerfile: ./flexible-paxos
+command: >-
+  exec python3 /server.py --node {node} --host 0.0.0.0 --port {port} --peer-port {port:peer} --nodes {nodes:peer}
+  --phase1 {phase1} --classic {classic} --data /data
+process: >-
+  exec python3 flexible-paxos/server.py --node {node} --host 127.0.0.1 --port {port} --peer-port {port:peer} --nodes {nodes:peer}
+  --phase1 {phase1} --classic {classic} --data {data}
+port: 8080
+ports: { peer: 7000 }
+data: [/data]
+nodes: 5
+settings: { phase1: "3", classic: "3" }
+leader: GET /status -> leads
+register:
+  read: GET /kv/{key}
+  write: PUT /kv/{key} {value}
+  cas: PUT /kv/{key}?prev={from} {to}
