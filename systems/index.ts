@@ -1,4 +1,5 @@
 export { checkClaims } from './claims/check-claims.ts';
+export { declaredQuorums, quorumsArgument } from './definition/declared-quorums.ts';
 export { canRunInContainers, definedSystem } from './definition/defined-system.ts';
 export type { SystemDefinition } from './definition/definition.ts';
 export { loadDefinition } from './definition/load-definition.ts';

@@ -11,9 +11,9 @@ export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definiti
 
 /** The options of `run` that only the system with this name or file takes. Contacts nothing. @throws UsageError */
 export async function optionsOfSystem(source: string = paxos.name): Promise<TestedSystem['options']> {
-  return source === paxos.name
-    ? paxos.options
-    : testedDefinition({ ...(await loadDefinition(source)), nodes: null }).options;
+  if (source === paxos.name) return paxos.options;
+  const { quorums: _, unsafeQuorums: __, ...others } = definitionOptions;
+  return (await loadDefinition(source)).definition.quorums === undefined ? others : definitionOptions;
 }
 
 /** The system that `--system` names, or that a definition describes. Starts nothing. @throws UsageError */

@@ -12,12 +12,17 @@ import { say } from '../print.ts';
 import { planRuns } from '../run.ts';
 
 /** The options of `systems check` as parsed by commander. */
-export type CheckSystemOptions = Readonly<{ workload?: string; set?: readonly string[] }>;
+export type CheckSystemOptions = Readonly<{
+  workload?: string;
+  set?: readonly string[];
+  quorums?: string;
+  unsafeQuorums?: boolean;
+}>;
 
 /** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
-  { workload: named, set }: CheckSystemOptions,
+  { workload: named, set, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
   const { definition } = await loadDefinition(source);
   const name = canRunInContainers(definition) ? 'docker' : 'process';
@@ -26,6 +31,7 @@ export async function checkSystemCommand(
     system: source,
     workload,
     ...(set !== undefined && { set }),
+    ...quorumOptions,
     nemesis: 'none',
     environment: name,
     store: '',
@@ -66,6 +72,8 @@ export async function checkSystemCommand(
     '--system',
     shellQuoted(source),
     ...(set ?? []).map((one) => `--set ${shellQuoted(one)}`),
+    ...(quorumOptions.quorums === undefined ? [] : ['--quorums', shellQuoted(quorumOptions.quorums)]),
+    ...(quorumOptions.unsafeQuorums === true ? ['--unsafe-quorums'] : []),
   ];
   process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
   return 0;

@@ -22,6 +22,8 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
       'a setting of the system; can be given several times',
       (given: string, before: readonly string[] | undefined) => [...(before ?? []), given],
     )
+    .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')
+    .option('--unsafe-quorums', 'allow unsafe quorums')
     .addHelpText('after', checkHelp)
     .action(async (system: string, options: CheckSystemOptions) =>
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),

@@ -1,3 +1,4 @@
+export { type CapableSystem, requireCapabilities } from './capabilities.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export { environmentNames } from './environment-names.ts';
 export { refuseWithLocks } from './plan-workload.ts';

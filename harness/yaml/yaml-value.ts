@@ -59,6 +59,11 @@ export class YamlValue {
     return isSeq(this.#node);
   }
 
+  /** Whether nothing follows the key. */
+  get isEmpty(): boolean {
+    return !isNode(this.#node) || (isScalar(this.#node) && this.#node.value === null);
+  }
+
   get isMap(): boolean {
     return isMap(this.#node);
   }

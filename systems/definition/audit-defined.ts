@@ -1,6 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { CollectedNode, SystemAudit } from '#ports';
+import { quorumFamily, systemText } from '#quorums';
+import { declaredQuorums } from './declared-quorums.ts';
 import { processEndAlarm } from './named-processes.ts';
 import { neededQuorums, neededText } from './needed-nodes.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
@@ -16,10 +18,11 @@ export async function auditDefined(
   const { name, needs, alarms, hasLeader } = system;
   const found = await Promise.all(files.map((file) => alarmsIn(file, [...alarms, processEndAlarm])));
   const silentAbout = [...(hasLeader ? [] : ['its leader']), 'state digests', 'protocol claims'];
+  const declared = declaredQuorums(system);
   return {
     title: definedTitle(system, nodes.length),
-    quorums: neededQuorums(nodes.length, needs ?? undefined),
-    quorumText: neededText(nodes.length, needs ?? undefined),
+    quorums: declared === null ? neededQuorums(nodes.length, needs ?? undefined) : quorumFamily(declared),
+    quorumText: declared === null ? neededText(nodes.length, needs ?? undefined) : systemText(declared),
     verdicts: [],
     alarms: found.flat(),
     findings: [],
@@ -38,8 +41,11 @@ export async function auditDefined(
 }
 
 /** For example `etcd, reads=serializable, 3 nodes`. */
-export function definedTitle({ name, set }: PlannedDefinition, nodes: number): string {
+export function definedTitle(system: PlannedDefinition, nodes: number): string {
+  const { name, set } = system;
+  const declared = declaredQuorums(system);
   const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
+  if (declared !== null) return [name, ...settings, systemText(declared)].join(', ');
   return [name, ...settings, nodes === 1 ? 'one node' : `${nodes} nodes`].join(', ');
 }
 

@@ -1,6 +1,7 @@
 import type { GivenOption, SystemProfile } from '#ports';
 import { usualAliases } from '#workloads';
 import { auditDefined, definedTitle } from './audit-defined.ts';
+import { declaredQuorums, quorumsArgument } from './declared-quorums.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 
 /** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
@@ -9,13 +10,16 @@ export function definedProfile(
   customWorkloads: NonNullable<SystemProfile['customWorkloads']>,
 ): SystemProfile {
   const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
+  const quorums = declaredQuorums(system);
   return {
     name,
     title: definedTitle(system, nodes.length),
     source,
     options: [
       ['system', source],
-      ['nodes', isForeign ? null : nodes.length],
+      ['nodes', isForeign || quorums !== null ? null : nodes.length],
+      ['quorums', quorums === null ? null : quorumsArgument(quorums)],
+      ['unsafe-quorums', system.unsafeQuorums === true ? true : null],
       ...Object.entries(set).map(([key, value]): GivenOption => ['set', `${key}=${value}`]),
       ['image', image],
     ],

@@ -10,8 +10,10 @@ import type {
   Receipt,
   System,
 } from '#ports';
+import { type QuorumSystem, quorumFamily } from '#quorums';
 import { usualAliases } from '#workloads';
 import { customFaultsOf, withoutSecrets } from './custom-faults.ts';
+import { quorumSettings } from './declared-quorums.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
@@ -30,13 +32,17 @@ export type DefinedSystemParts = Readonly<{
   workload: string;
   /** Overrides the image of the definition; null: no override. */
   image: string | null;
+  /** The declared quorums with which the nodes start (default: none). */
+  quorums?: QuorumSystem | null;
 }>;
 
 const readyTimeoutMs = 3_000;
 const startSecondsDefault = 60;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
-export function definedSystem(parts: DefinedSystemParts): System {
+export function definedSystem(given: DefinedSystemParts): System {
+  const { quorums = null } = given;
+  const parts = { ...given, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const { name, definition, nodes } = parts;
   const [firstWorkload = ''] = parts.workload.split(',');
   const secrets = readSecrets(name, definition);
@@ -69,7 +75,7 @@ export function definedSystem(parts: DefinedSystemParts): System {
   return {
     name,
     nodes,
-    quorums: neededQuorums(nodes.length, definition.needs),
+    quorums: quorums === null ? neededQuorums(nodes.length, definition.needs) : quorumFamily(quorums),
     readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
     secrets,
     prepare: (first) => prepareAt(at(first), parts, secrets),

@@ -50,6 +50,13 @@ export type SystemDefinition = Readonly<{
   services?: readonly string[];
   /** The number of nodes; `--nodes` overrides it. Externally defined nodes determine their own count. */
   nodes?: number;
+  /**
+   * The quorums of the nodes: sizes such as `5/3/3/4` or `5/4/2`, or a quorum file. They set the number of nodes, and `--quorums` overrides
+   * them. The settings `s` then have `phase1`, `classic` and `fast` (the sizes), and `quorums` (the content of a quorum file).
+   */
+  quorums?: string;
+  /** @internal Those of {phase1}, {classic}, {fast} and {quorums} that a YAML definition uses. */
+  usedQuorumPlaceholders?: readonly string[];
   /** The zones of the nodes, such as `2,1` or `a=n1,n2;b=n3`; `--zones` overrides them. Faults can target zones. */
   zones?: string;
   /**

@@ -3,6 +3,7 @@ import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
+import { checkedQuorums } from './declared-quorums.ts';
 import type { SystemDefinition } from './definition.ts';
 import { inFolder } from './in-folder.ts';
 import { portsObjection } from './named-ports.ts';
@@ -33,12 +34,21 @@ export function checkedDefinition(definition: unknown, name: string, folder: str
   const beside = (path: string): string => resolve(folder, path);
   return {
     ...others,
+    ...quorumsOf(others, name, folder),
     ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
     ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
     ...(process !== undefined && {
       process: (at, settings, occasion) => inFolder(resolve(folder), process(at, settings, occasion)),
     }),
   };
+}
+
+function quorumsOf(definition: SystemDefinition, name: string, folder: string): Partial<SystemDefinition> {
+  try {
+    return definition.quorums === undefined ? {} : checkedQuorums(definition.quorums, folder, definition);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${name}: ${error.message}`) : error;
+  }
 }
 
 async function imported(path: string, file: string): Promise<Readonly<{ definition: unknown }>> {
@@ -76,7 +86,7 @@ function lineIn(file: string, error: unknown): string {
 const checkTimeoutMs = 10_000;
 
 /** All keys of a definition. The compiler reports a missing one. */
-const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, true>> = {
+const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'usedQuorumPlaceholders'>, true>> = {
   packages: true,
   image: true,
   dockerfile: true,
@@ -85,6 +95,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses'>, tru
   profiles: true,
   services: true,
   nodes: true,
+  quorums: true,
   zones: true,
   ports: true,
   settings: true,
@@ -123,7 +134,7 @@ function objectionTo(definition: unknown): string | null {
   }
   const [wrongKey] = Object.entries(definition).flatMap(([key, value]) => keyObjection(key, value) ?? []);
   if (wrongKey !== undefined) return wrongKey;
-  const { packages, image, dockerfile, compose, containers, process, nodes, ready, workloads } =
+  const { packages, image, dockerfile, compose, containers, process, nodes, quorums, ready, workloads } =
     definition as Partial<SystemDefinition>;
   const isExternal = compose !== undefined || containers !== undefined;
   const origins = [packages, image, dockerfile, compose, containers].filter((origin) => origin !== undefined);
@@ -132,7 +143,7 @@ function objectionTo(definition: unknown): string | null {
   }
   if (isExternal && origins.length > 1)
     return '"compose" and "containers" cannot be combined with an image or with each other.';
-  if (!isExternal && (!Number.isInteger(nodes) || Number(nodes) < 1))
+  if (!isExternal && quorums === undefined && (!Number.isInteger(nodes) || Number(nodes) < 1))
     return '"nodes" has to be a number, at least 1; write "nodes: 3".';
   if (typeof ready !== 'function') return '"ready" has to be a function that says whether a node serves clients.';
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
@@ -155,6 +166,9 @@ function keyObjection(key: string, value: unknown): string | null {
   }
   if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
   if (key === 'ports' && value !== undefined) return portsObjection(value);
+  if (key === 'quorums' && value !== undefined && typeof value !== 'string') {
+    return '"quorums" has to be a string: sizes such as "5/3/3", or the path of a quorum file.';
+  }
   const example = functionExamples[key];
   if (example === undefined || value === undefined || typeof value === 'function') return null;
   return `"${key}" has to be a function, such as ${example}.`;

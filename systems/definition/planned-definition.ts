@@ -12,6 +12,10 @@ export type PlannedDefinition = Readonly<{
   /** Whether its nodes are defined elsewhere; absent: no. */
   isForeign?: boolean;
   needs: SystemDefinition['needs'] | null;
+  /** The quorums with which the nodes start, as in a quorum file; absent: the definition declares none. */
+  quorums?: Readonly<Record<string, unknown>>;
+  /** Whether `--unsafe-quorums` was given; absent: no. */
+  unsafeQuorums?: boolean;
   alarms: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;

@@ -9,18 +9,29 @@ import {
 } from '#harness/plan';
 import { clientsSender } from '#nemesis';
 import type { Capability } from '#ports';
+import { nodeNames, type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { usualAliases } from '#workloads';
+import { quorumRunOptions } from '../quorum-options.ts';
 import { customFaultsOf } from './custom-faults.ts';
+import { declaredQuorums, quorumSettings } from './declared-quorums.ts';
 import { definedProfile } from './defined-profile.ts';
 import { canRunInContainers, definedSystem, externalNodes } from './defined-system.ts';
-import type { SystemDefinition } from './definition.ts';
+import type { Settings, SystemDefinition } from './definition.ts';
+import { keepsData } from './keeps-data.ts';
 import type { LoadedDefinition } from './load-definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
+import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
-export type DefinitionOptions = Readonly<{ nodes: string; set: readonly string[]; image: string }>;
+export type DefinitionOptions = Readonly<{
+  nodes: string;
+  set: readonly string[];
+  image: string;
+  quorums: string;
+  unsafeQuorums: boolean;
+}>;
 
 /** `nodes`: the names of nodes that are defined elsewhere. */
 export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null }>;
@@ -39,6 +50,7 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
     isRepeated: true,
   },
   nodes: { group: 'Cluster', flag: '--nodes <n>', help: 'number of nodes, 1 to 31' },
+  ...quorumRunOptions,
 };
 
 const nodesMax = 31;
@@ -59,7 +71,15 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
       const settings = { ...definition.settings, ...system.set };
       return {
         plan,
-        system: definedSystem({ name, definition, settings, nodes, workload, image: system.image }),
+        system: definedSystem({
+          name,
+          definition,
+          settings,
+          nodes,
+          workload,
+          image: system.image,
+          quorums: declaredQuorums(system),
+        }),
         profile: definedProfile(plan, async () => custom),
       };
     },
@@ -67,16 +87,23 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
 }
 
 /** What a definition offers in an environment. */
-export function capabilitiesOf(definition: SystemDefinition, environment: string): ReadonlySet<Capability> {
-  const { process, start, processes, leader, data = [] } = definition;
+export function capabilitiesOf(
+  definition: SystemDefinition,
+  environment: string,
+  settings: Settings = definition.settings ?? {},
+): ReadonlySet<Capability> {
+  const { process, start, processes, leader, quorums, needs, data = [] } = definition;
   const isInContainers = environment === 'docker' && canRunInContainers(definition);
   const isOwn = externalNodes(definition) === null;
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: process !== undefined && start !== 'first-alone' && processes === undefined,
     container: canRunInContainers(definition),
     leader: leader !== undefined,
+    quorums: quorums !== undefined,
+    'known-quorums': quorums !== undefined || needs === 'majority',
     deduplication: definition.deduplicates === true,
     data: data.length > 0,
+    persistence: keepsData(definition, environment, settings),
     disks: isInContainers && isOwn,
     shell: isInContainers,
     'bad-links': isInContainers && isOwn,
@@ -89,11 +116,13 @@ function planned(
   given: Given,
   { name, source, definition, nodes: external = null }: DefinitionToRun,
 ): SystemPlan<DefinedFields> {
-  const nodes = external === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : asDefined(external, given);
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
   const settings = { ...definition.settings, ...set };
+  const can = capabilitiesOf(definition, given.environment, settings);
+  const quorums = planDeclaredQuorums(given, { name, can }, definition);
+  const nodes = nodesOfRun(given, definition, quorums, external);
   refuseOldData(given.workload, { name, definition });
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
     refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');
@@ -106,6 +135,8 @@ function planned(
     image: given.image ?? null,
     ...(external !== null && { isForeign: true }),
     needs: needs ?? null,
+    ...(quorums !== null && { quorums: systemJson(quorums) }),
+    ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
     alarms,
     hasLeader: leader !== undefined,
     promisesRecovery: definition.promisesRecovery === true,
@@ -116,20 +147,31 @@ function planned(
   return {
     name,
     nodes,
-    can: capabilitiesOf(definition, given.environment),
-    quorums: neededQuorums(nodes.length, needs),
+    can,
+    quorums: quorums === null ? neededQuorums(nodes.length, needs) : quorumFamily(quorums),
     own: { system },
     defaults: { ...pace, resend: '0' },
     ...(lists !== undefined && { append: lists }),
-    ...(promises !== undefined && { consistency: promises(settings) }),
+    ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     seeksStaleReads: true,
     triesClients: true,
+    ...(quorums?.kind === 'zones' && external === null && { zones: quorums.zones }),
     ...(zones !== undefined && { zones }),
     workloads: Object.keys(workloads),
     workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
   };
+}
+
+function nodesOfRun(
+  given: Given,
+  definition: SystemDefinition,
+  quorums: QuorumSystem | null,
+  external: readonly string[] | null,
+): readonly string[] {
+  if (external !== null) return asDefined(quorums === null ? external : inOrderOf(quorums, external), given);
+  return quorums === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : nodeNames(quorums);
 }
 
 function numberedNodes(count: string): readonly string[] {

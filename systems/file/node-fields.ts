@@ -2,13 +2,14 @@ import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
+import { checkedQuorums, quorumPlaceholders } from '../definition/declared-quorums.ts';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
 import { fileText } from './file-text.ts';
 import { namedPortsIn, type Places, placeValues, portPlaceholders } from './port-placeholders.ts';
-import { filled, type PlaceholderValue, placeholderObjection } from './template.ts';
+import { filled, type PlaceholderValue, placeholderObjection, placeholdersIn } from './template.ts';
 
 /** The keys of a definition file that describe the nodes. */
 export const nodeKeys = [
@@ -20,6 +21,7 @@ export const nodeKeys = [
   'profiles',
   'services',
   'nodes',
+  'quorums',
   'zones',
   'port',
   'ports',
@@ -48,7 +50,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const settings = settingsIn(fields);
   const secrets = secretsIn(fields);
   const port = portIn(file, fields);
-  const known = [...nodePlaceholders, ...portPlaceholders(fields), ...Object.keys(settings), ...secrets];
+  const known = [...nodePlaceholders, ...portPlaceholders(fields), ...namesIn(fields)];
   refuseForProcesses(fields);
   const command = fields.get('command');
   const template = command === undefined ? null : commandIn(command, known);
@@ -64,7 +66,14 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     ?.durationMs({ bare: 'seconds', minMs: 1000, maxMs: 1000 * startSecondsMax });
   const zones = fields.get('zones')?.text();
   const isExternal = refuseForExternal(fields);
-  const nodes = fields.get('nodes')?.wholeNumber(1, nodesMax) ?? (isExternal ? nodesMax : nodesDefault);
+  const givenNodes = fields.get('nodes')?.wholeNumber(1, nodesMax);
+  const quorums = fields.get('quorums');
+  const quorumsText = quorums?.text() ?? '';
+  const declared = quorums?.located(() =>
+    checkedQuorums(quorumsText, folder, { nodes: givenNodes, needs, settings, secrets }),
+  );
+  const nodes = declared?.nodes ?? givenNodes ?? (isExternal ? nodesMax : nodesDefault);
+  const inShell = quotingQuorums(fields);
   const fill = (templates: Settings, at: ClusterNode, s: Settings): Settings =>
     Object.fromEntries(
       Object.entries(templates).map(([name, text]) => [name, filled(text, valuesOf(at, port, s, 'first'))]),
@@ -72,6 +81,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   return {
     ...originIn(file, fields, folder),
     ...(!isExternal && { nodes }),
+    ...(declared !== undefined && { quorums: declared.quorums, usedQuorumPlaceholders: quorumPlaceholdersIn(fields) }),
     ...(zones !== undefined && { zones }),
     ...(fields.has('ports') && { ports: namedPortsIn(fields) }),
     settings,
@@ -81,11 +91,14 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
       Object.fromEntries(files.map(([path, content]) => [path, content(valuesOf(at, port, s, 'first'))])),
     ...(fields.has('processes') && { processes: processesIn(fields, known, port) }),
     ...(template !== null && {
-      command: (at, s, occasion) => template(valuesOf(at, port, s, occasion)),
+      command: (at, s, occasion) => {
+        const main = template(valuesOf(at, port, s, occasion));
+        return typeof main === 'string' ? inShell(main, s) : main;
+      },
     }),
     ...(processTemplate !== null && {
       process: (at, s, occasion) => {
-        const script = filled(processTemplate, valuesOf(at, port, s, occasion));
+        const script = inShell(filled(processTemplate, valuesOf(at, port, s, occasion)), s);
         return inFolder(
           folder,
           replacedInShell(script, dataMark, (quoting) => literalText(at.data, quoting)),
@@ -132,14 +145,39 @@ function processesIn(
         : '"processes" run beside "command"; add it.';
       if (objection !== null) throw value.error(objection);
       const template = templateIn(value, known);
-      return [name, (at: ClusterNode, s: Settings) => filled(template, valuesOf(at, port, s, 'first'))];
+      return [
+        name,
+        (at: ClusterNode, s: Settings) => quotingQuorums(fields)(filled(template, valuesOf(at, port, s, 'first')), s),
+      ];
     }),
   );
 }
 
-/** The names of settings and secrets, which are placeholders everywhere. */
+/** The names of settings, secrets and quorums, which are placeholders everywhere. */
 export function namesIn(fields: Fields): readonly string[] {
-  return [...Object.keys(settingsIn(fields)), ...secretsIn(fields)];
+  return [
+    ...Object.keys(settingsIn(fields)),
+    ...secretsIn(fields),
+    ...(fields.has('quorums') ? quorumPlaceholders : []),
+  ];
+}
+
+/** Returns a function that quotes the JSON of {quorums} in a shell command, so that the program gets it unchanged. */
+export function quotingQuorums(fields: Fields): (script: string, s: Settings) => string {
+  return (script, { quorums }) =>
+    fields.has('quorums') && quorums !== undefined
+      ? replacedInShell(script, quorums, (quoting) => literalText(quorums, quoting))
+      : script;
+}
+
+/** The placeholders of quorums that occur in the values of a definition. */
+function quorumPlaceholdersIn(fields: Fields): readonly string[] {
+  const textsIn = (value: YamlValue): readonly string[] => {
+    if (value.isMap) return [...value.entries().values()].flatMap(textsIn);
+    return value.isList ? value.items().flatMap(textsIn) : [value.isEmpty ? '' : value.text()];
+  };
+  const used = [...fields.values()].flatMap(textsIn).flatMap(placeholdersIn);
+  return quorumPlaceholders.filter((name) => used.includes(name));
 }
 
 /** The names of the environment variables with secrets. @throws UsageError */
@@ -175,6 +213,12 @@ export function templateIn(value: YamlValue, known: readonly string[]): string {
   const template = value.text();
   if (!known.includes('occasion') && template.includes('{occasion}')) {
     throw value.error('this text is the same for every start; use {occasion} in the shell command of the node.');
+  }
+  const undeclared = placeholdersIn(template).find(
+    (name) => quorumPlaceholders.includes(name) && !known.includes(name),
+  );
+  if (undeclared !== undefined) {
+    throw value.error(`the placeholder {${undeclared}} needs the key "quorums"; add it, such as "quorums: 5/3/3".`);
   }
   const objection = placeholderObjection(template, known);
   if (objection !== null) throw value.error(objection);

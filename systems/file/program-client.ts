@@ -7,7 +7,7 @@ import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../definition/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { clientPort } from './client-port.ts';
-import { namesIn, portIn, secretsIn, templateIn } from './node-fields.ts';
+import { namesIn, portIn, quotingQuorums, secretsIn, templateIn } from './node-fields.ts';
 import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
@@ -45,7 +45,7 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
     const place = { node: at.name, ...clientPlaceValues(at, (node) => clientPort(port, node)) };
     const secrets = secretsOf(s);
     const command = withSecretVariables(
-      filled(template, { workload, ...s, ...secretMarks(secrets), ...place }),
+      quotingQuorums(fields)(filled(template, { workload, ...s, ...secretMarks(secrets), ...place }), s),
       secrets,
     );
     return new ProgramSession({ command, folder, secrets, workload, hasNumberKeys });

@@ -28,6 +28,11 @@ export function filled(
   });
 }
 
+/** The names of the placeholders in `template`. */
+export function placeholdersIn(template: string): readonly string[] {
+  return Array.from(template.matchAll(placeholder), ({ groups }) => groups?.['name'] ?? '');
+}
+
 /** The error in the placeholders of `template`; null if there is none. */
 export function placeholderObjection(template: string, known: readonly string[]): string | null {
   for (const { groups } of template.matchAll(placeholder)) {

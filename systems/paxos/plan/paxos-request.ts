@@ -1,6 +1,7 @@
 import { defaultProtocolOptions } from '#cluster-node';
 import type { OptionHelp } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
+import { quorumRunOptions } from '../../quorum-options.ts';
 
 /**
  * The options of `run` for the built-in node, as unchecked text. `quorums` may already be read. Undefined options are
@@ -71,16 +72,7 @@ export const paxosRunOptions: Readonly<Record<keyof PaxosRequest, OptionHelp>> =
     'size of a phase-2 quorum in a classic round, R (default: depends on --protocol)',
   ),
   fast: option('fast', '--fast <n>', 'size of a phase-2 quorum in a fast round, F (default: depends on --protocol)'),
-  quorums: option(
-    'quorums',
-    '--quorums <N/L/R/F or file>',
-    'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; replaces --nodes and the three sizes',
-  ),
-  unsafeQuorums: option(
-    'unsafeQuorums',
-    '--unsafe-quorums',
-    'allow unsafe quorums; does not change how the run is judged',
-  ),
+  ...quorumRunOptions,
   onBrokenPick: option(
     'onBrokenPick',
     '--on-broken-pick <how>',

@@ -1,5 +1,6 @@
 import { oneOf, UsageError, wholeNumber } from '#foundation';
-import { nodeNames, nodeSetNodesMax, type QuorumSystem, quorumObjection, usesFastRounds } from '#quorums';
+import { nodeNames, nodeSetNodesMax, type QuorumSystem, usesFastRounds } from '#quorums';
+import { refuseUnsafeQuorums } from '../../quorum-options.ts';
 import { chosenSizes } from './chosen-sizes.ts';
 import type { PaxosPlan, ProtocolName } from './paxos-plan.ts';
 import { paxosDefaults, type ReadPaxosRequest } from './paxos-request.ts';
@@ -18,8 +19,7 @@ export type PlannedQuorums = Pick<PaxosPlan, 'protocol' | 'quorums'> & Readonly<
 export function planQuorums(request: QuorumRequest): PlannedQuorums {
   const { protocol, quorums } =
     request.quorums === undefined ? planSizes(request) : planSystem(request.quorums, request);
-  const objection = request.unsafeQuorums === true ? null : quorumObjection(quorums);
-  if (objection !== null) throw new UsageError(`the ${objection} For a negative control, add --unsafe-quorums.`);
+  if (request.unsafeQuorums !== true) refuseUnsafeQuorums(quorums);
   return { nodes: nodeNames(quorums), protocol, quorums };
 }
 

@@ -14,9 +14,9 @@ import {
  * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file, or inline JSON that begins with a brace. @throws UsageError for an
  * unreadable file or an invalid quorum system
  */
-export function readQuorumSystem(fileOrJson: string): QuorumSystem {
-  if (isSetting(fileOrJson)) return systemOfSetting(fileOrJson, '--quorums: ');
-  const name = isJson(fileOrJson) ? '--quorums' : `--quorums ${fileOrJson}`;
+export function readQuorumSystem(fileOrJson: string, option = '--quorums'): QuorumSystem {
+  if (isSetting(fileOrJson)) return systemOfSetting(fileOrJson, `${option}: `);
+  const name = isJson(fileOrJson) ? option : `${option} ${fileOrJson}`;
   return read(fileOrJson, name, (value) => {
     if (!isPerRound(value)) return parseQuorumSystem(value);
     throw new UsageError(

@@ -1,0 +1,23 @@
+import { UsageError } from '#foundation';
+import type { OptionHelp } from '#harness/plan';
+import { type QuorumSystem, quorumObjection } from '#quorums';
+
+/** The options of `run` for every system that declares its quorums. */
+export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums', OptionHelp>> = {
+  quorums: {
+    group: 'Cluster',
+    flag: '--quorums <N/L/R/F or file>',
+    help: 'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; sets the number of nodes',
+  },
+  unsafeQuorums: {
+    group: 'Cluster',
+    flag: '--unsafe-quorums',
+    help: 'allow unsafe quorums; does not change how the run is judged',
+  },
+};
+
+/** @throws UsageError unless the quorums are known to be safe */
+export function refuseUnsafeQuorums(quorums: QuorumSystem): void {
+  const objection = quorumObjection(quorums);
+  if (objection !== null) throw new UsageError(`the ${objection} For a negative control, add --unsafe-quorums.`);
+}
