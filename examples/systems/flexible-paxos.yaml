@@ -8,8 +8,7 @@ process: >-
 port: 8080
 ports: { peer: 7000 }
 data: [/data]
-nodes: 5
-settings: { phase1: "3", classic: "3" }
+quorums: 5/3/3
 leader: GET /status -> leads
 register:
   read: GET /kv/{key}
