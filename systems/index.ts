@@ -25,8 +25,7 @@ export type { ScenarioOptions } from './paxos/hunt/scenario-options.ts';
 export { scenarioFlags } from './paxos/hunt/scenario-options.ts';
 export { changeQuorums } from './paxos/measure/change-quorums.ts';
 export { leaderAmong } from './paxos/measure/led-cluster.ts';
-export type { MeasureResults } from './paxos/measure/measure-quorums.ts';
-export { measuredText, measureQuorums } from './paxos/measure/measure-quorums.ts';
+export { measureQuorums } from './paxos/measure/measure-quorums.ts';
 export { paxosTest } from './paxos/paxos.ts';
 export { type ListeningLine, paxosLaunch } from './paxos/paxos-launch.ts';
 export { paxosContact, paxosSystem } from './paxos/paxos-system.ts';
@@ -59,4 +58,7 @@ export { shrunkReport, shrunkSvg, shrunkText, sizeText } from './paxos/shrink/sh
 export { paxosSimulation } from './paxos/simulated/paxos-simulation.ts';
 export { readRun } from './read-run.ts';
 export type { FindingReport } from './reproduce-finding.ts';
+export { measureNodes } from './rollout/measure/measure-nodes.ts';
+export { type MeasureResults, measuredText } from './rollout/measure/measure-results.ts';
+export { planMeasurement } from './rollout/measure/plan-measurement.ts';
 export { tryFinding } from './try-finding.ts';

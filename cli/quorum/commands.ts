@@ -121,6 +121,9 @@ function addMeasure(quorum: Command, end: (status: number) => void): void {
     .description(
       'for each path, kill as many nodes as it survives, then one more, and compare the progress with the prediction',
     )
+    .option('--system <name or file>', 'measure your own nodes; the default quorums are those of the definition')
+    .option('--set <key=value>', 'a setting of that system; can be given several times', collected)
+    .option('--image <name>', 'image of its nodes, instead of the one in the definition')
     .option('--environment <name>', environmentHelp)
     .option(...zoneOptions[0])
     .option(...zoneOptions[1])
@@ -162,6 +165,10 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .action(async (asked: string, options: CertifyCommandOptions) =>
       end(await (await import('./certify.ts')).certifyCommand(asked, options)),
     );
+}
+
+function collected(given: string, before: readonly string[] = []): readonly string[] {
+  return [...before, given];
 }
 
 function withSystem(command: Command): Command {
@@ -210,4 +217,5 @@ Example: ballotproof quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-l
 const measureHelp = `
 Exit status: 0 every path behaved as predicted, 1 one did not, 2 one could not be measured,
 254 wrong usage or unsafe quorums.
-Example: ballotproof quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process`;
+Example: ballotproof quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process
+         ballotproof quorum measure 5/4/2 --system examples/systems/flexible-paxos.yaml`;

@@ -1,17 +1,26 @@
-import { askedSeed } from '#foundation';
+import { askedSeed, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { defaultEnvironment, environmentNamed, removeAllLeftOvers, timeStamp } from '#harness/runner';
+import { systemText } from '#quorums';
 import { zonesKept } from '#quorums/report';
-import { measuredText, measureQuorums, paxosSimulation } from '#systems';
+import {
+  type MeasureResults,
+  measuredText,
+  measureNodes,
+  measureQuorums,
+  paxosSimulation,
+  planMeasurement,
+} from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
-import { type AskedSystem, askedSystem } from './asked-system.ts';
+import { type AskedSystem, askedAgain, askedSystem } from './asked-system.ts';
 
 /** The options of `quorum measure` as parsed by commander. */
 export type MeasureOptions = AskedSystem &
   Pick<AskedCircumstances, 'zones' | 'today'> &
-  Readonly<{ environment?: string; seed?: string; store: string; json?: boolean }>;
+  Readonly<Partial<Record<'environment' | 'seed' | 'system' | 'image', string>>> &
+  Readonly<{ set?: readonly string[]; store: string; json?: boolean }>;
 
 const statuses = {
   agrees: exitStatus.valid,
@@ -21,6 +30,16 @@ const statuses = {
 
 /** Returns 0 if every path behaved as predicted, 1 if one did not, and 2 if one could not be measured. */
 export async function measureCommand(file: string | undefined, options: MeasureOptions): Promise<number> {
+  const { system: source = 'paxos' } = options;
+  const results = await (source === 'paxos' ? ofBuiltIn(file, options) : ofDefinition(source, file, options));
+  printResult(options, results, () => measuredText(results));
+  return statuses[results.outcome];
+}
+
+async function ofBuiltIn(file: string | undefined, options: MeasureOptions): Promise<MeasureResults> {
+  if (options.set !== undefined || options.image !== undefined) {
+    throw new UsageError('--set and --image need --system with a definition.');
+  }
   const system = askedSystem(file, options);
   const zones = zonesKept(system, askedCircumstances(options, [system]));
   const seed = askedSeed(options.seed);
@@ -32,7 +51,22 @@ export async function measureCommand(file: string | undefined, options: MeasureO
   await removeAllLeftOvers({ store: options.store, environment: environment.name, say });
   using interrupts = new Interrupts(say);
   const place = { storeDirectory: options.store, startedAt: timeStamp(new Date()), signal: interrupts.stop, say };
-  const results = await measureQuorums({ system, environment, seed, ...place }, zones);
-  printResult(options, results, () => measuredText(results));
-  return statuses[results.outcome];
+  return await measureQuorums({ system, environment, seed, ...place }, zones);
+}
+
+async function ofDefinition(
+  source: string,
+  file: string | undefined,
+  options: MeasureOptions,
+): Promise<MeasureResults> {
+  const { environment, seed, set, image, store } = options;
+  const quorums = askedAgain(file, options) === '' ? null : askedSystem(file, options);
+  const given = Object.entries({ environment, seed, set, image }).filter(([, value]) => value !== undefined);
+  const planned = await planMeasurement({ ...Object.fromEntries(given), source, quorums, store, say });
+  const zones = zonesKept(planned.system, askedCircumstances(options, [planned.system]));
+  const { plan, profile } = planned.test;
+  say(`availability of ${systemText(planned.system)} with ${profile.name}, on ${plan.environment}, seed ${plan.seed}`);
+  using interrupts = new Interrupts(say);
+  const place = { storeDirectory: store, startedAt: timeStamp(new Date()), signal: interrupts.stop, say };
+  return { ...(await measureNodes({ ...planned, ...place })), zones };
 }

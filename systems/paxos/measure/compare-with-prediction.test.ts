@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { compareWithPrediction, comparisonTable } from './compare-with-prediction.ts';
+import { comparisonTable } from '../../rollout/measure/measure-results.ts';
+import { compareWithPrediction } from './compare-with-prediction.ts';
 import type { MeasuredPath } from './measure-availability.ts';
 
 /** A path that is predicted to survive one kill, with its measured progress after one and after two kills. */

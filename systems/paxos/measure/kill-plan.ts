@@ -57,8 +57,3 @@ function inOrderOfDeath(nodes: number, isOpen: QuorumTest, blockedBy: NodeSet): 
 function indices(count: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => index);
 }
-
-/** The names as text, for example `n1, n2`; `nobody` for an empty list. */
-export function namesInWords(names: readonly string[]): string {
-  return names.length === 0 ? 'nobody' : names.join(', ');
-}

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type CrashTolerance, crashTolerance, parseQuorumSystem, type QuorumPath, type QuorumSystem } from '#quorums';
+import type { AvailabilityRow } from '../../rollout/measure/measure-results.ts';
 import { SimEnvironment } from '../simulated/sim-environment.ts';
-import { type AvailabilityRow, compareWithPrediction } from './compare-with-prediction.ts';
+import { compareWithPrediction } from './compare-with-prediction.ts';
 import { measureAvailability, type Predictions } from './measure-availability.ts';
 
 let storeDirectory = '';

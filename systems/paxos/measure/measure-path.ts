@@ -3,11 +3,12 @@ import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
 import type { ActiveFault, Cluster } from '#ports';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
+import { namesInWords } from '../../rollout/measure/measure-results.ts';
 import { readPaxosFiles } from '../paxos-files.ts';
 import { type DecidingStep, decidedOperations, recoveredOperations } from './decided-operations.ts';
 import { dividedVotes } from './divided-votes.ts';
 import { invokeOperations } from './invoke-operations.ts';
-import { type KillPlan, namesInWords } from './kill-plan.ts';
+import type { KillPlan } from './kill-plan.ts';
 import { leaderAmong, leadsRound, putLeaderInPlace, steeringOf } from './led-cluster.ts';
 
 /** The progress of a path without the killed nodes. */

@@ -1,0 +1,75 @@
+import type { Op } from '#checker';
+import { seededRng } from '#foundation';
+import type { Cluster } from '#ports';
+import { accessOf, stagger } from '#workloads';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { Clients } from '../run/clients.ts';
+import { interpret } from '../run/interpret.ts';
+import type { RunWorkload } from '../run/workloads.ts';
+
+/** `invoked`: operations that began in a span of time; `written`: the writes among them that succeeded. */
+export type LoadCounts = Readonly<{ invoked: number; written: number }>;
+
+const ratePerSecond = 50;
+const opTimeoutMs = 2000;
+
+/** Two clients at each node, which perform the workload of a plan until it is disposed. It counts their operations, and checks none. */
+export class SteadyLoad implements AsyncDisposable {
+  readonly #invoked: { node: string; isWritten: boolean }[] = [];
+  readonly #end = new AbortController();
+  readonly #clients: Clients;
+  readonly #done: Promise<unknown>;
+  #lastError: string | null = null;
+
+  constructor(plan: RunPlan, workload: RunWorkload, cluster: Cluster) {
+    const { clock, nodes } = cluster;
+    const rng = seededRng(plan.seed).fork('steady load');
+    const places = new Map<Op['process'], number>();
+    const record = (line: Omit<Op, 'index' | 'timeNs'>): Op => {
+      const { process, type, f, value, node = '', error } = line;
+      const begun = this.#invoked[places.get(process) ?? -1];
+      if (type === 'invoke') places.set(process, this.#invoked.push({ node, isWritten: false }) - 1);
+      else if (type === 'info') this.#lastError = error ?? null;
+      else if (type === 'ok' && begun !== undefined && process !== 'nemesis') {
+        begun.isWritten = accessOf({ rules: workload.partOf(process).operations[f], value }).writes;
+      }
+      return { ...line, index: this.#invoked.length, timeNs: clock.nowNs() };
+    };
+    this.#clients = new Clients({ runId: `load-${clock.nowNs()}`, cluster, rng, resendFraction: 0, opTimeoutMs });
+    this.#done = interpret({
+      generator: stagger(ratePerSecond, workload.generator(plan)),
+      clients: this.#clients,
+      recorder: { record },
+      clock,
+      rng,
+      processes: Array.from({ length: 2 * nodes.length }, (_, index) => index),
+      signal: this.#end.signal,
+    });
+    this.#done.catch(() => undefined); // disposing throws the error
+  }
+
+  /** The number of operations that have begun. */
+  get invoked(): number {
+    return this.#invoked.length;
+  }
+
+  /** The error of the last operation whose outcome is unknown. */
+  get lastError(): string | null {
+    return this.#lastError;
+  }
+
+  /** Starts a count of the operations that begin from now on at `nodes`. */
+  countFromNow(nodes: readonly string[]): () => LoadCounts {
+    const first = this.#invoked.length;
+    return () => {
+      const begun = this.#invoked.slice(first).filter(({ node }) => nodes.includes(node));
+      return { invoked: begun.length, written: begun.filter(({ isWritten }) => isWritten).length };
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#end.abort();
+    await using _clients = this.#clients;
+    await this.#done;
+  }
+}

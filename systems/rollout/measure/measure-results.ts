@@ -1,0 +1,94 @@
+import { textTable } from '#foundation';
+import type { QuorumPath } from '#quorums';
+import { lostText, type ZonesKept, zonesText } from '#quorums/report';
+
+/** The output of `quorum measure --json`. */
+export type MeasureResults = Readonly<{
+  version: 1;
+  system: object;
+  environment: string;
+  seed: number;
+  outcome: MeasureOutcome;
+  rows: readonly AvailabilityRow[];
+  /** The paths that the loss of one zone stops, computed from the quorums; null: no zones are known. */
+  zones: ZonesKept | null;
+  /** The directories of the clusters. */
+  directories: readonly string[];
+  /** Limits of this measurement, as sentences. */
+  notes?: readonly string[];
+}>;
+
+/** The predicted and the measured progress of a path without the killed nodes. */
+export type AvailabilityRow = Readonly<{
+  path: QuorumPath;
+  survives: number;
+  /** Null: the measurement failed before the kill. */
+  killed: readonly string[] | null;
+  predicted: 'progress' | 'no progress';
+  measured: string;
+  /** Null: the path could not be measured. */
+  agrees: boolean | null;
+}>;
+
+/** `contradicted`: a measurement differs from its prediction; `unmeasured`: none differs, but one is missing. */
+export type MeasureOutcome = 'agrees' | 'contradicted' | 'unmeasured';
+
+/** Without any row the outcome is `unmeasured`. */
+export function outcomeOf(rows: readonly AvailabilityRow[]): MeasureOutcome {
+  if (rows.some(({ agrees }) => agrees === false)) return 'contradicted';
+  return rows.length > 0 && rows.every(({ agrees }) => agrees !== null) ? 'agrees' : 'unmeasured';
+}
+
+/** The results as tables. */
+export function measuredText({ rows, outcome, zones, notes = [] }: MeasureResults): string {
+  return `${[...comparisonTable(rows), sentences[outcome], ...notes, ...zoneLines(zones, rows)].join('\n')}\n`;
+}
+
+/** The rows as a text table with a heading. */
+export function comparisonTable(rows: readonly AvailabilityRow[]): readonly string[] {
+  const heading = ['path', 'survives', 'killed', 'predicted', 'measured', 'agrees'];
+  const answers = new Map([
+    [true, 'yes'],
+    [false, 'NO'],
+    [null, '?'],
+  ]);
+  return textTable([
+    heading,
+    ...rows.map(({ path, survives, killed, predicted, measured, agrees }) => [
+      pathWords[path],
+      survives,
+      killed === null ? '-' : namesInWords(killed),
+      predicted,
+      measured,
+      answers.get(agrees) ?? '?',
+    ]),
+  ]);
+}
+
+/** The names as text, for example `n1, n2`; `nobody` for an empty list. */
+export function namesInWords(names: readonly string[]): string {
+  return names.length === 0 ? 'nobody' : names.join(', ');
+}
+
+export const pathWords: Readonly<Record<QuorumPath, string>> = {
+  fast: 'fast',
+  classic: 'classic',
+  leaderChange: 'leader change',
+  collisionRecovery: 'collision recovery',
+};
+
+function zoneLines(zones: ZonesKept | null, rows: readonly AvailabilityRow[]): readonly string[] {
+  if (zones === null) return [];
+  const lost = lostText({ ...zones, keeping: null });
+  return [
+    ...zonesText(zones, [...new Set(rows.map(({ path }) => path))]),
+    ...(lost === null ? [] : [`  Before you change: ${lost}.`]),
+    '  This table is computed from the quorums. Test it with "run --nemesis kill@zone".',
+  ];
+}
+
+const sentences = {
+  agrees: 'Every path behaved as predicted.',
+  contradicted: 'Not every path behaved as predicted.',
+  unmeasured: 'Some paths could not be measured.',
+} as const;

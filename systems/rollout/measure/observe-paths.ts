@@ -1,0 +1,116 @@
+import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
+import type { AvailabilityRow } from './measure-results.ts';
+import type { ObservedCluster, Sighting } from './observed-cluster.ts';
+
+/** A row without the columns that all rows of a path share. */
+export type ObservedRow = Omit<AvailabilityRow, 'path' | 'survives'>;
+
+/** Limits of a wait. Progress that must not happen is awaited `factor` times as long as the progress before it took. */
+export const patience = { progressMs: 30_000, noProgressMs: 5000, factor: 3 } as const;
+
+/** Keeps the leader and a smallest classic quorum, and then kills one more node. */
+export async function observeClassic(system: QuorumSystem, cluster: ObservedCluster): Promise<readonly ObservedRow[]> {
+  const leader = await cluster.settledLeader(patience.progressMs);
+  // A leader needs a phase-1 quorum to leave a fast round.
+  const paths: readonly QuorumPath[] = usesFastRounds(system) ? ['classic', 'leaderChange'] : ['classic'];
+  await cluster.keepOnly(smallest(system, paths, cluster.alive, leader));
+  const survived = await cluster.writes(patience.progressMs);
+  const first = rowOf(cluster, 'progress', survived);
+  if (survived.isSeen !== true) return [first];
+  await cluster.keepOnly(tooFew(system, ['classic', 'fast'], cluster.alive, leader));
+  return [first, rowOf(cluster, 'no progress', await cluster.writes(longerThan(survived)))];
+}
+
+/** Keeps a smallest phase-1 quorum without the leader, and then kills the new leader. */
+export async function observeLeaderChange(
+  system: QuorumSystem,
+  cluster: ObservedCluster,
+): Promise<readonly ObservedRow[]> {
+  const old = await cluster.settledLeader(patience.progressMs);
+  const others = cluster.alive.filter((node) => node !== old);
+  // Some systems call a candidate the leader. So a write is the better proof, where only a leader can perform it.
+  const newLeader = (timeoutMs: number): Promise<Sighting> =>
+    holds(system, 'classic', cluster.alive) && !holds(system, 'fast', cluster.alive)
+      ? cluster.writes(timeoutMs)
+      : cluster.leader(timeoutMs);
+  if (!holds(system, 'leaderChange', others)) {
+    await cluster.keepOnly(others);
+    return [rowOf(cluster, 'no progress', await newLeader(patience.progressMs / 2))];
+  }
+  await cluster.keepOnly(smallest(system, ['leaderChange'], others, null));
+  const survived = await newLeader(patience.progressMs);
+  const first = rowOf(cluster, 'progress', survived);
+  if (survived.isSeen === false && !holds(system, 'classic', cluster.alive)) {
+    return [
+      { ...first, agrees: null, measured: `${first.measured}, but a leader may need a classic quorum to say so` },
+    ];
+  }
+  if (survived.isSeen !== true) return [first];
+  const leaders = await cluster.leaders();
+  const rest = cluster.alive.filter((node) => !leaders.includes(node));
+  if (leaders.length === 0)
+    return [first, rowOf(cluster, 'no progress', { ...survived, isSeen: null, sentence: lost })];
+  await cluster.keepOnly(rest);
+  return [first, rowOf(cluster, 'no progress', await newLeader(longerThan(survived)))];
+}
+
+const lost = 'no node reported that it is the new leader';
+
+/** The nodes to keep, with the leader: a smallest fast quorum, or one node fewer. */
+export function livingForFast(
+  system: QuorumSystem,
+  leader: string,
+  predicted: ObservedRow['predicted'],
+): readonly string[] {
+  const quorum = smallest(system, ['fast'], nodeNames(system), leader);
+  return predicted === 'progress' ? quorum : tooFew(system, ['fast'], quorum, leader);
+}
+
+export function rowOf(
+  { killed }: Pick<ObservedCluster, 'killed'>,
+  predicted: ObservedRow['predicted'],
+  { isSeen, sentence }: Pick<Sighting, 'isSeen' | 'sentence'>,
+): ObservedRow {
+  return {
+    killed,
+    predicted,
+    measured: sentence,
+    agrees: isSeen === null ? null : isSeen === (predicted === 'progress'),
+  };
+}
+
+function longerThan({ afterMs }: Sighting): number {
+  return Math.max(patience.noProgressMs, afterMs * patience.factor);
+}
+
+function holds(system: QuorumSystem, path: QuorumPath, nodes: readonly string[]): boolean {
+  return pathTest(system, path)(nodeSetOf(nodes, nodeNames(system)));
+}
+
+/** Leaves out every node but `kept` that none of the paths needs. */
+function smallest(
+  system: QuorumSystem,
+  paths: readonly QuorumPath[],
+  nodes: readonly string[],
+  kept: string | null,
+): readonly string[] {
+  return nodes.reduce((living, node) => {
+    const fewer = living.filter((other) => other !== node);
+    return node !== kept && paths.every((path) => holds(system, path, fewer)) ? fewer : living;
+  }, nodes);
+}
+
+/** Leaves out nodes, the leader last, until no path is open. */
+function tooFew(
+  system: QuorumSystem,
+  paths: readonly QuorumPath[],
+  nodes: readonly string[],
+  leader: string,
+): readonly string[] {
+  const order = [...nodes.filter((node) => node !== leader), leader];
+  return order.reduce(
+    (living, node) =>
+      paths.some((path) => holds(system, path, living)) ? living.filter((one) => one !== node) : living,
+    nodes,
+  );
+}
