@@ -15,12 +15,14 @@ export type {
   VoteClaim,
 } from './claims/claim-events.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
-export { readClaims } from './claims/read-claims.ts';
+export { Findings, listed } from './claims/findings.ts';
 export { countTightEvents, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
+export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
 export { fieldMeanings, type Mapping } from './history/fields/mapping.ts';
 export { formats } from './history/formats/detect-format.ts';
+export { readLines } from './history/formats/read-lines.ts';
 export { HistoryError } from './history/history-error.ts';
 export { historyInStore } from './history/jepsen-store.ts';
 export type { HistoryEvent, Op, OpType } from './history/op.ts';

@@ -1,25 +1,27 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { strongestVerdict } from '#checker';
 import { shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { examineQuorums } from '#quorums';
-import { checkClaims } from '#systems';
+import { examineQuorums, type QuorumSystem } from '#quorums';
+import { checkClaims, checkRunClaims, quorumsArgument } from '#systems';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { askedSystem } from './quorum/asked-system.ts';
 
 /** Checks the nodes' claims against their quorums, prints the verdicts and returns the exit status. */
 export async function checkClaimsFile(
-  file: string,
+  paths: readonly string[],
   quorums: string | undefined,
   { signal, isJson }: Readonly<{ signal: AbortSignal; isJson: boolean }>,
 ): Promise<number> {
-  if (quorums === undefined) throw new UsageError('--claims needs the quorums: add --quorums, such as 5/3/3/4.');
-  const system = askedSystem(quorums, {});
-  const verdicts = await (isStandardInput(file)
-    ? withStandardInput(file, signal, (copy) => checkClaims(copy, system))
-    : checkClaims(file, system));
+  const { verdicts, quorums: system } = await checked(
+    paths,
+    quorums === undefined ? null : askedSystem(quorums, {}),
+    signal,
+  );
   if (signal.aborted) return exitStatus.unknown; // the input may be incomplete
   const { safety } = examineQuorums(system);
-  const command = `ballotproof quorum check ${shellQuoted(quorums)}`;
+  const command = `ballotproof quorum check ${shellQuoted(quorums ?? quorumsArgument(system))}`;
   const warnings =
     safety === 'safe'
       ? []
@@ -33,6 +35,24 @@ export async function checkClaimsFile(
       : textOf(verdict, verdicts, warnings),
   );
   return exitStatus[verdict];
+}
+
+async function checked(
+  paths: readonly string[],
+  quorums: QuorumSystem | null,
+  signal: AbortSignal,
+): ReturnType<typeof checkRunClaims> {
+  const [first = ''] = paths;
+  if (paths.length === 1 && existsSync(join(first, 'plan.json'))) return checkRunClaims(first, quorums);
+  if (quorums === null) throw new UsageError('--claims needs the quorums: add --quorums, such as 5/3/3/4.');
+  const twice = paths.find((path, place) => paths.findIndex((other) => resolve(other) === resolve(path)) < place);
+  if (twice !== undefined) throw new UsageError(`--claims has ${twice} twice; name each file once.`);
+  const withCopies = ([path, ...rest]: readonly string[], files: readonly string[]): ReturnType<typeof checkClaims> => {
+    if (path === undefined) return checkClaims(files, quorums);
+    const next = (file: string): ReturnType<typeof checkClaims> => withCopies(rest, [...files, file]);
+    return isStandardInput(path) ? withStandardInput(path, signal, next) : next(path);
+  };
+  return { quorums, verdicts: await withCopies(paths, []) };
 }
 
 function textOf(

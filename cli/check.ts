@@ -10,7 +10,7 @@ import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';
 
 export type CheckCommandOptions = HistoryCommandOptions &
-  Readonly<{ json?: boolean; claims?: string; quorums?: string }>;
+  Readonly<{ json?: boolean; claims?: readonly string[]; quorums?: string }>;
 
 /** Adds options and the action to the `check` command. */
 export function addCheck(check: Command, end: (status: number) => void): void {
@@ -69,8 +69,14 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .option('--sequential-keys', 'assume that the versions of each register follow the order of each process')
     .option('--wfr-keys', 'assume that a transaction which reads and writes a register writes the later version')
     .optionsGroup('Votes from your own Paxos implementation:')
-    .option('--claims <file>', 'file with the promises, votes and choices of all nodes, see docs/claims.md')
-    .option('--quorums <N/L/R/F or file>', 'the quorums that the claims are checked against')
+    .option(
+      '--claims <path...>',
+      'files or logs with promises, votes and choices, or the directory of a run; see docs/claims.md',
+    )
+    .option(
+      '--quorums <N/L/R/F or file>',
+      'the quorums that the claims are checked against (default: those of the run)',
+    )
     .addHelpText('after', checkHelp)
     .action(async (path: string | undefined, options: CheckCommandOptions) => end(await checkCommand(path, options)));
 }
@@ -89,7 +95,7 @@ Formats: ${inLines(['auto', ...formats], 9).trimStart()}
 ${exitStatuses}
 Example: ballotproof check examples/histories/stale-read.jsonl`;
 
-/** Checks a stored run, a history file or a file of claims. */
+/** Checks a stored run, a history file or claims. */
 export async function checkCommand(path: string | undefined, options: CheckCommandOptions): Promise<number> {
   const { claims, quorums } = options;
   using interrupts = new Interrupts(say, { stopping: 'stopping the check' });

@@ -33,6 +33,8 @@ export type CollectedNode = Readonly<{
   journal: string | null;
   trace: string | null;
   log: string | null;
+  /** The claims that the system has collected from the node's output; absent: it collects none. */
+  claims?: string | null;
 }>;
 
 /** A running cluster. Disposing it removes all its processes, proxies and containers; disposing it again does nothing. */

@@ -98,6 +98,8 @@ export interface System {
    * Absent: the harness watches the data directory and the traffic on cut links.
    */
   readonly records?: Readonly<{ journal: string; trace: string }>;
+  /** How the nodes' promises and votes are collected; absent: they are not. */
+  readonly claims?: ClaimSource;
   /** Called once with the first node, when all nodes are ready for the first time. */
   prepare?(at: NodeAddress): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
@@ -120,6 +122,23 @@ export interface System {
   readonly customFaults?: Readonly<Record<string, CustomFault>>;
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
+}
+
+/** The lines that a node has written, for each of its starts. The last line of each may be cut. */
+export type NodeOutput = Readonly<{
+  node: string;
+  lives: readonly Readonly<{ lines: readonly string[]; firstLine: number; isReplacement: boolean }>[];
+}>;
+
+/** A file of a node: its path from the data directory of a process, and its path in a container. */
+export type NodeFile = Readonly<{ inData: string; inContainer: string }>;
+
+/** The output in which nodes report their promises and votes. */
+export interface ClaimSource {
+  /** Null: the log. */
+  readonly file: NodeFile | null;
+  /** Stores the claims in the run's directory, without secrets. Returns the path for each node. */
+  collect(outputs: readonly NodeOutput[], directory: string): Promise<ReadonlyMap<string, string>>;
 }
 
 /** A node that did not become ready at its first start. */

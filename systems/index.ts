@@ -1,4 +1,6 @@
+export { checkRunClaims } from './check-run-claims.ts';
 export { checkClaims } from './claims/check-claims.ts';
+export type { ClaimFacts } from './claims/claim-facts.ts';
 export { declaredQuorums, quorumsArgument } from './definition/declared-quorums.ts';
 export { canRunInContainers, definedSystem } from './definition/defined-system.ts';
 export type { SystemDefinition } from './definition/definition.ts';

@@ -2,7 +2,7 @@ import { assertNever } from '#foundation';
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun, JournalClaim, JournalClaims, VoteClaim } from './claim-events.ts';
 import { Findings } from './findings.ts';
-import { journalGaps } from './gaps.ts';
+import { journalGaps, journalWord } from './gaps.ts';
 import { roundText } from './round-text.ts';
 
 /**
@@ -36,11 +36,13 @@ export function checkAcceptorRules(run: ClaimedRun): Verdict {
   let recordCount = 0;
   for (const journal of run.journals) {
     recordCount += journal.records.length;
-    judgeJournal(journal, findings, (round) => roundText(run, round));
+    judgeJournal(journal, findings, run);
   }
-  if (recordCount === 0) findings.gap('The journals contain no records, so there is nothing to check.');
+  if (recordCount === 0) findings.gap(`The ${journalWord(run)}s contain no records, so there is nothing to check.`);
   for (const gap of journalGaps(run)) findings.gap(gap);
-  return findings.verdict([`${recordCount} records in ${run.journals.length} journals follow the acceptor rules.`]);
+  return findings.verdict([
+    `${recordCount} records in ${run.journals.length} ${journalWord(run)}s follow the acceptor rules.`,
+  ]);
 }
 
 /** Formats a round for a message. */
@@ -49,14 +51,15 @@ type RoundName = (round: number) => string;
 /** An acceptor's promises and votes, from the journal records read so far. Round 0 means none. */
 type Memory = { promised: number; readonly raised: Map<number, number>; readonly votes: Map<number, VoteClaim> };
 
-function judgeJournal({ node, records }: JournalClaims, findings: Findings, nameOf: RoundName): void {
+function judgeJournal({ node, records }: JournalClaims, findings: Findings, run: ClaimedRun): void {
+  const nameOf: RoundName = (round) => roundText(run, round);
   const memory: Memory = { promised: 0, raised: new Map(), votes: new Map() };
   for (const claim of records) {
     const fault = faultOf(claim, memory, nameOf);
     if (fault !== null)
       findings.violation({
         ...fault,
-        sentence: `${node}, record ${claim.record}: ${fault.sentence}.`,
+        sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}.`,
         node,
         record: claim.record,
       });

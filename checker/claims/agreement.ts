@@ -1,7 +1,7 @@
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun } from './claim-events.ts';
 import { Findings, listed } from './findings.ts';
-import { journalGaps } from './gaps.ts';
+import { journalGaps, journalWord } from './gaps.ts';
 import { roundText } from './round-text.ts';
 import { type Ballot, VoteIndex } from './vote-index.ts';
 
@@ -44,11 +44,12 @@ export function checkAgreement(run: ClaimedRun): Verdict {
       if (new Set(possible.map(({ value }) => value)).size > 1) open.push(instance);
     }
   }
-  if (votes.instanceCount === 0) findings.gap('The journals contain no votes, so there is nothing to check.');
+  if (votes.instanceCount === 0)
+    findings.gap(`The ${journalWord(run)}s contain no votes, so there is nothing to check.`);
   for (const gap of journalGaps(run)) findings.gap(gap);
   if (votes.unread !== 0) findings.gap(describeOpen(open, votes));
   return findings.verdict([
-    `In ${votes.instanceCount} instances the journals of ${listed(run.nodes, run.nodes.length)} show at most one chosen value; ${chosenCount} of them have a chosen value.`,
+    `In ${votes.instanceCount} instances the ${journalWord(run)}s of ${listed(run.nodes, run.nodes.length)} show at most one chosen value; ${chosenCount} of them have a chosen value.`,
   ]);
 }
 

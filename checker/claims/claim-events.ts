@@ -13,7 +13,11 @@ export type ClaimedRun = Readonly<{
   journals: readonly JournalClaims[];
   traces: readonly TraceClaims[];
   /** The display name of a round, since the numbers may be an encoding: `round 7 of n3`. Default: the number. */
-  roundText?: (round: number) => string;
+  roundText?: (round: number, kind?: RoundKind) => string;
+  /** Whether the claims are lines of logs. Messages then speak of logs, and `record` is a line (default: false). */
+  isLogged?: boolean;
+  /** The nodes whose vote for a choice of `learner` may be missing from a complete journal, although they cast it. Default: none. */
+  mayBeLost?: (learner: string, instance: number) => readonly string[];
 }>;
 
 /** The phase-2 quorums of a round. */
@@ -23,7 +27,13 @@ export type Phase2Family = Pick<QuorumFamily, 'isClassic' | 'isFast'>;
  * A node's journal, in the order of the file. `missing` has no records; `damaged` has those before the damage (a torn tail
  * that recovery would cut does not count as damage: its records were never relied on).
  */
-export type JournalClaims = Readonly<{ node: string; state: FileState; records: readonly JournalClaim[] }>;
+export type JournalClaims = Readonly<{
+  node: string;
+  state: FileState;
+  records: readonly JournalClaim[];
+  /** Further votes that the node has cast, at an unknown place among its records. */
+  implied?: readonly VoteClaim[];
+}>;
 
 /** A node's trace, in the order of the file. Its tail may be lost in a crash without being `damaged`. */
 export type TraceClaims = Readonly<{ node: string; state: FileState; events: readonly TraceClaim[] }>;

@@ -1,7 +1,7 @@
 import type { Verdict } from '../verdict.ts';
 import type { ClaimedRun, DecidedClaim } from './claim-events.ts';
 import { Findings, listed } from './findings.ts';
-import { journalGaps, traceGaps } from './gaps.ts';
+import { journalGaps, journalWord, traceGaps } from './gaps.ts';
 import { roundText } from './round-text.ts';
 import { VoteIndex } from './vote-index.ts';
 
@@ -44,20 +44,23 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
       if (record.kind === 'chosen') compare({ node, ...record }, { known, findings });
     }
   }
-  judgeBacking(known, { votes, findings });
+  judgeBacking(known, { run, votes, findings });
 
-  if (decidedCount === 0) findings.gap('The traces contain no decisions, so there is nothing to check.');
+  if (run.isLogged === true ? known.size === 0 : decidedCount === 0)
+    findings.gap('The traces contain no decisions, so there is nothing to check.');
   for (const gap of traceGaps(run)) findings.gap(gap);
   for (const [node, instances] of unread) {
     findings.gap(
-      `Votes of ${node} were counted in instances ${listed(instances)}, but its unread journal cannot confirm them.`,
+      `Votes of ${node} were counted in instances ${listed(instances)}, but ${run.isLogged === true ? `are not in its log. ${lostAdvice}` : 'its unread journal cannot confirm them.'}`,
     );
   }
   for (const gap of journalGaps(run)) findings.gap(gap);
   return findings.verdict([
-    `${decidedCount} decisions are based on persisted votes, and all nodes know the same value in each of ${known.size} instances.`,
+    `${decidedCount} decisions are based on ${run.isLogged === true ? 'logged' : 'persisted'} votes, and all nodes know the same value in each of ${known.size} instances.`,
   ]);
 }
+
+const lostAdvice = 'Lines may be lost when a node ends: have it write and flush the line before it sends the vote.';
 
 type Knowledge = Readonly<{ node: string; value: string }>;
 
@@ -98,13 +101,16 @@ function judgeCount(
   const unconfirmed = counted & ~(votes.ballot(instance, round, value)?.voters ?? 0);
   if (unconfirmed === 0) return;
   for (const voter of votes.nodes.namesOf(unconfirmed)) {
-    if ((votes.nodes.setOf([voter]) & votes.unread) !== 0) {
+    if (
+      (votes.nodes.setOf([voter]) & votes.unread) !== 0 ||
+      run.mayBeLost?.(learner, instance).includes(voter) === true
+    ) {
       const instances = unread.get(voter);
       if (instances === undefined) unread.set(voter, [instance]);
       else if (instances.at(-1) !== instance) instances.push(instance);
     } else {
       findings.violation({
-        sentence: `${decision}, and counted a vote of ${voter} that is not in the journal of ${voter}.`,
+        sentence: `${decision}, and counted a vote of ${voter} that is not in the ${journalWord(run)} of ${voter}.`,
         instance,
         node: voter,
       });
@@ -129,19 +135,23 @@ function compare(
 
 function judgeBacking(
   known: ReadonlyMap<number, Knowledge>,
-  { votes, findings }: Readonly<{ votes: VoteIndex; findings: Findings }>,
+  { run, votes, findings }: Readonly<{ run: ClaimedRun; votes: VoteIndex; findings: Findings }>,
 ): void {
   const open: number[] = [];
   for (const [instance, { node, value }] of known) {
-    const chosen = votes.isChosen(instance, value);
+    const chosen = votes.isChosen(instance, value, votes.nodes.setOf(run.mayBeLost?.(node, instance) ?? []));
     if (chosen === 'unread') open.push(instance);
     if (chosen !== 'no') continue;
     findings.violation({
-      sentence: `Instance ${instance}: ${node} knows ${value} to be chosen, but no quorum of journals voted for it in one round.`,
+      sentence: `Instance ${instance}: ${node} knows ${value} to be chosen, but no quorum of ${journalWord(run)}s voted for it in one round.`,
       instance,
       node,
     });
   }
-  if (open.length > 0)
-    findings.gap(`The quorum behind the value depends on unread journals in instances ${listed(open)}.`);
+  if (open.length === 0) return;
+  findings.gap(
+    run.isLogged === true
+      ? `The logs show no quorum for the chosen value in instances ${listed(open)}. ${lostAdvice}`
+      : `The quorum behind the value depends on unread journals in instances ${listed(open)}.`,
+  );
 }

@@ -5,7 +5,7 @@ import type { ClaimedRun, RoundKind } from './claim-events.ts';
  * a full stop after it.
  */
 export function roundText({ roundText }: Pick<ClaimedRun, 'roundText'>, round: number, kind?: RoundKind): string {
-  if (roundText !== undefined) return roundText(round);
+  if (roundText !== undefined) return roundText(round, kind);
   if (round === 0) return 'no round';
   return kind === undefined ? `round ${round}` : `${kind} round ${round}`;
 }

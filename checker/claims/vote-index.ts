@@ -45,9 +45,9 @@ export class VoteIndex {
     this.#familyOf = familyOf;
     const complete = journals.filter(({ state }) => state === 'complete').map(({ node }) => node);
     this.unread = this.nodes.setOf(nodes) & ~this.nodes.setOf(complete);
-    for (const { node, records } of journals) {
+    for (const { node, records, implied = [] } of journals) {
       const voter = this.nodes.setOf([node]);
-      for (const record of records) {
+      for (const record of [records, implied].flat()) {
         if (record.kind === 'vote') this.#ballot(record).voters |= voter;
       }
     }
@@ -77,19 +77,23 @@ export class VoteIndex {
     return roundKind === 'fast' ? family.isFast(voters) : family.isClassic(voters);
   }
 
-  /** `no`: no round can have chosen `value`; `unread`: a round chose it if the unread journals hold the missing votes. */
-  isChosen(instance: number, value: string): 'yes' | 'no' | 'unread' {
+  /** `no`: no round can have chosen `value`; `unread`: a round chose it if the unread journals, or the nodes `lost`, have the missing votes. */
+  isChosen(instance: number, value: string, lost = 0): 'yes' | 'no' | 'unread' {
     const ballots = this.ballots(instance).filter((ballot) => ballot.value === value);
     if (ballots.some((ballot) => this.isQuorum(ballot, ballot.voters))) return 'yes';
+    const unknown = this.unread | lost;
     const isPossible =
-      ballots.some((ballot) => this.isQuorum(ballot, ballot.voters | this.unread)) || this.canUnreadChoose;
+      ballots.some((ballot) => this.isQuorum(ballot, ballot.voters | unknown)) || this.#canChoose(unknown);
     return isPossible ? 'unread' : 'no';
   }
 
   /** Whether the nodes with unreadable journals form a quorum by themselves, and so may have chosen anything. */
   get canUnreadChoose(): boolean {
-    if (this.unread === 0) return false;
-    return [...this.#families].some((family) => family.isClassic(this.unread) || family.isFast(this.unread));
+    return this.#canChoose(this.unread);
+  }
+
+  #canChoose(set: number): boolean {
+    return set !== 0 && [...this.#families].some((family) => family.isClassic(set) || family.isFast(set));
   }
 
   #ballot(vote: Readonly<{ instance: number; round: number; roundKind: RoundKind; value: string }>): Ballot {

@@ -9,6 +9,7 @@ port: 8080
 ports: { peer: 7000 }
 data: [/data]
 quorums: 5/3/3
+claims: log
 leader: GET /status -> leads
 register:
   read: GET /kv/{key}

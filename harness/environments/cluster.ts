@@ -119,7 +119,15 @@ class NodeCluster implements Cluster {
 
   async collect(): Promise<readonly CollectedNode[]> {
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
-    return this.#members.map(({ node, driver }) => driver.files.collected(node, this.#parts.system.records));
+    const { system, runDirectory } = this.#parts;
+    const claims = await system.claims?.collect(
+      await Promise.all(this.#members.map((node) => node.output())),
+      runDirectory,
+    );
+    return this.#members.map(({ node, driver }) => ({
+      ...driver.files.collected(node, system.records),
+      ...(claims !== undefined && { claims: claims.get(node) ?? null }),
+    }));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, StartOccasion } from '#ports';
+import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartOccasion } from '#ports';
 import type { NodeClocks } from './clock/index.ts';
 import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
@@ -39,6 +39,8 @@ export interface NodeDriver
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */
   saveLog(): Promise<void>;
+  /** The content of a file of the node, which may be stopped. */
+  readFile(file: NodeFile): Promise<Buffer>;
   /** How far the data of the stopped node has advanced; null: the system has no such measure. */
   progress?(timeoutMs: number): Promise<number | null>;
   /** Fetches an image; null: the first one. The result gives it to the stopped node. */

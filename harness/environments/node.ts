@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
-import type { FailedStart, NodeAddress, StartOccasion, StatusReport, System, UnexpectedExit } from '#ports';
+import type { FailedStart, NodeAddress, NodeOutput, StartOccasion, StatusReport, System, UnexpectedExit } from '#ports';
 import type { NodeClocks, StatedNode } from './clock/index.ts';
 import type { NodeDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd } from './exit.ts';
 import type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
 import { logTail } from './log-file.ts';
+import { OutputByLife } from './output-by-life.ts';
 
 export type NodeParts = Readonly<{
   driver: NodeDriver;
@@ -39,6 +41,7 @@ export class Node implements FaultyNode, StatedNode {
   readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
   readonly replaceImage?: NonNullable<FaultyNode['replaceImage']>;
   readonly #parts: NodeParts;
+  readonly #output = new OutputByLife();
   #current: Incarnation | null = null;
   /** The current or last start; never rejects. Starts of a node run in sequence, and its ends wait for them. */
   #starting: Promise<unknown> = Promise.resolve();
@@ -207,6 +210,22 @@ export class Node implements FaultyNode, StatedNode {
     this.#isLogSaved = true;
   }
 
+  /** The output with the claims of the stopped node. Call it once. */
+  async output(): Promise<NodeOutput> {
+    await this.#saveOutput();
+    return { node: this.node, lives: this.#output.lives };
+  }
+
+  /** Output that cannot be read has no claims, which the audit reports. */
+  async #saveOutput(next?: 'restart' | 'replacement'): Promise<void> {
+    const { driver, system } = this.#parts;
+    if (system.claims === undefined) return;
+    const { file } = system.claims;
+    if (file === null && !this.#isLogSaved) await this.#logTail();
+    const reading = file === null ? readFile(driver.files.log) : driver.readFile(file);
+    this.#output.add(await reading.catch(() => Buffer.alloc(0)), next);
+  }
+
   #inSequence(act: () => Promise<void>): Promise<void> {
     const done = this.#starting.then(act);
     this.#starting = done.catch(() => null);
@@ -223,6 +242,7 @@ export class Node implements FaultyNode, StatedNode {
       throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
     if (this.isRunning && (await this.life()) !== null) return;
     await this.#waitForEnd(endTimeoutMs);
+    if (this.hasStarted) await this.#saveOutput(as);
     this.#isLogSaved = false;
     const started = await this.driver.start(async () => (as === 'replacement' ? as : this.#parts.occasion()));
     this.#current = { askedEnd: 'none', end: null };

@@ -64,10 +64,11 @@ export function nodeFiles(
 
 function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => string | null): readonly CollectedNode[] {
   const changed = (path: string | null): string | null => (path === null ? null : change(path));
-  return nodes.map(({ node, journal, trace, log }) => ({
+  return nodes.map(({ node, journal, trace, log, claims }) => ({
     node,
     journal: changed(journal),
     trace: changed(trace),
     log: changed(log),
+    ...(claims !== undefined && { claims: changed(claims) }),
   }));
 }

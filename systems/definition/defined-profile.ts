@@ -1,14 +1,14 @@
 import type { GivenOption, SystemProfile } from '#ports';
 import { usualAliases } from '#workloads';
-import { auditDefined, definedTitle } from './audit-defined.ts';
+import { type AuditedPlan, auditDefined, definedTitle } from './audit-defined.ts';
 import { declaredQuorums, quorumsArgument } from './declared-quorums.ts';
-import type { PlannedDefinition } from './planned-definition.ts';
 
 /** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
 export function definedProfile(
-  { system, nodes }: Readonly<{ system: PlannedDefinition; nodes: readonly string[] }>,
+  plan: AuditedPlan,
   customWorkloads: NonNullable<SystemProfile['customWorkloads']>,
 ): SystemProfile {
+  const { system, nodes } = plan;
   const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
   const quorums = declaredQuorums(system);
   return {
@@ -28,7 +28,7 @@ export function definedProfile(
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
     audit: async (files, record) => {
-      const audit = await auditDefined(system, nodes, files);
+      const audit = await auditDefined(plan, files);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
     },
   };

@@ -14,6 +14,7 @@ import { type QuorumSystem, quorumFamily } from '#quorums';
 import { usualAliases } from '#workloads';
 import { customFaultsOf, withoutSecrets } from './custom-faults.ts';
 import { quorumSettings } from './declared-quorums.ts';
+import { definedClaims } from './defined-claims.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
@@ -78,6 +79,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     quorums: quorums === null ? neededQuorums(nodes.length, definition.needs) : quorumFamily(quorums),
     readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
     secrets,
+    ...definedClaims(definition, nodes, secrets),
     prepare: (first) => prepareAt(at(first), parts, secrets),
     failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
     connect: (address) =>

@@ -1,4 +1,5 @@
 import type { ClusterNode, CustomFault, LocalNode, StartOccasion } from '#ports';
+import type { ClaimsDefinition } from './defined-claims.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
 /** The values of `--set key=value`, merged over the definition's defaults. */
@@ -57,6 +58,11 @@ export type SystemDefinition = Readonly<{
   quorums?: string;
   /** @internal Those of {phase1}, {classic}, {fast} and {quorums} that a YAML definition uses. */
   usedQuorumPlaceholders?: readonly string[];
+  /**
+   * Where the nodes report their promises, votes and choices, which every run then checks. `log`: as JSON in the lines of their logs. It
+   * needs `quorums`, or `needs: 'majority'`.
+   */
+  claims?: 'log' | ClaimsDefinition;
   /** The zones of the nodes, such as `2,1` or `a=n1,n2;b=n3`; `--zones` overrides them. Faults can target zones. */
   zones?: string;
   /**

@@ -1,4 +1,5 @@
 export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#ports';
+export type { Claim } from '../claims/claim.ts';
 export {
   DefiniteFailure,
   defineFault,

@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
 import { checkedQuorums } from './declared-quorums.ts';
+import { claimsObjection } from './defined-claims.ts';
 import type { SystemDefinition } from './definition.ts';
 import { inFolder } from './in-folder.ts';
 import { portsObjection } from './named-ports.ts';
@@ -96,6 +97,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'us
   services: true,
   nodes: true,
   quorums: true,
+  claims: true,
   zones: true,
   ports: true,
   settings: true,
@@ -165,6 +167,7 @@ function keyObjection(key: string, value: unknown): string | null {
     return `"${key}" exists only in YAML; in a module, "ready" and the clients in "workloads" open their own connections.`;
   }
   if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
+  if (key === 'claims' && value !== undefined) return claimsObjection(value);
   if (key === 'ports' && value !== undefined) return portsObjection(value);
   if (key === 'quorums' && value !== undefined && typeof value !== 'string') {
     return '"quorums" has to be a string: sizes such as "5/3/3", or the path of a quorum file.';

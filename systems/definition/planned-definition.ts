@@ -16,6 +16,8 @@ export type PlannedDefinition = Readonly<{
   quorums?: Readonly<Record<string, unknown>>;
   /** Whether `--unsafe-quorums` was given; absent: no. */
   unsafeQuorums?: boolean;
+  /** The file from which claims are collected; null: the log. Absent: the nodes report none. */
+  claims?: Readonly<{ file: string | null }>;
   alarms: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;

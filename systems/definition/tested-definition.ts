@@ -14,6 +14,7 @@ import { usualAliases } from '#workloads';
 import { quorumRunOptions } from '../quorum-options.ts';
 import { customFaultsOf } from './custom-faults.ts';
 import { declaredQuorums, quorumSettings } from './declared-quorums.ts';
+import { plannedClaims } from './defined-claims.ts';
 import { definedProfile } from './defined-profile.ts';
 import { canRunInContainers, definedSystem, externalNodes } from './defined-system.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
@@ -137,6 +138,7 @@ function planned(
     needs: needs ?? null,
     ...(quorums !== null && { quorums: systemJson(quorums) }),
     ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
+    ...plannedClaims(name, definition, given.environment),
     alarms,
     hasLeader: leader !== undefined,
     promisesRecovery: definition.promisesRecovery === true,

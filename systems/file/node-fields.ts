@@ -7,6 +7,7 @@ import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
+import { claimsField } from './claims-field.ts';
 import { fileText } from './file-text.ts';
 import { namedPortsIn, type Places, placeValues, portPlaceholders } from './port-placeholders.ts';
 import { filled, type PlaceholderValue, placeholderObjection, placeholdersIn } from './template.ts';
@@ -37,6 +38,8 @@ export const nodeKeys = [
   'startSeconds',
   'needs',
   'alarms',
+  'claims',
+  'promisesRecovery',
 ] as const;
 
 type NodePart = Omit<SystemDefinition, 'ready' | 'workloads'>;
@@ -60,6 +63,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const files = [...(fields.get('files')?.entries() ?? [])].map(
     ([path, value]) => [path, contentIn(value, known, folder)] as const,
   );
+  const claims = fields.get('claims');
   const needs = fields.get('needs');
   const startMs = fields
     .get('startSeconds')
@@ -108,6 +112,8 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     start: fields.get('start')?.oneOf(['together', 'first-alone']) ?? 'together',
     ...(startMs !== undefined && { startSeconds: startMs / 1000 }),
     ...(needs !== undefined && { needs: needs.text() === 'majority' ? 'majority' : needs.wholeNumber(1, nodes) }),
+    ...(claims !== undefined && { claims: claimsField(claims) }),
+    ...(fields.get('promisesRecovery')?.oneOf(['true', 'false']) === 'true' && { promisesRecovery: true }),
     data: fields.get('data')?.texts() ?? [],
     alarms: fields.get('alarms')?.texts() ?? [],
   };

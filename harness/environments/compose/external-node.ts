@@ -1,7 +1,8 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { hiddenSecrets, OperatingError, waitUntil } from '#foundation';
-import type { Endpoint, NodeAddress, StartOccasion, System } from '#ports';
+import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#ports';
 import { NodeClocks } from '../clock/index.ts';
+import { containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
 import { containerOutput } from '../docker/container-output.ts';
 import { unlessRefused } from '../docker/engine.ts';
@@ -140,6 +141,10 @@ export class ExternalNode implements NodeDriver {
   }
 
   /** Writes the container's output since the run began to the node's log. */
+  readFile({ inContainer }: NodeFile): Promise<Buffer> {
+    return containerFile(this.#network.container, inContainer);
+  }
+
   async saveLog(): Promise<void> {
     await mkdir(this.files.directory, { recursive: true });
     const printed = await containerOutput(this.#network.container, { since: this.#parts.runBeganAtSeconds });

@@ -1,7 +1,7 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import type { ClockMode, NodeAddress, StartOccasion } from '#ports';
+import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#ports';
 import { faketimeInImage, NodeClocks } from '../clock/index.ts';
 import type { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
@@ -9,6 +9,7 @@ import type { NodeLife } from '../faults/faulty-node.ts';
 import { NodeFiles } from '../node-files.ts';
 import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
+import { containerFile } from './container-file.ts';
 import { containerExit, containerLife, containerState, signalContainer } from './container-life.ts';
 import { directoryInside, engineKeepsOutput, scriptOf, writeScript } from './container-start.ts';
 import {
@@ -158,6 +159,10 @@ export class ContainerDriver implements NodeDriver {
 
   async saveLog(): Promise<void> {
     await this.#output?.save(this.#container);
+  }
+
+  readFile({ inContainer }: NodeFile): Promise<Buffer> {
+    return containerFile(this.#container, inContainer);
   }
 
   async #run(script: ReturnType<typeof scriptOf>): Promise<void> {

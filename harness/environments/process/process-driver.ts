@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
-import type { Installation, NodeAddress, ProcessSetup, System } from '#ports';
+import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#ports';
 import { type ClockInterposition, NodeClocks, removeFaketimeMemory } from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
@@ -170,6 +170,10 @@ export class ProcessDriver implements NodeDriver {
 
   async saveLog(): Promise<void> {
     if (this.#latest?.hasExited === true) await this.#latest.spawned.logged;
+  }
+
+  readFile({ inData }: NodeFile): Promise<Buffer> {
+    return readFile(join(this.dataDirectory, inData));
   }
 
   async close(): Promise<void> {

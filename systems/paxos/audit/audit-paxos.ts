@@ -3,11 +3,11 @@ import { defaultProtocolOptions, mutants, noRound, paxosRules, roundWords, rules
 import { plannedWords } from '#nemesis';
 import type { CollectedNode, HarnessRecord, NamedVerdict, SystemAudit } from '#ports';
 import { quorumFamily, systemText } from '#quorums';
-import { sentenceWords } from '#simulator';
+import { sentenceWords, valueWords } from '#simulator';
 import { claimVerdicts } from '../../claims/claim-verdicts.ts';
+import { instanceAtFault, instanceVotes } from '../../claims/instance-votes.ts';
 import { type KindOfRound, type PaxosFiles, readPaxosFiles } from '../paxos-files.ts';
 import type { PaxosPlan } from '../plan/paxos-plan.ts';
-import { instanceAtFault, instanceVotes } from './instance-votes.ts';
 import { paxosEvidence, paxosRows } from './paxos-evidence.ts';
 import type { PaxosFacts } from './paxos-facts.ts';
 import { paxosFindings } from './paxos-findings.ts';
@@ -63,7 +63,7 @@ export async function auditPaxos(
     violation:
       claimed === null || broken === null
         ? null
-        : { ...broken, ...instanceVotes(broken.instance, claimed, plan.quorums) },
+        : { ...broken, ...instanceVotes(broken.instance, claimed, plan.quorums, valueWords) },
     promisesRecovery: true,
     isExitViolation: false,
     linkUnit: 'single messages',

@@ -1,4 +1,5 @@
 import { systemText, usesFastRounds } from '#quorums';
+import { tightEvidence } from '../../claims/tight-evidence.ts';
 import type { PaxosFacts } from './paxos-facts.ts';
 
 /** Describes the run's evidence about rounds and quorums. */
@@ -7,7 +8,6 @@ export function paxosEvidence({ setting, protocol, tight, quorumChanges }: Paxos
   const decided = usesFastRounds(setting)
     ? `${fast} instances were decided in fast rounds and ${classic} in classic ones, with ${collisions} collisions and ${recoveries} recoveries.`
     : `${classic} instances were decided in classic rounds.`;
-  const isTightMeant = tight.classic + tight.fast > 0 || tight.wanted.length > 0;
   return [
     decided,
     ...(quorumChanges.count > 0
@@ -15,17 +15,7 @@ export function paxosEvidence({ setting, protocol, tight, quorumChanges }: Paxos
           `The quorums were changed ${quorumChanges.count} times, and ${quorumChanges.decided} instances were decided with quorums other than ${systemText(setting)}.`,
         ]
       : []),
-    ...(isTightMeant
-      ? [
-          `Tight events: ${tight.classic} classic, ${tight.fast} fast: decided by a minimal quorum, then recovered from a minimal set of reports.`,
-        ]
-      : []),
-    ...tight.impossible
-      .filter((kind) => tight[kind] === 0)
-      .map(
-        (kind) =>
-          `With ${systemText(setting)} no decision of a ${kind} round can be hidden from the next leader, so none was tested at its bound.`,
-      ),
+    ...tightEvidence(tight, setting),
   ];
 }
 

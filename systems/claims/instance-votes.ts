@@ -1,12 +1,9 @@
 import type { ClaimedRun, VoteClaim } from '#checker';
 import type { BrokenInstance, NamedVerdict, SystemTable } from '#ports';
 import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
-import { valueWords } from '#simulator';
 
 /** The maximum number of values listed below the table. */
 const valuesMax = 8;
-
-type InstanceVotes = Pick<ClaimedRun, 'nodes' | 'family' | 'familyOf' | 'journals' | 'traces' | 'roundText'>;
 
 /** The first instance that a violation names, and its sentence; null: none does. */
 export function instanceAtFault(
@@ -24,12 +21,19 @@ export function instanceAtFault(
   return null;
 }
 
-/** A table of the votes in each round of `instance`, whether they formed a quorum, and the value that each node executed. */
-export function instanceVotes(instance: number, run: InstanceVotes, quorums: QuorumSystem): SystemTable {
-  const { nodes, family, familyOf = () => family, journals, traces, roundText = String } = run;
+/** A table of the votes in each round of `instance`, whether they formed a quorum, and the value that each node executed or learned. */
+export function instanceVotes(
+  instance: number,
+  run: ClaimedRun,
+  quorums: QuorumSystem,
+  valueWords: (value: string) => string = String,
+): SystemTable {
+  const { nodes, family, familyOf = () => family, journals, traces, roundText = String, isLogged = false } = run;
   const letters = new Letters();
-  const votes = journals.flatMap(({ node, records }) =>
-    records.flatMap((record) => (record.kind === 'vote' && record.instance === instance ? [{ ...record, node }] : [])),
+  const votes = journals.flatMap(({ node, records, implied = [] }) =>
+    [records, implied]
+      .flat()
+      .flatMap((record) => (record.kind === 'vote' && record.instance === instance ? [{ ...record, node }] : [])),
   );
   const rounds = [...new Set(votes.map(({ round }) => round))].toSorted((one, other) => one - other);
   const rows = rounds.map((round) => {
@@ -45,14 +49,16 @@ export function instanceVotes(instance: number, run: InstanceVotes, quorums: Quo
   });
   const executed = nodes.map((node) => {
     const events = traces.find((trace) => trace.node === node)?.events ?? [];
-    return letters.all(
-      events.flatMap((event) => (event.kind === 'applied' && event.instance === instance ? [event.value] : [])),
-    );
+    const records = journals.flatMap((journal) => (journal.node === node ? journal.records : []));
+    const known = isLogged
+      ? [...events, ...records.filter((record) => record.kind === 'chosen')]
+      : events.filter(({ kind }) => kind === 'applied');
+    return letters.all(known.filter((one) => one.instance === instance).map(({ value }) => value));
   });
   return {
-    heading: `Instance ${instance}: the votes on disk, with ${systemText(quorums)}`,
-    rows: [['', ...nodes, 'chosen'], ...rows, ['executed', ...executed, '']],
-    notes: [...letters.meanings, ...unsafeNotes(quorums)],
+    heading: `Instance ${instance}: the votes ${isLogged ? 'in the logs' : 'on disk'}, with ${systemText(quorums)}`,
+    rows: [['', ...nodes, 'chosen'], ...rows, [isLogged ? 'learned' : 'executed', ...executed, '']],
+    notes: [...letters.meanings(valueWords), ...unsafeNotes(quorums)],
   };
 
   function isQuorum(same: readonly (VoteClaim & Readonly<{ node: string }>)[]): boolean {
@@ -90,7 +96,7 @@ class Letters {
     return letter;
   }
 
-  get meanings(): readonly string[] {
+  meanings(valueWords: (value: string) => string): readonly string[] {
     return [...this.#letters].slice(0, valuesMax).map(([value, letter]) => `${letter}: ${valueWords(value)}`);
   }
 }

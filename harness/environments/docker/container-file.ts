@@ -1,0 +1,18 @@
+import { buffer } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import { extract } from 'tar-stream';
+
+const timeoutMs = 60_000;
+
+/** The content of a file in a container, which may be stopped. @throws Error if it is no regular file */
+export async function containerFile(container: Docker.Container, path: string): Promise<Buffer> {
+  const archive = await buffer(await container.getArchive({ path, abortSignal: AbortSignal.timeout(timeoutMs) }));
+  const entries = extract();
+  entries.end(archive);
+  for await (const entry of entries) {
+    if (entry.header.type !== 'file') break;
+    const content = await buffer(entry); // the entry ends with the loop
+    return content;
+  }
+  throw new Error(`${path} is not a file`);
+}

@@ -1,0 +1,137 @@
+import { listed } from '#checker';
+import type { TightKinds } from '#nemesis';
+import type { CollectedNode, SystemAudit } from '#ports';
+import { type QuorumSystem, quorumFamily, systemText, usesFastRounds } from '#quorums';
+import { type ClaimFacts, claimFacts } from './claim-facts.ts';
+import { claimedRun, type NodeClaims } from './claimed-run.ts';
+import { instanceAtFault, instanceVotes } from './instance-votes.ts';
+import { loggedVerdicts } from './logged-verdicts.ts';
+import { storedClaims } from './read-claims.ts';
+import { tightEvidence } from './tight-evidence.ts';
+
+/** The part of an audit that comes from claims. */
+export type ClaimsAudit = Pick<
+  SystemAudit,
+  'verdicts' | 'findings' | 'evidence' | 'table' | 'violation' | 'notJudged' | 'facts'
+>;
+
+export type AuditedClaims = Readonly<{
+  quorums: QuorumSystem;
+  tightKinds: TightKinds;
+  /** Where the claims were looked for, such as `log`. */
+  source: string;
+  /** Whether any line of a node may be lost, not only the last ones. */
+  isLossy: boolean;
+}>;
+
+/** Checks the claims that a run has collected. `files` are in the order of the nodes of the quorums. */
+export async function auditClaims(files: readonly CollectedNode[], audited: AuditedClaims): Promise<ClaimsAudit> {
+  const { quorums, tightKinds, source, isLossy } = audited;
+  const nodes = await Promise.all(
+    files.map(async ({ node, claims = null }): Promise<NodeClaims> => {
+      return { node, claims: claims === null ? [] : await storedClaims(claims), mayLack: isLossy ? 'any' : 'end' };
+    }),
+  );
+  const run = claimedRun(nodes, quorumFamily(quorums));
+  const { claims, tight: counts } = claimFacts(run);
+  const tight = { ...counts, ...tightKinds };
+  const obstacle = obstacleTo(nodes, audited);
+  const silent = run.traces.filter(({ state }) => state === 'missing').map(({ node }) => node);
+  const all = loggedVerdicts(run, nodes).filter(({ checker }) => obstacle === null || checker === 'claims');
+  // The checkers would only repeat that some claims are missing.
+  const isIncomplete = run.traces.some(({ state }) => state !== 'complete');
+  const verdicts = all.filter(
+    ({ checker, verdict }) => !isIncomplete || checker === 'claims' || verdict.kind === 'invalid',
+  );
+  const gaps = [
+    ...(obstacle === null ? [] : [obstacle]),
+    ...(obstacle === null && silent.length > 0
+      ? [
+          `no claim of ${listed(silent)} was found in its ${source}, so its votes are unknown. Every node has to log its promises and votes`,
+        ]
+      : []),
+    ...(obstacle === null && usesFastRounds(quorums) && claims.decided.fast === 0
+      ? [`fast rounds are on (${systemText(quorums)}), but nothing was decided in a fast round`]
+      : []),
+  ];
+  const broken = instanceAtFault(verdicts, []);
+  const table = broken === null ? null : instanceVotes(broken.instance, run, quorums);
+  const isAccused = verdicts.some(({ verdict }) => verdict.kind === 'invalid');
+  return {
+    verdicts,
+    findings: [
+      ...gaps.map((sentence) => ({ row: 'claims are missing', verdict: 'unknown' as const, sentence })),
+      ...(isAccused ? restartNotes(nodes) : []).map((sentence) => ({
+        row: 'restarts',
+        verdict: 'valid' as const,
+        sentence,
+      })),
+    ],
+    evidence: obstacle === null ? [countsText(claims), ...tightEvidence(tight, quorums)] : [],
+    table: { heading: 'Protocol', rows: rowsOf(claims, counts) },
+    violation: broken === null || table === null ? null : { ...broken, ...table },
+    notJudged: obstacle === null ? notJudged(claims, tight) : [],
+    facts: { claims, tight },
+  };
+}
+
+/** Why no claim can be checked; null: they can. */
+function obstacleTo(nodes: readonly NodeClaims[], { quorums, source }: AuditedClaims): string | null {
+  const votes = nodes.flatMap(({ claims }) => claims.filter((claim) => claim.event === 'vote'));
+  if (votes.length === 0) {
+    return `no vote was found in the ${source} of any node, so votes were not checked. Compare "claims" in the definition with the lines that the nodes write, and have them flush each line`;
+  }
+  if (!usesFastRounds(quorums) || votes.some(({ kind }) => kind !== undefined)) return null;
+  return `${systemText(quorums)} has fast rounds, but no vote says whether its round is fast, so votes were not checked. Add "kind" to the claims, or declare quorums without a fast size`;
+}
+
+function restartNotes(nodes: readonly NodeClaims[]): readonly string[] {
+  const restarted = nodes
+    .filter(({ claims }) => claims.some(({ event }) => event === 'restart'))
+    .map(({ node }) => node);
+  if (restarted.length === 0) return [];
+  return [
+    `the run restarted ${listed(restarted)}. Paxos needs promises and votes on disk: if the nodes keep them only in memory, test without faults that end a node`,
+  ];
+}
+
+function countsText({ promises, votes, choices, decided, decidingRounds }: ClaimFacts): string {
+  const fast = decided.fast === 0 ? '' : ` and ${decided.fast} in fast ones`;
+  const rounds = decidingRounds === 1 ? 'one round' : `${decidingRounds} different rounds`;
+  return `The nodes logged ${promises} promises, ${votes} votes and ${choices} choices. ${decided.classic} instances were decided in classic rounds${fast}, in ${rounds}.`;
+}
+
+function notJudged(
+  { promises, choices, votersMin }: ClaimFacts,
+  tight: TightKinds & ClaimFacts['decided'],
+): readonly string[] {
+  const hasVoters = votersMin.classic !== null || votersMin.fast !== null;
+  return [
+    ...(promises === 0 ? ['No promise was logged, so votes were not compared with promises.'] : []),
+    ...(hasVoters
+      ? []
+      : [`No choice ${choices === 0 ? 'was logged' : 'names its voters'}, so the counting of votes was not checked.`]),
+    ...tight.wanted
+      .filter((kind) => tight[kind] === 0)
+      .map(
+        (kind) =>
+          `The claims show no tight event of a ${kind} round, so the quorums may not have been tested at their bound.`,
+      ),
+  ];
+}
+
+function rowsOf(
+  { decided, decidingRounds, votersMin }: ClaimFacts,
+  tight: ClaimFacts['decided'],
+): readonly (readonly (string | number)[])[] {
+  const fewest = Object.entries(votersMin).flatMap(([kind, count]) =>
+    count === null ? [] : `${count} ${kind.replace('1', ' 1')}`,
+  );
+  return [
+    ['decided in fast rounds', decided.fast],
+    ['decided in classic rounds', decided.classic],
+    ['rounds that decided', decidingRounds],
+    ...(fewest.length === 0 ? [] : [['fewest voters counted', fewest.join(', ')]]),
+    ['tight events', `${tight.classic} classic, ${tight.fast} fast`],
+  ];
+}

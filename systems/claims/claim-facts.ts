@@ -1,0 +1,89 @@
+import { type Ballot, countTightEvents, type TimedClaim, VoteIndex } from '#checker';
+import type { LoggedRun } from './claimed-run.ts';
+
+/** The facts that the claims of a run show. They are `claims` among the facts in `results.json`. */
+export type ClaimFacts = Readonly<{
+  promises: number;
+  votes: number;
+  choices: number;
+  /** The instances in which a quorum of a classic round, or of a fast round, voted for one value. */
+  decided: Readonly<{ classic: number; fast: number }>;
+  /** The distinct rounds in which a value was chosen. */
+  decidingRounds: number;
+  /** How often a value was chosen in a later round than before: `decidingRounds` minus 1. A leader may follow itself. */
+  leaderChanges: number;
+  /** The fewest voters that a choice or an election counted; null: none names its voters. */
+  votersMin: Readonly<Record<'phase1' | 'classic' | 'fast', number | null>>;
+}>;
+
+type Chosen = Ballot & Readonly<{ instance: number }>;
+
+/** Counts the claims of a run, and its tight events. Pure. */
+export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight: ClaimFacts['decided'] }> {
+  const votes = new VoteIndex(run);
+  const chosen = [...votes.instances].flatMap((instance) =>
+    votes.ballots(instance).flatMap((ballot) => (votes.isQuorum(ballot, ballot.voters) ? { ...ballot, instance } : [])),
+  );
+  const records = run.journals.flatMap((journal) => journal.records);
+  const counted = run.traces.flatMap(({ events }) => events.filter((event) => event.kind === 'decided'));
+  const count = (...kinds: readonly string[]): number => records.filter(({ kind }) => kinds.includes(kind)).length;
+  const decidedIn = (kind: string): number =>
+    new Set(chosen.filter(({ roundKind }) => roundKind === kind).map(({ instance }) => instance)).size;
+  const decidingRounds = new Set(chosen.map(({ round }) => round)).size;
+  const claims = {
+    promises: count('promise', 'promise-instance'),
+    votes: count('vote'),
+    choices: count('chosen') + counted.length,
+    decided: { classic: decidedIn('classic'), fast: decidedIn('fast') },
+    decidingRounds,
+    leaderChanges: Math.max(0, decidingRounds - 1),
+    votersMin: {
+      phase1: fewestVoters(run.elections),
+      classic: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'classic')),
+      fast: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'fast')),
+    },
+  };
+  return {
+    claims,
+    tight: countTightEvents({ ...run, familyOf: () => run.family, timed: timedClaims(run, votes, chosen) }),
+  };
+}
+
+function fewestVoters(claims: readonly Readonly<{ voters: readonly string[] }>[]): number | null {
+  return claims.reduce<number | null>((min, { voters }) => Math.min(min ?? Infinity, new Set(voters).size), null);
+}
+
+/**
+ * Logs have no picks and no common clock. A vote in a later round shows that its leader picked a value. The reports came from the voters of
+ * its election, or else from some of the nodes that promised the round: from all of them, if they are a minimal quorum. A reporter voted
+ * before it promised, so the decision comes first.
+ */
+function timedClaims(
+  { journals, elections }: LoggedRun,
+  votes: VoteIndex,
+  chosen: readonly Chosen[],
+): readonly TimedClaim[] {
+  const elected = new Map(elections.map(({ round, voters }) => [round, voters]));
+  const promised = Map.groupBy(
+    journals.flatMap(({ node, records }) =>
+      records.flatMap((record) => {
+        if (record.kind === 'promise') return { node, key: `${record.round}` };
+        return record.kind === 'promise-instance' ? { node, key: `${record.round} ${record.instance}` } : [];
+      }),
+    ),
+    ({ key }) => key,
+  );
+  const promisers = (key: string): readonly string[] => promised.get(key)?.map(({ node }) => node) ?? [];
+  const picks = [...votes.instances].flatMap((instance) =>
+    [...new Set(votes.ballots(instance).map(({ round }) => round))].map((round): TimedClaim => {
+      const reporters = elected.get(round) ?? [...promisers(`${round}`), ...promisers(`${round} ${instance}`)];
+      return { kind: 'pick', instance, round, reporters, atNs: 1 };
+    }),
+  );
+  return [
+    ...chosen.map(
+      (ballot): TimedClaim => ({ ...ballot, kind: 'decided', voters: votes.nodes.namesOf(ballot.voters), atNs: 0 }),
+    ),
+    ...picks,
+  ];
+}

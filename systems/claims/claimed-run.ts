@@ -1,0 +1,100 @@
+import { createHash } from 'node:crypto';
+import type { ClaimedRun, JournalClaim, JournalClaims, TraceClaim, VoteClaim } from '#checker';
+import type { QuorumFamily } from '#quorums';
+import type { CheckedClaim } from './claim.ts';
+import type { StoredClaim } from './collect-claims.ts';
+import { lostVotes } from './lost-votes.ts';
+import { Rounds } from './rounds.ts';
+
+/** The claims of a node, in order. `mayLack`: the lines that its output may have lost, apart from those lost at a restart. */
+export type NodeClaims = Readonly<{ node: string; claims: readonly StoredClaim[]; mayLack: 'nothing' | 'end' | 'any' }>;
+
+/** A node began to lead in `round`, with the promises of `voters`. */
+export type Election = Readonly<{ node: string; round: number; voters: readonly string[] }>;
+
+/** `ambiguity`: why the order of the rounds is not known; null: it is. */
+export type LoggedRun = ClaimedRun &
+  Readonly<{
+    family: QuorumFamily;
+    roundText: Rounds['text'];
+    elections: readonly Election[];
+    ambiguity: string | null;
+  }>;
+
+const valueLengthMax = 120;
+
+/** The claims of nodes as the checkers take them. `nodes` are in the order of `family`. */
+export function claimedRun(nodes: readonly NodeClaims[], family: QuorumFamily): LoggedRun {
+  const rounds = new Rounds(
+    nodes.flatMap(({ claims }) => claims.flatMap((claim) => ('round' in claim ? [claim.round] : []))),
+  );
+  const logs = nodes.map((node) => logOf(node, rounds));
+  return {
+    nodes: nodes.map(({ node }) => node),
+    family,
+    journals: logs.flatMap(({ journals }) => journals),
+    traces: logs.map(({ node, state, events }) => ({ node, state, events })),
+    elections: logs.flatMap(({ elections }) => elections),
+    roundText: rounds.text,
+    ambiguity: rounds.ambiguity,
+    isLogged: true,
+    mayBeLost: lostVotes(nodes),
+  };
+}
+
+type Log = Pick<JournalClaims, 'node' | 'state'> &
+  Readonly<{ journals: readonly JournalClaims[]; events: readonly TraceClaim[]; elections: readonly Election[] }>;
+
+function logOf({ node, claims, mayLack }: NodeClaims, rounds: Rounds): Log {
+  const isDamaged = claims.some(({ event }) => event === 'malformed');
+  const state = isDamaged ? 'damaged' : claims.some((claim) => 'line' in claim) ? 'complete' : 'missing';
+  const [events, elections, implied]: [TraceClaim[], Election[], VoteClaim[]] = [[], [], []];
+  let records: JournalClaim[] = [];
+  const journals: JournalClaims[] = [{ node, state, records, implied }];
+  // A node may log a claim again when a message is repeated, or when it reads its data after a restart.
+  const logged = new Set<string>();
+  for (const claim of claims) {
+    if (claim.event === 'replacement') journals.push({ node, state, records: (records = []) });
+    if (!('line' in claim)) continue;
+    const round = claim.round === undefined ? 0 : rounds.numberOf(claim.round);
+    if (claim.event === 'election') {
+      elections.push({ node, round, voters: claim.voters });
+    } else if (claim.event === 'choice' && claim.voters !== undefined) {
+      events.push({ kind: 'decided', ...ballotOf(claim, round), voters: claim.voters });
+      // A leader often counts its own vote without a message, and so without a line.
+      if (mayLack !== 'nothing' && claim.voters.includes(node))
+        implied.push({ kind: 'vote', ...ballotOf(claim, round) });
+    } else {
+      const record = recordOf(claim, round);
+      const key = JSON.stringify({ ...record, record: journals.length });
+      if (!logged.has(key)) records.push(record);
+      logged.add(key);
+    }
+  }
+  return { node, state, journals, events, elections };
+}
+
+function recordOf(claim: Exclude<CheckedClaim, { event: 'election' }>, round: number): JournalClaim {
+  const record = claim.line;
+  if (claim.event === 'vote') return { record, kind: 'vote', ...ballotOf(claim, round) };
+  if (claim.event === 'choice')
+    return { record, kind: 'chosen', instance: claim.instance, value: shortened(claim.value) };
+  const { instance } = claim;
+  return instance === undefined
+    ? { record, kind: 'promise', round }
+    : { record, kind: 'promise-instance', instance, round };
+}
+
+function ballotOf(
+  { instance, kind = 'classic', value }: Extract<CheckedClaim, { value: string }>,
+  round: number,
+): Omit<VoteClaim, 'kind'> {
+  return { instance, round, roundKind: kind, value: shortened(value) };
+}
+
+/** Messages show a value on one line. A hash keeps long values apart. */
+function shortened(value: string): string {
+  if (value !== '' && value.length <= valueLengthMax && !value.includes('\n')) return value;
+  const hash = createHash('sha256').update(value).digest('hex').slice(0, 16);
+  return value === '' ? '""' : `${value.slice(0, valueLengthMax - 20).replaceAll('\n', ' ')}… #${hash}`;
+}

@@ -1,0 +1,42 @@
+import { Findings, listed, NodeBits } from '#checker';
+import type { NamedVerdict } from '#ports';
+import { claimVerdicts } from './claim-verdicts.ts';
+import type { LoggedRun, NodeClaims } from './claimed-run.ts';
+
+/**
+ * The verdicts on the claims that nodes have logged. Choices and elections are optional, so they are checked only if there are some.
+ * Malformed lines make the verdict `unknown` at best.
+ */
+export function loggedVerdicts(run: LoggedRun, nodes: readonly NodeClaims[]): readonly NamedVerdict[] {
+  const reasons = [...nodes.flatMap(malformedLines), ...(run.ambiguity === null ? [] : [run.ambiguity])];
+  const unread: readonly NamedVerdict[] =
+    reasons.length === 0 ? [] : [{ checker: 'claims', verdict: { kind: 'unknown', reasons } }];
+  const hasChoices = nodes.some(({ claims }) => claims.some(({ event }) => event === 'choice'));
+  const verdicts = claimVerdicts(run).filter(({ checker }) => {
+    if (checker === 'acceptor rules') return run.ambiguity === null;
+    return checker !== 'counted votes' || hasChoices;
+  });
+  return [...unread, ...verdicts, ...(run.elections.length === 0 ? [] : [electionVerdict(run)])];
+}
+
+function malformedLines({ node, claims }: NodeClaims): readonly string[] {
+  const [first, ...more] = claims.filter((claim) => claim.event === 'malformed');
+  if (first === undefined) return [];
+  return [`${node}, ${first.problem}.${more.length === 0 ? '' : ` ${more.length} more of its lines cannot be used.`}`];
+}
+
+function electionVerdict({ nodes, family, elections, roundText }: LoggedRun): NamedVerdict {
+  const [findings, bits] = [new Findings(), new NodeBits(nodes)];
+  for (const { node, round, voters } of elections) {
+    if (family.isPhase1(bits.setOf(voters))) continue;
+    const counted = voters.length === 0 ? 'nobody' : listed(voters, nodes.length);
+    findings.violation({
+      sentence: `${node} began to lead ${roundText(round)} with the promises of ${counted}, which is not a quorum.`,
+      node,
+    });
+  }
+  return {
+    checker: 'counted promises',
+    verdict: findings.verdict([`${elections.length} elections counted a phase-1 quorum.`]),
+  };
+}
