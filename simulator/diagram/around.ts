@@ -1,4 +1,4 @@
-import type { Message } from '#cluster-node';
+import type { JournalRecord, Message } from '#cluster-node';
 import { hasRow } from './diagram-row.ts';
 import { isMessage, type RecordedEvent } from './recorded-event.ts';
 
@@ -23,8 +23,14 @@ export function eventsAround(
   const shown = isWhole ? events : events.filter((event) => !isQuiet(event));
   if (around === null) return shown;
   if (around.kind === 'instance') {
-    const values = valuesOf(shown, around.instance);
-    return shown.filter(isAboutInstance(around.instance, (value) => values.has(value)));
+    const { instance } = around;
+    const values = valuesOf(shown, instance);
+    // A row lists only the first records of a write, so those of other instances would hide this one.
+    return shown
+      .filter(isAboutInstance(instance, (value) => values.has(value)))
+      .map((event) =>
+        event.kind === 'durable' ? { ...event, records: event.records.filter((one) => isAbout(instance, one)) } : event,
+      );
   }
   if (around.kind === 'node') return shown.filter((event) => isAt(event, around.node));
   const first = shown.findIndex(({ atMs }) => atMs >= around.atMs);
@@ -83,6 +89,10 @@ function isAboutInstance(instance: number, isItsValue: (value: string) => boolea
         ((record.kind === 'vote' || record.kind === 'promise-instance') && record.instance === instance),
     );
   };
+}
+
+function isAbout(instance: number, record: JournalRecord): boolean {
+  return 'instance' in record ? record.instance === instance : record.kind === 'promise';
 }
 
 /** The values voted for in an instance. */

@@ -1,4 +1,4 @@
-import type { JournalRecord, Message } from '#cluster-node';
+import type { Message } from '#cluster-node';
 import type { BrokenInstance } from '#ports';
 import { eventsAround } from './around.ts';
 import { isMessage, type RecordedEvent } from './recorded-event.ts';
@@ -33,19 +33,11 @@ export function instanceEvents(
   return [...shown, { atMs, eventNumber, kind: 'violation', judge: '', message: sentence }];
 }
 
-/** Reduces an event to its part about `instance`. Null: nothing remains. */
+/** Reduces a message to its part about `instance`. Null: nothing remains. */
 function reducedTo(instance: number, event: RecordedEvent): RecordedEvent | null {
-  if (event.kind === 'durable') {
-    const records = event.records.filter((record) => isAbout(instance, record));
-    return records.length === 0 ? null : { ...event, records };
-  }
   if (!isMessage(event)) return event;
   const message = reducedMessage(instance, event.message);
   return message === null ? null : { ...event, message };
-}
-
-function isAbout(instance: number, record: JournalRecord): boolean {
-  return 'instance' in record ? record.instance === instance : record.kind === 'promise';
 }
 
 function reducedMessage(instance: number, message: Message): Message | null {
