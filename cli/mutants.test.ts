@@ -6,7 +6,7 @@ const given = { directed: true, seeds: '5000', clientSeeds: '300', controlSeeds:
 
 test.each([
   ['a name that no mutant has', { only: 'amnesa' }, '--only "amnesa" is unknown; did you mean "amnesia"?'],
-  ['a bug that the node cannot have', { only: '8,28' }, '--only 28: bug 28 has no mutant'],
+  ['a bug that the node cannot have', { only: '8,43' }, '--only 43: bug 43 has no mutant'],
   ['a bug that nobody has named', { only: '99' }, '--only 99: there is no bug 99; docs/paxos/protocol-bugs.md lists '],
   ['seeds that are no number', { seeds: 'many' }, '--seeds takes a whole number from 1'],
   ['an environment that is none', { environment: 'kubernetes' }, '--environment'],

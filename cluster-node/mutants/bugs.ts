@@ -10,12 +10,9 @@ export type Bug = Readonly<{
   name: string;
   wrongStep: string;
   anomalies: readonly Anomaly[];
-  /**
-   * Why there is no mutant: the bug is in the client, it needs a feature that the node lacks, or nobody has written one. Absent for
-   * bugs that have a mutant.
-   */
+  /** Why there is no mutant: the bug is in the client, or it needs a feature that the node lacks. Absent for bugs that have a mutant. */
   notInTheNode?:
-    | Readonly<{ kind: 'client' | 'unwritten'; because: string }>
+    | Readonly<{ kind: 'client'; because: string }>
     | Readonly<{ kind: 'needs'; capability: string }>;
 }>;
 
@@ -50,11 +47,8 @@ export const bugs: readonly Bug[] = [
   bug(25, 'learner mixes rounds', 'votes are summed over rounds', 'AG'),
   bug(26, 'learner ignores the value', 'votes are summed over values', 'AG'),
   bug(27, 'duplicate 2b counted twice', 'votes are counted, not acceptors', 'AG'),
-  unwritten('decide', bug(28, 'revision C on a fast round', 'one report of a fast round decides the pick', 'AG')),
-  unwritten(
-    'phase1Families',
-    bug(29, 'revision B reversed', 'phase 2 is checked against phase 1 of lower rounds', 'AG'),
-  ),
+  bug(28, 'revision C on a fast round', 'one report of a fast round decides the pick', 'AG'),
+  bug(29, 'revision B reversed', 'phase 2 is checked against phase 1 of lower rounds', 'AG'),
   bug(30, 'heads instead of weights', 'quorums are counted by members instead of weights', 'AG'),
   bug(31, 'uncoordinated recovery counted classic', 'a recovery by acceptors needs R votes instead of F', 'AG'),
   needs('rounds owned by vote', bug(32, 'voted rounds with a small phase 1', 'two nodes own a round', 'AG')),
@@ -127,13 +121,6 @@ function bug(number: number, name: string, wrongStep: string, ...anomalies: read
 
 function needs(capability: string, of: Bug): Bug {
   return { ...of, notInTheNode: { kind: 'needs', capability } };
-}
-
-function unwritten(rule: string, of: Bug): Bug {
-  return {
-    ...of,
-    notInTheNode: { kind: 'unwritten', because: `no mutant is written; it would replace the rule ${rule}` },
-  };
 }
 
 function inClient(because: string, of: Bug): Bug {

@@ -62,6 +62,18 @@ export const pickingMutants: readonly Mutant[] = [
     rules: picks((reports) => pickVote(votesIn(reports))),
   },
   {
+    name: 'revision-c-on-fast-round',
+    number: 28,
+    wrongStep: 'one reported vote of the round just below decides the pick, even if that round is fast',
+    system: sizes(3, 3, 1, 2),
+    rules: broken({
+      decide: (reports, round, from, rounds) => {
+        const justBelow = votesIn(reports).filter((vote) => vote.round === round - 1);
+        return justBelow.length > 0 ? pickVote(justBelow) : decide(reports, round, from, rounds);
+      },
+    }),
+  },
+  {
     name: 'most-frequent-vote',
     number: 30,
     wrongStep:

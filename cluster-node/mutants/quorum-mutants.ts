@@ -31,6 +31,19 @@ export const quorumMutants: readonly Mutant[] = [
     rules: broken({ quorums: (family) => ({ ...family, isFast: oneTooFew(family, (set) => family.isFast(set)) }) }),
   },
   {
+    name: 'revision-b-reversed',
+    number: 29,
+    wrongStep:
+      'after a change of the quorums, phase 1 skips the old ones if the new phase-2 quorums intersect the old phase-1 quorums',
+    system: sizes(3, 3, 1),
+    rules: broken({
+      phase1Families: (settings) => {
+        const latest = settings.at(-1);
+        return settings.filter((old) => latest === undefined || old === latest || !phase2MeetsPhase1(latest, old));
+      },
+    }),
+  },
+  {
     name: 'heads-for-weights',
     number: 30,
     wrongStep: 'weights are ignored: any set with as many nodes as the smallest quorum counts as a quorum',
@@ -66,6 +79,15 @@ function oneTooFew({ nodes }: QuorumFamily, isQuorum: QuorumTest): QuorumTest {
     for (let node = 0; node < nodes; node += 1) if (isQuorum(set | (1 << node))) return true;
     return false;
   };
+}
+
+/** Whether every phase-2 quorum of `voting` intersects every phase-1 quorum of `promising`. */
+function phase2MeetsPhase1(voting: QuorumFamily, promising: QuorumFamily): boolean {
+  const everybody = fullNodeSet(voting.nodes);
+  for (let set: NodeSet = 0; set <= everybody; set += 1) {
+    if ((voting.isClassic(set) || voting.isFast(set)) && promising.isPhase1(everybody & ~set)) return false;
+  }
+  return true;
 }
 
 function byHeads({ nodes }: QuorumFamily, isQuorum: QuorumTest): QuorumTest {

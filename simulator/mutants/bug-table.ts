@@ -15,7 +15,6 @@ function row(bug: Bug): string {
 function mutantsCell({ number, notInTheNode }: Bug): string {
   if (notInTheNode?.kind === 'needs') return `none: needs ${notInTheNode.capability}`;
   if (notInTheNode?.kind === 'client') return `none in the node: ${notInTheNode.because}`;
-  if (notInTheNode?.kind === 'unwritten') return notInTheNode.because;
   return [...mutants.values()]
     .filter((mutant) => mutant.number === number)
     .map(mutantText)

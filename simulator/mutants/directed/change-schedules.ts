@@ -26,6 +26,12 @@ const xAfterChange: readonly Step[] = [
 /** Changes of the quorums, first rounds without an election, and votes in reports. */
 export const changeSchedules: readonly Directed[] = [
   {
+    mutant: 'revision-b-reversed',
+    because:
+      'The quorums change from 3/3/1 to 3/2/2, and n3 still chooses x alone with the old ones. Every new phase-2 quorum intersects the old phase-1 quorum, so n2 asks only a new quorum, n1 and n2, which knows nothing of x.',
+    steps: [...xAfterChange, ...finishes('n2', 50, ['n1']), writes(70, 'n2', 'y')],
+  },
+  {
     mutant: 'new-sizes-at-once',
     because:
       'The quorums change from 3/3/1 to 3/2/2, and n3 still chooses x alone with the old ones. n1 asks only a new quorum, n1 and n2, which knows nothing of x.',

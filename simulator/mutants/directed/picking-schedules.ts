@@ -1,5 +1,5 @@
 import { finishes, leads, n1ProposesX, opensFast, proposesY, xIsChosen } from './openings.ts';
-import { begins, type Directed, phase1, phase2, proposes, type Step, writes } from './schedule.ts';
+import { begins, type Directed, phase1, phase2, proposes, recovers, type Step, writes } from './schedule.ts';
 
 /**
  * n1 and n2 choose x in the round of n1, and the write is acknowledged. Then n3 begins a round and gets a report from
@@ -68,6 +68,18 @@ export const pickingSchedules: readonly Directed[] = [
     because:
       'x has one vote in round 1, and y is chosen in round 2. n1 leads again and picks x, because its own report comes first.',
     steps: [...outdone, begins(60, 'n1'), begins(65, 'n1'), phase1('n1', ['n3'], 3), phase2('n1', ['n3'], 3)],
+  },
+  {
+    mutant: 'revision-c-on-fast-round',
+    because:
+      'n2 and n3 choose x in a fast round, and n1 votes for y. n1 recovers the instance in the next round. It takes its own vote for the only value of the fast round, and gets y chosen.',
+    steps: [
+      ...opensFast('n1', 10, ['n2', 'n3'], ['n2', 'n3']),
+      writes(30, 'n1', 'y'),
+      writes(40, 'n2', 'x'),
+      proposes('n2', ['n3'], 'x'),
+      recovers(50, 'n1', 1),
+    ],
   },
   {
     mutant: 'most-frequent-vote',
