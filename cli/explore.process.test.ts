@@ -25,7 +25,45 @@ test.each([
     ['--mutant', 'no-k2a', '--out', '/nowhere/way.json'],
     '--out /nowhere/way.json: there is no folder /nowhere.',
   ],
+  ['an unknown variant', ['--variant', 'revision-d'], '--variant "revision-d" is unknown; did you mean "revision-c"?'],
+  [
+    'a mutant of another variant',
+    ['--variant', 'mixture', '--mutant', 'amnesia'],
+    'Known: same-quorums-in-all-rounds.',
+  ],
+  ['a mutant without its variant', ['--mutant', 'grant-forgotten'], 'add --variant rounds-by-vote.'],
+  ['an option of the nodes with a variant', ['--variant', 'mixture', '--crashes', '1'], '--crashes'],
+  ['a shared round without fast quorums', ['--variant', 'mixture', '--quorums', '3/2/2'], 'need fast quorums'],
+  ['a node as a strategy', ['--variant', 'mixture', '--plan', 'n1,n2'], '--plan "n1" is unknown'],
+  ['quorums without a variant', ['--quorums', '3/2/2'], '--quorums needs --variant'],
 ])('rejected before the exploration starts: %s', async (_what, options, line) => {
   const { status, stdout, stderr } = await callBallotproof('explore', ...options);
   expect([status, stdout, stderr.trimEnd()]).toEqual([254, '', expect.stringContaining(line)]);
+});
+
+test('a variant reports its bounds, and the situations that it did not reach', async () => {
+  const { status, stdout } = await callBallotproof('explore', '--variant', 'revision-c', '--rounds', '1');
+  expect(status).toBe(0);
+  expect(stdout).toContain('quorums     N=3 L=2 R=2\nrounds      1 by owner; ');
+  expect(stdout).toContain('NOT reached one reported vote of the round just below ends phase 1\n');
+  expect(stdout).toContain('reached     the first round needs no phase 1\n');
+});
+
+test('a broken variant ends with a path in which the acceptors keep their names', async () => {
+  const options = ['--variant', 'revision-c', '--mutant', 'revision-c-on-fast-round'];
+  const { status, stdout } = await callBallotproof('explore', ...options);
+  expect(status).toBe(1);
+  expect(stdout.slice(stdout.indexOf('violation'))).toMatchInlineSnapshot(`
+    "violation (agreement): x is chosen in round 1 by {n1, n2}, and y is chosen in round 2 by {n1}
+    shortest path to the violation:
+      1  p1 needs no reports for round 1, is free, and sends x in round 1
+      2  n1 votes for x in round 1
+      3  n2 votes for x in round 1
+      4  p2 needs no reports for round 1, is free, and sends y in round 1
+      5  n3 votes for y in round 1
+      6  n3 promises round 2, and reports y in round 1
+      7  p1 hears n3 (y in round 1) for round 2, is bound to y, and sends y in round 2
+      8  n1 votes for y in round 2
+    "
+  `);
 });

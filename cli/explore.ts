@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { mutants } from '#cluster-node';
 import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
@@ -7,10 +7,15 @@ import { type QuorumSystem } from '#quorums';
 import {
   type Exploration,
   type ExploreScope,
+  explorationSteps,
   explorationText,
   messagesThatChoose,
   pathScenario,
   scenarioText,
+  type VariantScope,
+  variantSteps,
+  variants,
+  variantText,
 } from '#simulator';
 import {
   askedVariants,
@@ -19,6 +24,7 @@ import {
   exploreWithin,
   paxosRunOptions,
   planExploration,
+  planVariant,
   type ScopeOptions,
   variantNames,
 } from '#systems';
@@ -29,8 +35,8 @@ import { type AskedSystem, askedSystem } from './quorum/asked-system.ts';
 
 /** The options of `explore` as parsed by commander. */
 export type ExploreOptions = ScopeOptions &
-  Pick<AskedSystem, (typeof sizeNames)[number]> &
-  Readonly<{ mutant?: string; statesMax: string; timeLimit?: string; out?: string; json?: boolean }>;
+  Pick<AskedSystem, (typeof sizeNames)[number] | 'quorums'> &
+  Readonly<{ variant?: string; mutant?: string; statesMax: string; timeLimit?: string; out?: string; json?: boolean }>;
 
 /** Adds options and the action to the `explore` command. */
 export function addExplore(explore: Command, end: (status: number) => void): void {
@@ -46,14 +52,20 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
     .optionsGroup('Events to try:')
     .option(
       '--rounds <n>',
-      'number of rounds, assigned to the nodes round-robin; the first is fast if --fast is given',
-      '2',
+      'number of rounds, assigned to the nodes round-robin; the first is fast if --fast is given (default: 2)',
     )
     .option('--plan <list>', 'explicit list of rounds, such as n1:fast,n2,n1; overrides --rounds')
     .option('--homes <list>', 'nodes that receive one client command each (default: n1,n2)')
     .option('--crashes <n>', 'maximum number of crashes per node', '0')
     .option('--instances <n>', 'number of instances in which nodes vote', '1')
     .option('--messages <list>', `kinds of messages that are delivered (default: ${messagesThatChoose.join(',')})`)
+    .optionsGroup('Variants that the nodes do not run:')
+    .addOption(
+      new Option('--variant <name>', 'explore a variant from the list below, in a model of one instance').conflicts(
+        nodeOptions,
+      ),
+    )
+    .option('--quorums <N/L/R/F or file>', 'quorums of the variant, of any kind (default: three nodes)')
     .optionsGroup('Options:')
     .option('--states-max <n>', 'maximum number of states', '200M')
     .option('--time-limit <time>', 'time limit, in seconds or such as 10m (default: none)')
@@ -65,10 +77,19 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
 
 const sizeNames = ['nodes', 'phase1', 'classic', 'fast'] as const;
 
+/** The options that only real nodes have. */
+const nodeOptions = [...variantNames, 'homes', 'crashes', 'instances', 'messages', 'out'];
+
 const help = `
+Variants, with their values of --mutant:
+${variants.map(({ name, mutants: broken }) => `  ${name.padEnd(22)}${broken.map((one) => one.name).join(', ')}`).join('\n')}
+A variant has its own default quorums and rounds. Its --plan says who may use each round, such as allocator,vote,any: by owner, vote,
+allocator, value or recovery; any tries all five.
+
 Exit status: 0 all states explored, no violation; 1 violation found; 2 stopped before all states were explored; 254 wrong usage;
 255 Ballotproof itself failed.
-Example: ballotproof explore --nodes 3 --phase1 2 --classic 2 --rounds 2 --crashes 1`;
+Example: ballotproof explore --nodes 3 --phase1 2 --classic 2 --rounds 2 --crashes 1
+Example: ballotproof explore --variant rounds-by-vote --mutant grant-forgotten`;
 
 /**
  * Explores and prints the result. Returns 0 if all states were explored without a violation, 1 for a violation, and 2 if the
@@ -85,17 +106,30 @@ export async function exploreCommand(options: ExploreOptions): Promise<number> {
       : durationMs('--time-limit', timeLimit, { bare: 'seconds', minMs: 100 });
   using interrupts = new Interrupts(say, { stopping: 'stopping' });
   const isMutant = options.mutant !== undefined;
-  const found = await exploreWithin(scope, { statesMax, limitMs, isMutant, stop: interrupts.stop, say });
+  const request = { statesMax, limitMs, isMutant, stop: interrupts.stop, say };
+  if ('variant' in scope) {
+    const found = await exploreWithin((limits) => variantSteps(scope, limits), request);
+    printResult(options, found, () => variantText(scope, found));
+    return exitStatus[explorationVerdicts[found.end]];
+  }
+  const found = await exploreWithin((limits) => explorationSteps(scope, limits), request);
   printResult(options, found, () => explorationText(scope, found, found));
   if (out !== undefined) writeScenario(out, scope.system, found, options);
   return exitStatus[explorationVerdicts[found.end]];
 }
 
 /** Parses the options into a scope. Starts nothing. @throws UsageError */
-export function askedScope(options: ExploreOptions): ExploreScope {
+export function askedScope(options: ExploreOptions): ExploreScope | VariantScope {
+  const sizes = Object.fromEntries(sizeNames.flatMap((name) => (options[name] ? [[name, options[name]]] : [])));
+  const { variant, quorums } = options;
+  if (variant !== undefined) {
+    const hasSizes = Object.keys(sizes).length > 0;
+    if (hasSizes && quorums === undefined) refuseWithoutSizes(options);
+    return planVariant(hasSizes || quorums !== undefined ? askedSystem(quorums, sizes) : null, { ...options, variant });
+  }
+  refuseWithoutVariant(options);
   const mutant =
     options.mutant === undefined ? null : mutants.get(oneOf('--mutant', options.mutant, [...mutants.keys()]));
-  const sizes = Object.fromEntries(sizeNames.flatMap((name) => (options[name] ? [[name, options[name]]] : [])));
   const isOfMutant = mutant !== null && mutant !== undefined && Object.keys(sizes).length === 0;
   if (!isOfMutant) refuseWithoutSizes(options);
   const system = isOfMutant ? mutant.system : askedSystem(undefined, sizes);
@@ -103,11 +137,20 @@ export function askedScope(options: ExploreOptions): ExploreScope {
 }
 
 /** @throws UsageError */
+function refuseWithoutVariant({ quorums, mutant }: ExploreOptions): void {
+  if (quorums !== undefined)
+    throw new UsageError('--quorums needs --variant; for the nodes give --nodes, --phase1 and --classic.');
+  const broken = variants.find((variant) => variant.mutants.some(({ name }) => name === mutant));
+  if (broken !== undefined && !mutants.has(mutant ?? ''))
+    throw new UsageError(`--mutant ${mutant} breaks a variant; add --variant ${broken.name}.`);
+}
+
+/** @throws UsageError */
 function refuseWithoutSizes(options: ExploreOptions): void {
   const missing = (['nodes', 'phase1', 'classic'] as const).find((size) => options[size] === undefined);
   if (missing === undefined) return;
   throw new UsageError(
-    `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or only --mutant.`,
+    `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or only ${options.variant === undefined ? '--mutant' : '--variant'}.`,
   );
 }
 

@@ -35,10 +35,12 @@ export {
   journalFrames,
 } from './journal-codec.ts';
 export { type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
+export { sizes } from './mutants/mutant.ts';
 export { type NodeOptions, type NodeSettings, parseNodeOptions } from './node-options.ts';
 export { parseMessage } from './parse-message.ts';
 export type { NodeClock } from './ports.ts';
 export type { ReadMode, ReplicaConfiguration, RoundsBy } from './protocol/configuration.ts';
+export { highestRound, type Pick, pickValue, type Reports } from './protocol/decide.ts';
 export type { Effect, ReplicaEvent } from './protocol/effects.ts';
 export { InstanceMap } from './protocol/instance-map.ts';
 export type { Message } from './protocol/messages.ts';
@@ -65,7 +67,7 @@ export { Rounds } from './protocol/rounds.ts';
 export { paxosRules, type Rules } from './protocol/rules.ts';
 export type { CommandOutcome, StateMachine } from './protocol/state-machine.ts';
 export type { TraceEvent, TraceLine } from './protocol/trace-event.ts';
-export { asValue, noOp, type Value } from './protocol/value.ts';
+export { asValue, noOp, type Value, type Vote } from './protocol/value.ts';
 export { defaultProtocolOptions, type ProtocolOptions, protocolChoices, rulesWith } from './protocol-options.ts';
 export { type PastLife, type ReplayedBatch, replayLife } from './replay-life.ts';
 export { currentRulesVersion, type RulesVersion, rulesOfVersion } from './rules-version.ts';

@@ -18,6 +18,7 @@ export { rowsDefault } from './paxos/diagram/diagram-options.ts';
 export { explorationVerdicts, exploreWithin } from './paxos/explore/explore-within.ts';
 export type { ScopeOptions } from './paxos/explore/plan-exploration.ts';
 export { exploredNodesMax, planExploration } from './paxos/explore/plan-exploration.ts';
+export { planVariant } from './paxos/explore/plan-variant.ts';
 export { findRun } from './paxos/hunt/find-run.ts';
 export type { HuntPlace } from './paxos/hunt/perform-hunt.ts';
 export { performHunt } from './paxos/hunt/perform-hunt.ts';

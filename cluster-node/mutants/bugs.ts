@@ -11,9 +11,7 @@ export type Bug = Readonly<{
   wrongStep: string;
   anomalies: readonly Anomaly[];
   /** Why there is no mutant: the bug is in the client, or it needs a feature that the node lacks. Absent for bugs that have a mutant. */
-  notInTheNode?:
-    | Readonly<{ kind: 'client'; because: string }>
-    | Readonly<{ kind: 'needs'; capability: string }>;
+  notInTheNode?: Readonly<{ kind: 'client'; because: string }> | Readonly<{ kind: 'needs'; capability: string }>;
 }>;
 
 const snapshots = 'the transfer of snapshots';

@@ -3,20 +3,23 @@ import type { Exploration, PathStep } from './explore.ts';
 import { type ExploreScope, isNarrow, messageKinds } from './explore-scope.ts';
 import { pathText } from './path-text.ts';
 
+/** The time and the memory that an exploration took. */
+export type Took = Readonly<{ ms: number; rssMB: number }>;
+
 /** The report of an exploration: its scope, its size and the path to a violation. */
-export function explorationText(
-  scope: ExploreScope,
-  found: Exploration,
-  took: Readonly<{ ms: number; rssMB: number }>,
-): string {
+export function explorationText(scope: ExploreScope, found: Exploration, took: Took): string {
   return `${[
     ...scopeLines(scope),
     '',
     `${found.states} cluster states${ordersText(found)}, ${found.localStates} node states, ${found.transitions} transitions, depth ${found.depth}`,
-    `${(took.ms / 1000).toFixed(1)} s, ${took.rssMB} MB`,
+    tookText(took),
     '',
     ...resultLines(scope, found),
   ].join('\n')}\n`;
+}
+
+export function tookText({ ms, rssMB }: Took): string {
+  return `${(ms / 1000).toFixed(1)} s, ${rssMB} MB`;
 }
 
 function scopeLines(scope: ExploreScope): string[] {
@@ -59,6 +62,12 @@ function reductionText(scope: ExploreScope): string {
 }
 
 function resultLines(scope: ExploreScope, { end, violation }: Exploration): readonly string[] {
+  if (violation === null) return endLines(end);
+  return [`violation (${violation.judge}): ${violation.message}`, ...pathLines(violation.path, scope)];
+}
+
+/** How an exploration without a violation ended. */
+export function endLines(end: Exploration['end']): readonly string[] {
   switch (end) {
     case 'complete':
       return ['complete: every state in this scope was explored, without a violation'];
@@ -67,9 +76,7 @@ function resultLines(scope: ExploreScope, { end, violation }: Exploration): read
     case 'stopped':
       return ['incomplete: interrupted, or the time limit was reached'];
     case 'violation':
-      return violation === null
-        ? []
-        : [`violation (${violation.judge}): ${violation.message}`, ...pathLines(violation.path, scope)];
+      return [];
   }
 }
 

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setInvariants } from '#foundation';
-import { type Exploration, type ExploreScope, explorationSteps } from '#simulator';
+import type { ExploreLimits } from '#simulator';
 
 /** The result of an exploration, with the time and the memory that it took. */
-export type TimedExploration = Exploration & Readonly<{ ms: number; rssMB: number }>;
+export type Timed<Found> = Found & Readonly<{ ms: number; rssMB: number }>;
 
 /** `isMutant`: invariants are off, because a broken protocol violates them. `say` receives a line of progress each second. */
 export type ExploreRequest = Readonly<{
@@ -23,15 +23,15 @@ export const explorationVerdicts = {
 } as const;
 
 /** Explores until all states are known or a limit is reached. Works in slices, so that signals are handled between them. */
-export async function exploreWithin(
-  scope: ExploreScope,
+export async function exploreWithin<Found extends object>(
+  search: (limits: ExploreLimits) => Generator<undefined, Found>,
   { statesMax, limitMs, isMutant, stop, say }: ExploreRequest,
-): Promise<TimedExploration> {
+): Promise<Timed<Found>> {
   const startMs = performance.now();
   const passedMs = (): number => performance.now() - startMs;
   let saidAtMs = 0;
   setInvariants(!isMutant);
-  const steps = explorationSteps(scope, {
+  const steps = search({
     statesMax,
     shouldStop: () => stop.aborted || passedMs() >= limitMs,
     progress: ({ states, waiting, depth }) => {

@@ -13,7 +13,7 @@ import { askedVariants, type VariantOptions } from '../plan/protocol-variants.ts
 
 /** The options of `explore` that choose the events to try, as unchecked text. */
 export type ScopeOptions = VariantOptions &
-  Readonly<{ rounds: string; plan?: string; homes?: string; crashes: string; instances: string; messages?: string }>;
+  Readonly<{ rounds?: string; plan?: string; homes?: string; crashes: string; instances: string; messages?: string }>;
 
 export const exploredNodesMax = 5;
 
@@ -41,7 +41,7 @@ export function planExploration(system: QuorumSystem, mutant: Mutant | null, opt
 function askedRounds(options: ScopeOptions, system: QuorumSystem, names: readonly string[]): readonly PlannedRound[] {
   const hasFast = usesFastRounds(system);
   if (options.plan === undefined) {
-    const rounds = wholeNumber('--rounds', options.rounds, 1, 9);
+    const rounds = wholeNumber('--rounds', options.rounds ?? '2', 1, 9);
     return Array.from({ length: rounds }, (_, place) => ({
       node: place % names.length,
       kind: place === 0 && hasFast ? 'fast' : 'classic',
