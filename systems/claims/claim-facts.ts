@@ -8,6 +8,8 @@ export type ClaimFacts = Readonly<{
   choices: number;
   /** The instances in which a quorum of a classic round, or of a fast round, voted for one value. */
   decided: Readonly<{ classic: number; fast: number }>;
+  /** The instances that a node counted as chosen in a fast round; without choices that name their voters, `decided.fast`. */
+  fastChoices: number;
   /** The distinct rounds in which a value was chosen. */
   decidingRounds: number;
   /** How often a value was chosen in a later round than before: `decidingRounds` minus 1. A leader may follow itself. */
@@ -26,6 +28,7 @@ export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight
   );
   const records = run.journals.flatMap((journal) => journal.records);
   const counted = run.traces.flatMap(({ events }) => events.filter((event) => event.kind === 'decided'));
+  const countedFast = counted.filter(({ roundKind }) => roundKind === 'fast');
   const count = (...kinds: readonly string[]): number => records.filter(({ kind }) => kinds.includes(kind)).length;
   const decidedIn = (kind: string): number =>
     new Set(chosen.filter(({ roundKind }) => roundKind === kind).map(({ instance }) => instance)).size;
@@ -35,12 +38,13 @@ export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight
     votes: count('vote'),
     choices: count('chosen') + counted.length,
     decided: { classic: decidedIn('classic'), fast: decidedIn('fast') },
+    fastChoices: counted.length === 0 ? decidedIn('fast') : new Set(countedFast.map(({ instance }) => instance)).size,
     decidingRounds,
     leaderChanges: Math.max(0, decidingRounds - 1),
     votersMin: {
       phase1: fewestVoters(run.elections),
       classic: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'classic')),
-      fast: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'fast')),
+      fast: fewestVoters(countedFast),
     },
   };
   return {

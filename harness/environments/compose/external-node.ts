@@ -140,11 +140,11 @@ export class ExternalNode implements NodeDriver {
     return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
   }
 
-  /** Writes the container's output since the run began to the node's log. */
   readFile({ inContainer }: NodeFile): Promise<Buffer> {
     return containerFile(this.#network.container, inContainer);
   }
 
+  /** Writes the container's output since the run began to the node's log. */
   async saveLog(): Promise<void> {
     await mkdir(this.files.directory, { recursive: true });
     const printed = await containerOutput(this.#network.container, { since: this.#parts.runBeganAtSeconds });

@@ -1,7 +1,7 @@
-import { isObject } from '#foundation';
 import type { SteadyLoad } from '#harness/trial';
 import type { Cluster, SystemProfile } from '#ports';
 import type { QuorumSystem } from '#quorums';
+import type { ClaimFacts } from '../../claims/claim-facts.ts';
 import { livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 
@@ -31,8 +31,8 @@ export async function observeFast(observation: FastObservation): Promise<readonl
     2 * before + writesMin,
   );
   const { facts } = await profile.audit(await cluster.collect(signal), { ops: [], digests: null, alarms: [] });
-  const chosen = isObject(facts['claims']) ? facts['claims']['fastChoices'] : undefined;
-  if (typeof chosen !== 'number') {
+  const chosen = (facts['claims'] as ClaimFacts | undefined)?.fastChoices;
+  if (chosen === undefined) {
     const sentence = 'only votes show fast rounds; add "claims" to the definition';
     return [rowOf(observed, predicted, { isSeen: null, sentence })];
   }
