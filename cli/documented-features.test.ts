@@ -28,7 +28,7 @@ const columns: Readonly<Record<string, readonly Setup[]>> = {
   'built-in, `process`': [{ environment: 'process', nodes: null }],
   'built-in, `sim`': [{ environment: 'sim', nodes: null }],
   'definition, `docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
-  'definition, `process`': [{ environment: 'process', nodes: { process: () => 'store', nodes: 3 } }],
+  'definition, `process`': [{ environment: 'process', nodes: { process: ({ data }) => `store ${data}`, nodes: 3 } }],
   'Compose, running containers': [
     { environment: 'docker', nodes: { compose: 'compose.yaml' } },
     { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
@@ -41,7 +41,8 @@ const client = () => ({ perform: nothing });
 /** The optional keys of a definition that a feature may need. */
 const keys: Partial<SystemDefinition> = {
   leader: async () => true,
-  needs: 'majority',
+  quorums: '3/2/2',
+  changeQuorums: 'rolling-restart',
   data: ['/data'],
   deduplicates: true,
   workloads: { register: client, set: client, bank: client },

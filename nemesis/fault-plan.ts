@@ -35,11 +35,11 @@ export function overlapOnLeader(
 
 /** Resolves a plan along quorums to a fault, once `leader` is known. Returns null if the quorums do not allow it. */
 export function faultOnQuorums(
-  { choice, order }: QuorumPlan,
+  { on: _, choice, ...moment }: QuorumPlan,
   quorums: NamedQuorums,
   leader: string,
 ): QuorumFault | null {
-  const stages = quorumStages(choice, quorums, { leader, order });
+  const stages = quorumStages(choice, quorums, { leader, ...moment });
   return stages === null ? null : { kind: 'quorum', variant: choice.variant, stages };
 }
 
@@ -65,8 +65,9 @@ export function plannedNeeds(schedule: readonly Readonly<{ plan: FaultPlan }>[])
 
 /** Everything that `plan` injects, as `kind` or `kind:variant`. The environment has to support all of them. */
 export function plannedWords(plan: FaultPlan): readonly string[] {
-  if (plan.on === 'quorums') return ['partition', 'kill', 'pause'];
+  if (plan.on === 'quorums') return ['partition', ...(plan.losesData === true ? [] : ['kill']), 'pause'];
   if (plan.on === 'overlap') return plan.parts.flatMap(plannedWords);
   const fault = plan.on === 'leader' ? plan : plan.fault;
+  if ('isRolling' in fault) return ['partition', 'kill'];
   return ['variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind];
 }

@@ -36,7 +36,8 @@ function leaderOf(reports: readonly (StatusReport | null)[], { roundKind, among 
     .filter((report) => report !== null)
     .filter((report) => report.leads)
     .sort((a, b) => (b.round?.number ?? 0) - (a.round?.number ?? 0));
-  const [first] = leaders;
+  // Without rounds, a leader that was cut off looks the same as its successor.
+  const first = leaders.find(({ node, round }) => round === undefined && among?.includes(node)) ?? leaders[0];
   if (first === undefined) return null;
   const { node, round } = first;
   const isOfKind = roundKind === undefined || round?.kind === roundKind;

@@ -117,8 +117,10 @@ class Performer {
     plan: Extract<FaultPlan, { on: 'quorums' }>,
   ): Promise<Readonly<{ fault: QuorumFault; target: string; leader: string }> | null> {
     invariant(this.#quorums !== null, 'a schedule with quorum faults is given the quorums', { plan });
-    const inFastRound = plan.choice.variant === 'tight-fast' ? await this.#findLeaderInFastRound() : null;
-    const leader = inFastRound ?? (await findLeader(this.#cluster, findLeaderTimeoutMs, this.#signal));
+    const needsFastRound = plan.choice.variant === 'tight-fast' && plan.hidesRounds !== true;
+    const inFastRound = needsFastRound ? await this.#findLeaderInFastRound() : null;
+    const timeoutMs = plan.hidesRounds === true ? successorTimeoutMs : findLeaderTimeoutMs;
+    const leader = inFastRound ?? (await findLeader(this.#cluster, timeoutMs, this.#signal));
     if (leader === null) return null;
     const fault = faultOnQuorums(plan, new NamedQuorums(this.#cluster.nodes, this.#quorums), leader);
     return fault === null ? null : { fault, target: 'quorums', leader };

@@ -8,6 +8,7 @@ import { FaultPlanError } from './fault-plan-error.ts';
 import { canOverlap, type FaultSpec } from './fault-spec.ts';
 import type { ClusterShape, FaultCard, FaultDeck } from './faults/fault-type.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
+import type { NodeTraits } from './quorum/quorum-moment.ts';
 
 /**
  * One fault window. The fault is injected at `atMs` after the start of the schedule, and healed `healAfterMs` later.
@@ -27,6 +28,9 @@ export type ScheduleRequest = Readonly<{
   quorums?: QuorumFamily | null;
   /** The same quorums as data, if they can be changed while the cluster runs. null or absent: they cannot. */
   changeable?: QuorumSystem | null;
+  /** The quorums to which a rolling restart changes the nodes. null or absent: they change their quorums themselves. */
+  rollingTarget?: QuorumSystem | null;
+  traits?: NodeTraits;
   /** Whether the nodes report the leader (default: true). If not, the leader is never drawn as a target. */
   hasLeader?: boolean;
   /** Whether the first partition cuts nodes off completely, which is the surest way to see stale reads (default: false). */
@@ -43,12 +47,14 @@ export type ScheduleRequest = Readonly<{
  */
 export function planSchedule(request: ScheduleRequest): readonly FaultStep[] {
   const { specs, nodes, intervalMs, clockMode = null, quorums = null, changeable = null, hasLeader = true } = request;
-  const { rng, isolatesFirst = false } = request;
+  const { rng, isolatesFirst = false, traits = {}, rollingTarget = null } = request;
   const cluster = {
     nodes,
     clockMode,
     quorums: quorums === null ? null : new NamedQuorums(nodes, quorums),
+    traits,
     changeable,
+    rollingTarget,
     kinds: specs.map(({ kind }) => kind),
     hasLeader,
     isolatesFirst,

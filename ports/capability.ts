@@ -7,6 +7,7 @@ export type Capability =
   | 'container'
   | 'simulation'
   | 'leader'
+  | 'rounds'
   | 'quorums'
   | 'known-quorums'
   | 'quorum-change'

@@ -52,6 +52,8 @@ export type QuorumsFault = Readonly<{
   from: QuorumSystem;
   to: QuorumSystem;
   during: BasicFault | null;
+  /** Whether the nodes get the quorums by a rolling restart; `during` then happens when it is half done (default: false). */
+  isRolling?: boolean;
 }>;
 
 /** Faults that are in force at the same time. */

@@ -1,4 +1,4 @@
-import type { QuorumFamily } from '#quorums';
+import type { QuorumFamily, QuorumSystem } from '#quorums';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
@@ -118,6 +118,8 @@ export interface System {
   readonly steering?: SteeringSupport;
   /** Absent: the quorums of the system cannot be changed while it runs. */
   readonly quorumControl?: QuorumControl;
+  /** Sets the quorums for the next starts of a node. Absent: they are the same for every start. */
+  readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
   /** Custom faults from the system definition, by name. */
   readonly customFaults?: Readonly<Record<string, CustomFault>>;
   /** The settings of a defined system, without secrets. */

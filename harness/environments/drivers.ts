@@ -13,7 +13,7 @@ export type Started = Readonly<{ exited: Promise<Exit>; mishap?: string }>;
 export interface NodeDriver
   extends Pick<
     FaultyNode,
-    'node' | 'life' | 'signal' | 'disk' | 'dataDirectory' | 'pid' | 'runBeside' | 'hasFirstImage'
+    'node' | 'life' | 'signal' | 'disk' | 'dataDirectory' | 'pid' | 'runBeside' | 'hasFirstImage' | 'reconfigure'
   > {
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;

@@ -115,6 +115,11 @@ export class Node implements FaultyNode, StatedNode {
     return this.driver.openPorts();
   }
 
+  async reconfigure(): Promise<void> {
+    const { driver } = this;
+    if (driver.reconfigure !== undefined) await this.#whileStopped(async () => driver.reconfigure?.());
+  }
+
   expectEnd(isExpected: boolean): void {
     this.#mayEnd = isExpected;
   }

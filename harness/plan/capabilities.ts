@@ -13,12 +13,16 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   simulation: ['cannot be simulated', 'No key of a definition supplies that; use --environment docker or process'],
   leader: ['does not report its leader', 'Add "leader" to its definition'],
+  rounds: ['does not report its rounds', null],
   quorums: [
     'declares no quorums',
     'Add "quorums" to its definition, such as "quorums: 5/3/3", and pass them on with {phase1} and {classic}',
   ],
   'known-quorums': ['declares no quorums', 'Add "quorums" or "needs: majority" to its definition'],
-  'quorum-change': ['cannot change its quorums while it runs', null],
+  'quorum-change': [
+    'cannot change its quorums while it runs',
+    'Add "quorums" and "changeQuorums: rolling-restart" to its definition',
+  ],
   clock: ['does not report its clocks', null],
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
   data: ['does not list its data directories', 'Add "data" to its definition'],

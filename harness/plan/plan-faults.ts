@@ -35,6 +35,8 @@ export function planFaults(
       nodes,
       quorums,
       changeable: changeableQuorums,
+      rollingTarget: system.rollingTarget ?? null,
+      traits: { ...(!can.has('rounds') && { hidesRounds: true }), ...(!can.has('persistence') && { losesData: true }) },
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,

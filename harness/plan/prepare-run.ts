@@ -2,16 +2,18 @@ import { suggestion, UsageError } from '#foundation';
 import { type Preset, presets } from './presets.ts';
 import { type OptionContext, type OptionFields, type OptionName, type RunRequest, runOptions } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';
-import type { AskedRun, TestedSystem } from './tested-system.ts';
+import type { AskedRun, SystemPlan, TestedSystem } from './tested-system.ts';
 
 /** The shortest warm-up of a run on real nodes. */
 const warmUpMs = 1000;
 
 /**
  * With short windows each kind of tight event happens several times a minute. At a low rate operations rarely collide, so leaders stay in
- * fast rounds, whose decisions the run tests.
+ * fast rounds, whose decisions the run tests. Nodes with unknown timeouts may need seconds for an election, so they keep the usual windows.
  */
-const quorumFaultDefaults: RunRequest = { nemesisInterval: '6', rate: '50' };
+function quorumFaultDefaults({ can, defaults }: SystemPlan<unknown>): RunRequest {
+  return can.has('rounds') ? { nemesisInterval: '6', rate: '50' } : { rate: defaults?.rate ?? '50' };
+}
 
 /**
  * Turns options into a plan: lets the system plan its part, parses every option, and draws the fault schedule from the seed. The options
@@ -29,7 +31,7 @@ export function prepareRun<Asked, Own extends object>(
   const given = { environment: tested.runsIn('process') ? 'process' : 'docker', ...preset.options, ...defined };
   const system = tested.plan(given, preset.name);
   const isAlongQuorums = given.nemesis?.split(',').every((entry) => /^\s*quorum(:|\s*$)/.test(entry)) === true;
-  const request: RunRequest = { ...system.defaults, ...(isAlongQuorums && quorumFaultDefaults), ...given };
+  const request: RunRequest = { ...system.defaults, ...(isAlongQuorums && quorumFaultDefaults(system)), ...given };
   const context: OptionContext = {
     system,
     request,

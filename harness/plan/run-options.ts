@@ -178,7 +178,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   nemesisInterval: {
     group: 'Faults',
     flag: '--nemesis-interval <time>',
-    help: 'length of a fault window, in seconds or such as 1m: the fault is active in the first half and healed in the second; 6 if all faults are quorum faults',
+    help: 'length of a fault window, in seconds or such as 1m: the fault is active in the first half and healed in the second; 6 if the built-in node gets only quorum faults',
     default: '10',
     parse: (text) => ({ nemesisIntervalMs: wholeMs('--nemesis-interval', text) }),
     print: ({ nemesisIntervalMs }) => nemesisIntervalMs / 1000,

@@ -38,6 +38,8 @@ export type SystemPlan<Own> = Readonly<{
   quorums: QuorumFamily;
   /** The quorums as data, with the capability `quorum-change`. */
   changeableQuorums?: QuorumSystem;
+  /** The quorums to which a rolling restart changes the nodes; absent: the nodes change their quorums themselves. */
+  rollingTarget?: QuorumSystem;
   own: Own;
   /** Defaults that replace those of `run`. */
   defaults?: RunRequest;

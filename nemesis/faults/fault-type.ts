@@ -1,6 +1,7 @@
 import type { BasicFault, Capability, ClockMode, Grudge, Rng } from '#ports';
 import type { QuorumSystem } from '#quorums';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import type { NodeTraits } from '../quorum/quorum-moment.ts';
 import type { LinkTarget, Target } from '../target.ts';
 
 /**
@@ -45,7 +46,10 @@ export type ClusterShape = Readonly<{
   nodes: readonly string[];
   clockMode: ClockMode | null;
   quorums: NamedQuorums | null;
+  traits: NodeTraits;
   changeable: QuorumSystem | null;
+  /** The quorums to which a rolling restart changes the nodes; null: they change their quorums themselves. */
+  rollingTarget: QuorumSystem | null;
   /** All kinds of faults of the run. */
   kinds: readonly string[];
   hasLeader: boolean;

@@ -12,22 +12,33 @@ export const quorumChange: FaultType<QuorumsFault> = {
   hits: 'cluster',
   objection: ({ text, target }) =>
     target === null ? null : `the quorums change on all nodes; leave out "@${text.split('@')[1]}"`,
-  deck: ({ text }, { changeable, kinds, nodes }, rng) => {
-    if (changeable !== null && quorumObjection(changeable) !== null) {
+  deck: ({ text }, { changeable, rollingTarget, kinds, nodes }, rng) => {
+    if (rollingTarget === null && changeable !== null && quorumObjection(changeable) !== null) {
       throw new FaultPlanError(`"${text}": the quorums of the run are unsafe, so they cannot be changed back.`);
     }
-    const changes = changeable === null ? null : quorumChangeDeck(changeable, kinds, rng);
+    const changes =
+      changeable === null
+        ? null
+        : quorumChangeDeck(changeable, kinds, rng, rollingTarget === null ? undefined : [rollingTarget]);
     if (changes === null) return null;
+    const how = rollingTarget === null ? {} : { isRolling: true };
     return {
       deal: () => ({
-        draw: (random) => ({ on: 'nodes', target: null, fault: drawQuorumsFault(changes.deal(), nodes, random) }),
+        draw: (random) => ({
+          on: 'nodes',
+          target: null,
+          fault: { ...drawQuorumsFault(changes.deal(), nodes, random), ...how },
+        }),
       }),
     };
   },
   onLeader: (plan) => plan,
-  describe: ({ text, from, during }, textOf) => ({
+  describe: ({ text, from, during, isRolling = false }, textOf) => ({
     text: `quorums ${text}`,
-    targets: during === null ? 'all nodes' : `all nodes, initially with ${textOf(during)}`,
+    targets: [
+      isRolling ? 'all nodes, one by one' : 'all nodes',
+      ...(during === null ? [] : [`${isRolling ? 'halfway' : 'initially'} with ${textOf(during)}`]),
+    ].join(', '),
     lanes: [{ nodes: nodeNames(from), words: `quorums ${text}` }],
     lines: [], // the diagram shows the change itself
   }),

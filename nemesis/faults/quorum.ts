@@ -1,23 +1,36 @@
+import { FaultPlanError } from '../fault-plan-error.ts';
 import { quorumDeck } from '../quorum/quorum-deck.ts';
+import type { NodeTraits } from '../quorum/quorum-moment.ts';
 import { type QuorumChoice, quorumVariants } from '../quorum/quorum-variant.ts';
 import type { FaultSource } from './fault-type.ts';
 import { variantsOf } from './target-deck.ts';
 
 /** `order`: the order in which nodes are chosen where the quorums allow several. */
-export type QuorumPlan = Readonly<{ on: 'quorums'; choice: QuorumChoice; order: readonly string[] }>;
+export type QuorumPlan = Readonly<{ on: 'quorums'; choice: QuorumChoice; order: readonly string[] }> & NodeTraits;
+
+const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast'];
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known. */
 export const quorum: FaultSource<QuorumPlan> = {
   variants: quorumVariants,
-  needs: ['quorums', 'leader'],
+  needs: ['known-quorums', 'leader'],
   hits: 'cluster',
   objection: ({ text, target }) =>
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
-  deck: (entry, { nodes, quorums }, rng) => {
-    const choices = quorumDeck(variantsOf(entry, quorumVariants), quorums, rng);
+  deck: (entry, { nodes, quorums, traits }, rng) => {
+    const choices = quorumDeck(variantsOf(entry, quorumVariants), quorums, rng, traits);
+    if (
+      choices === null &&
+      quorums?.has('fast') === false &&
+      entry.variants?.every((one) => ofFastRounds.includes(one))
+    ) {
+      throw new FaultPlanError(`"${entry.text}" needs a fast quorum, and these quorums have none.`);
+    }
     if (choices === null) return null;
     return {
-      deal: () => ({ draw: (random) => ({ on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes) }) }),
+      deal: () => ({
+        draw: (random) => ({ on: 'quorums', choice: choices.deal(), order: random.shuffled(nodes), ...traits }),
+      }),
     };
   },
 };

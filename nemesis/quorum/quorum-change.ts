@@ -30,8 +30,8 @@ export function quorumChangeDeck(
   from: QuorumSystem,
   kinds: readonly string[],
   rng: Rng,
+  others: readonly QuorumSystem[] = otherQuorums(from),
 ): Readonly<{ deal: () => QuorumsChoice }> | null {
-  const others = otherQuorums(from);
   if (others.length === 0) return null;
   const disturbances = disturbanceKinds
     .filter((kind) => kinds.includes(kind))
@@ -47,13 +47,16 @@ const disturbanceKinds: readonly BasicFault['kind'][] = ['partition', 'kill', 'p
  * All other safe quorum sizes for the same nodes. They have fast rounds if `system` does. If possible, a single crash stops
  * no path.
  */
-export function otherQuorums(system: QuorumSystem): readonly CardinalitySystem[] {
+export function otherQuorums(
+  system: QuorumSystem,
+  fits: (other: CardinalitySystem) => boolean = () => true,
+): readonly CardinalitySystem[] {
   const nodes = nodeNames(system).length;
   const isFast = usesFastRounds(system);
   const settings = safeSettings(nodes)
     .filter(({ fast }) => isFast || fast === nodes)
     .map((setting): CardinalitySystem => ({ kind: 'cardinality', ...setting, fast: isFast ? setting.fast : null }))
-    .filter((other) => systemText(other) !== systemText(system));
+    .filter((other) => systemText(other) !== systemText(system) && fits(other));
   const lasting = settings.filter(({ phase1, classic, fast }) => Math.max(phase1, classic, fast ?? 0) < nodes);
   return lasting.length > 0 ? lasting : settings;
 }

@@ -2,6 +2,7 @@ import { invariant } from '#foundation';
 import type { Rng } from '#ports';
 import { Deck } from '../deck.ts';
 import type { NamedQuorums } from './named-quorums.ts';
+import type { NodeTraits } from './quorum-moment.ts';
 import { quorumStages } from './quorum-stages.ts';
 import { crashChoices, type QuorumChoice, type QuorumVariant } from './quorum-variant.ts';
 
@@ -13,11 +14,12 @@ export function quorumDeck(
   variants: readonly QuorumVariant[],
   quorums: NamedQuorums | null,
   rng: Rng,
+  traits: NodeTraits = {},
 ): Pick<Deck<QuorumChoice>, 'deal'> | null {
   if (quorums === null) return null;
   const cards = new Map(
     variants
-      .map((variant) => [variant, choicesOf(variant).filter((choice) => isPossible(choice, quorums))] as const)
+      .map((variant) => [variant, choicesOf(variant).filter((choice) => isPossible(choice, quorums, traits))] as const)
       .filter(([, choices]) => choices.length > 0)
       .map(([variant, choices]) => [variant, new Deck(choices, rng.fork(variant))]),
   );
@@ -49,6 +51,8 @@ function choicesOf(variant: QuorumVariant): readonly QuorumChoice[] {
 /**
  * With symmetric quorums the choice is possible for every leader. With others it may turn out impossible at injection.
  */
-function isPossible(choice: QuorumChoice, quorums: NamedQuorums): boolean {
-  return quorums.nodes.some((leader) => quorumStages(choice, quorums, { leader, order: quorums.nodes }) !== null);
+function isPossible(choice: QuorumChoice, quorums: NamedQuorums, traits: NodeTraits): boolean {
+  return quorums.nodes.some(
+    (leader) => quorumStages(choice, quorums, { leader, order: quorums.nodes, ...traits }) !== null,
+  );
 }

@@ -1,2 +1,10 @@
-/** The leader at injection, and the order in which nodes are chosen where the quorums allow several. */
-export type QuorumMoment = Readonly<{ leader: string; order: readonly string[] }>;
+/** The leader at the moment of a fault, and the order in which nodes are chosen where the quorums allow several. */
+export type QuorumMoment = Readonly<{ leader: string; order: readonly string[] }> & NodeTraits;
+
+/** How the nodes differ from the built-in node. */
+export type NodeTraits = Readonly<{
+  /** They report only whether they lead, and their timeouts are unknown (default: false). */
+  hidesRounds?: boolean;
+  /** They keep nothing on disk, so they are paused instead of killed (default: false). */
+  losesData?: boolean;
+}>;

@@ -5,6 +5,7 @@ import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type QuorumChoice, quorumChoiceText } from './quorum-variant.ts';
+import { tightPartitions } from './tight-partitions.ts';
 import { tightStages } from './tight-stages.ts';
 
 /** The stages of `choice` on a cluster with these quorums. null: the quorums do not allow it. Pure. */
@@ -39,7 +40,7 @@ export function quorumStages(
       return bridge(choice, quorums, moment);
     case 'tight-classic':
     case 'tight-fast':
-      return tightStages(choice.variant, quorums, moment);
+      return (moment.hidesRounds === true ? tightPartitions : tightStages)(choice.variant, quorums, moment);
     default:
       return assertNever(choice);
   }
@@ -49,7 +50,7 @@ export function quorumStages(
 function crash(
   choice: Extract<QuorumChoice, { variant: 'crash' }>,
   quorums: NamedQuorums,
-  { leader, order }: QuorumMoment,
+  { leader, order, losesData = false }: QuorumMoment,
 ): readonly FaultStage[] | null {
   if (!quorums.has(choice.path)) return null;
   const others = without(order, [leader]);
@@ -61,7 +62,7 @@ function crash(
   const oneMore = candidates.filter((node) => living.includes(node)).slice(0, choice.excess);
   const down = without(quorums.nodes, without(living, oneMore));
   if (down.length === 0 || down.includes(leader) !== choice.withLeader) return null;
-  return lasting(choice, { kind: 'kill', nodes: down });
+  return lasting(choice, { kind: losesData ? 'pause' : 'kill', nodes: down });
 }
 
 /** The common members of a phase-1 quorum and two phase-2 quorums, chosen to share few nodes. protocol.md 3.1. */
@@ -102,13 +103,15 @@ function collide(
 function bridge(
   choice: QuorumChoice,
   quorums: NamedQuorums,
-  { leader, order }: QuorumMoment,
+  { leader, order, hidesRounds = false }: QuorumMoment,
 ): readonly FaultStage[] | null {
   const { nodes } = quorums;
   const others = without(order, [leader]);
   const voters = quorums.smallestWith('classic', leader, others);
   if (voters === null) return null;
-  const votersFirst = [...voters.filter((node) => node !== leader), leader, ...without(others, voters)];
+  // In most systems only the leader talks to the others, so a bridge through it would cut no link that is in use.
+  const followers = without(voters, [leader]);
+  const votersFirst = [...(hidesRounds ? [leader, ...followers] : [...followers, leader]), ...without(others, voters)];
   const reporters = quorums.smallest('leader-change', nodes, votersFirst);
   const [left, right] = [without(nodes, voters), without(voters, reporters)];
   if (left.length === 0 || right.length === 0) return null;

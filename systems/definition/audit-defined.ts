@@ -5,7 +5,7 @@ import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
 import type { CollectedNode, SystemAudit } from '#ports';
 import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
-import { declaredQuorums } from './declared-quorums.ts';
+import { declaredQuorums, quorumsOfRun } from './declared-quorums.ts';
 import { processEndAlarm } from './named-processes.ts';
 import { neededQuorums, neededText } from './needed-nodes.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
@@ -98,9 +98,9 @@ function unchecked(notJudged: readonly string[]): ClaimsAudit {
 /** For example `etcd, reads=serializable, 3 nodes`. */
 export function definedTitle(system: PlannedDefinition, nodes: number): string {
   const { name, set } = system;
-  const declared = declaredQuorums(system);
+  const quorums = quorumsOfRun(system).map(systemText).join(' changing to ');
   const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
-  if (declared !== null) return [name, ...settings, systemText(declared)].join(', ');
+  if (quorums !== '') return [name, ...settings, quorums].join(', ');
   return [name, ...settings, nodes === 1 ? 'one node' : `${nodes} nodes`].join(', ');
 }
 

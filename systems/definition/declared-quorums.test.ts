@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#ports';
-import { declaredQuorums } from './declared-quorums.ts';
+import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
 import { loadDefinition } from './load-definition.ts';
 import { capabilitiesOf, testedDefinition } from './tested-definition.ts';
 
@@ -15,6 +15,7 @@ const grid = '{"system":"grid","rows":2,"columns":3,"fastColumns":null}';
 writeFileSync(join(folder, 'grid.json'), grid);
 const clients = 'leader: GET /leader\nregister:\n  read: GET /{key}\n  write: PUT /{key} {value}\n';
 const sized = 'process: store {phase1} {classic}\nquorums: 5/3/3';
+const rolling = 'process: store {phase1} {classic} {data}\nquorums: 5/3/3\nchangeQuorums: rolling-restart';
 
 async function load(yaml: string) {
   writeFileSync(join(folder, 'store.yaml'), `${yaml}\n${clients}`);
@@ -26,7 +27,7 @@ async function open(yaml: string, asked: object = {}, nodes: readonly string[] |
   const plan = prepareRun(undefined, { seed: '1', ...asked }, tested);
   const { system, profile } = tested.open(plan);
   const start = { node: 'n1', listen: { host: 'h', port: 1 }, peers: {}, dataDirectory: '/d' } as ProcessStart;
-  return { plan, profile, command: () => system.process?.command(start).args[1] };
+  return { plan, system, profile, command: () => system.process?.command(start).args[1] };
 }
 
 test('the nodes, the plan, the title and the line that repeats a run have the quorums of --quorums', async () => {
@@ -59,7 +60,44 @@ test('without "quorums", a setting may have the name of a placeholder', async ()
   expect([declaredQuorums(plan.system), command()]).toEqual([null, expect.stringMatching(/store yes$/)]);
 });
 
+test('a rolling change gives a node the quorums of --change-to, and the plan records both', async () => {
+  const { plan, system, profile, command } = await open(rolling, { changeTo: '5/4/3' });
+  const [, next] = quorumsOfRun(plan.system);
+  expect(profile.title).toBe('store, N=5 L=3 R=3 changing to N=5 L=4 R=3');
+  expect(plan.schedule[0]?.plan).toMatchObject({ fault: { kind: 'quorums', to: next, isRolling: true } });
+  if (next !== undefined) system.assignQuorums?.('n2', next);
+  expect(command()).toMatch(/store 3 3 \/d$/);
+  if (next !== undefined) system.assignQuorums?.('n1', next);
+  expect(command()).toMatch(/store 4 3 \/d$/);
+});
+
+test('without --change-to, the seed chooses sizes that can run beside the first ones', async () => {
+  const chosen = new Set<string>();
+  for (let seed = 1; seed <= 20; seed += 1) {
+    const { plan } = await open(rolling, { nemesis: 'quorum-change', seed: String(seed) });
+    chosen.add(quorumsOfRun(plan.system).map(quorumsArgument).join(' '));
+  }
+  expect([...chosen].toSorted()).toEqual(['5/3/3 5/3/4', '5/3/3 5/4/3', '5/3/3 5/4/4']);
+});
+
+test('quorum faults are planned for declared quorums and for majorities, without kills if the nodes keep no data', async () => {
+  const planOf = async (yaml: string) => (await open(yaml, { nemesis: 'quorum' })).plan.schedule[0]?.plan;
+  expect(await planOf(sized)).toMatchObject({ on: 'quorums', hidesRounds: true, losesData: true });
+  expect(await planOf('process: store {data}\nneeds: majority')).not.toHaveProperty('losesData');
+});
+
 test.each([
+  [rolling, { changeTo: '5/4/2' }, 'a rolling restart can lose writes. Change to 5/4/3 first'],
+  [rolling, { quorums: '5/4/2', changeTo: '5/3/3' }, 'a rolling restart can lose writes'],
+  [rolling, { changeTo: '5/2/2' }, 'are unsafe'],
+  [rolling, { changeTo: '5/3/3' }, 'the nodes already start with'],
+  [rolling, { changeTo: '3/2/2' }, 'have other nodes'],
+  [rolling, { changeTo: '5/4/3', nemesis: 'kill' }, 'add quorum-change to --nemesis'],
+  [rolling.replace('{data}', ''), { changeTo: '5/4/3' }, 'store keeps nothing on disk'],
+  [sized, { nemesis: 'quorum-change' }, 'Add "quorums" and "changeQuorums: rolling-restart"'],
+  ['process: store\nchangeQuorums: rolling-restart', {}, 'store.yaml:2: "changeQuorums" needs "quorums"'],
+  [sized, { nemesis: 'quorum:tight-fast' }, 'needs a fast quorum'],
+  ['process: store', { nemesis: 'quorum' }, 'Add "quorums" or "needs: majority"'],
   [sized, { quorums: '5/2/2' }, /are unsafe: .* For a negative control, add --unsafe-quorums\.$/],
   [sized, { nodes: '3' }, '--nodes 3: the quorums N=5 L=3 R=3 have 5 nodes'],
   [sized, { quorums: '5/3/3/4' }, 'have a fast quorum, but store declares none'],

@@ -11,6 +11,11 @@ export function declaredQuorums({ quorums }: PlannedDefinition): QuorumSystem | 
   return quorums === undefined ? null : parseQuorumSystem(quorums);
 }
 
+/** All quorums that the nodes of a run were given: the first ones, and those of its rolling restarts. */
+export function quorumsOfRun({ quorums, changeTo }: PlannedDefinition): readonly QuorumSystem[] {
+  return [quorums, changeTo].filter((json) => json !== undefined).map((json) => parseQuorumSystem(json));
+}
+
 /** The placeholders, and the settings of a module, through which nodes and clients get the quorums. */
 export const quorumPlaceholders: readonly string[] = ['phase1', 'classic', 'fast', 'quorums'];
 
@@ -51,6 +56,17 @@ export function checkedQuorums(
     throw new UsageError(`with "quorums", {${taken}} comes from the quorums of the run; remove or rename "${taken}".`);
   }
   return { quorums: quorumsArgument(system), nodes: count };
+}
+
+/** Why `changeQuorums` of a definition cannot be used; null if it can, or is absent. */
+export function changeObjection(
+  keys: Partial<Record<'changeQuorums' | 'quorums' | 'compose' | 'containers', unknown>>,
+): string | null {
+  if (keys.changeQuorums === undefined) return null;
+  if (keys.changeQuorums !== 'rolling-restart') return '"changeQuorums" has to be "rolling-restart".';
+  if (keys.quorums === undefined) return '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".';
+  if (keys.compose === undefined && keys.containers === undefined) return null;
+  return '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.';
 }
 
 type NamesOfValues = Pick<SystemDefinition, 'settings' | 'secrets'>;

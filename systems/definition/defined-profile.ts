@@ -1,7 +1,7 @@
 import type { GivenOption, SystemProfile } from '#ports';
 import { usualAliases } from '#workloads';
 import { type AuditedPlan, auditDefined, definedTitle } from './audit-defined.ts';
-import { declaredQuorums, quorumsArgument } from './declared-quorums.ts';
+import { quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
 
 /** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
 export function definedProfile(
@@ -10,7 +10,7 @@ export function definedProfile(
 ): SystemProfile {
   const { system, nodes } = plan;
   const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
-  const quorums = declaredQuorums(system);
+  const [quorums = null, changeTo = null] = quorumsOfRun(system);
   return {
     name,
     title: definedTitle(system, nodes.length),
@@ -19,6 +19,7 @@ export function definedProfile(
       ['system', source],
       ['nodes', isForeign || quorums !== null ? null : nodes.length],
       ['quorums', quorums === null ? null : quorumsArgument(quorums)],
+      ['change-to', changeTo === null ? null : quorumsArgument(changeTo)],
       ['unsafe-quorums', system.unsafeQuorums === true ? true : null],
       ...Object.entries(set).map(([key, value]): GivenOption => ['set', `${key}=${value}`]),
       ['image', image],

@@ -49,6 +49,9 @@ export function definedSystem(given: DefinedSystemParts): System {
   const secrets = readSecrets(name, definition);
   refuseHiddenAlarms(parts, secrets);
   const settings = { ...parts.settings, ...secrets };
+  // A rolling restart gives nodes other quorums.
+  const assigned = new Map<string, Settings>();
+  const chosenOf = (node: string): Settings => assigned.get(node) ?? parts.settings;
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   const at = (address: NodeAddress): ClusterNode => {
     const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
@@ -85,7 +88,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     connect: (address) =>
       new SessionEndpoint(
         address.node,
-        (asked = firstWorkload) => openSession(definition, asked, at(address), settings),
+        (asked = firstWorkload) =>
+          openSession(definition, asked, at(address), { ...chosenOf(address.node), ...secrets }),
         {
           secrets,
           receiptOf,
@@ -110,8 +114,11 @@ export function definedSystem(given: DefinedSystemParts): System {
     },
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
-    ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets) }),
-    ...(definition.process !== undefined && { process: processSetup(parts, secrets) }),
+    ...(definition.changeQuorums !== undefined && {
+      assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
+    }),
+    ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets, chosenOf) }),
+    ...(definition.process !== undefined && { process: processSetup(parts, secrets, chosenOf) }),
   };
 }
 
@@ -136,10 +143,14 @@ async function openSession(
   return witnessed(await open(at, settings), { host: at.address, port: at.port ?? null });
 }
 
-function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerSetup {
-  const { name, definition, settings: chosen, image } = parts;
-  const settings = { ...chosen, ...secrets };
-  const inCommands = { ...chosen, ...secretMarks(secrets) };
+function containerSetup(
+  parts: DefinedSystemParts,
+  secrets: Secrets,
+  chosenOf: (node: string) => Settings,
+): ContainerSetup {
+  const { name, definition, image } = parts;
+  const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secrets });
+  const inCommands = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...secretMarks(secrets) });
   const inShell = (script: string): string => withSecretVariables(script, secrets);
   const { files, command, environment, progress, start } = definition;
   const { data = [], processes = {} } = definition;
@@ -149,17 +160,17 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
     image: externalNodes(definition) ?? imageSource(name, definition, image),
     startsFirstAlone: start === 'first-alone',
     environment: (node) =>
-      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings, at(node)) })),
+      called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings(node), at(node)) })),
     data,
-    files: (node) => called('files', () => files?.(at(node), settings) ?? {}),
+    files: (node) => called('files', () => files?.(at(node), settings(node)) ?? {}),
     script: (node, occasion) => {
       if (command === undefined) return null;
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) =>
-          launchScript(process, inShell(commandOf(at(node), inCommands))),
+          launchScript(process, inShell(commandOf(at(node), inCommands(node)))),
         ),
       );
-      const main = called('command', () => command(at(node), inCommands, occasion));
+      const main = called('command', () => command(at(node), inCommands(node), occasion));
       if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
       if (launches.length > 0 || progress !== undefined) {
         throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
@@ -167,16 +178,16 @@ function containerSetup(parts: DefinedSystemParts, secrets: Secrets): ContainerS
       return main.map((word) => withSecretValues(word, secrets));
     },
     progressScript: (node) =>
-      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands)))),
+      called('progress', () => (progress === undefined ? null : inShell(progress(at(node), inCommands(node))))),
   };
 }
 
 function processSetup(
-  { name, definition, nodes, settings: chosen }: DefinedSystemParts,
+  { name, definition, nodes }: DefinedSystemParts,
   secrets: Secrets,
+  chosenOf: (node: string) => Settings,
 ): ProcessSetup {
   const { process, environment } = definition;
-  const inCommands = { ...chosen, ...secretMarks(secrets) };
   const called = caller(name, secrets);
   return {
     portNames: Object.keys(definition.ports ?? {}),
@@ -192,6 +203,8 @@ function processSetup(
         namedPorts,
         advertised,
       };
+      const chosen = chosenOf(node);
+      const inCommands = { ...chosen, ...secretMarks(secrets) };
       const script = called('process', () =>
         withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : 'restart') ?? '', secrets),
       );

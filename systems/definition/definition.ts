@@ -56,6 +56,8 @@ export type SystemDefinition = Readonly<{
    * them. The settings `s` then have `phase1`, `classic` and `fast` (the sizes), and `quorums` (the content of a quorum file).
    */
   quorums?: string;
+  /** How the quorums of a running cluster change, for `--nemesis quorum-change`: the nodes restart one by one with the new settings. */
+  changeQuorums?: 'rolling-restart';
   /** @internal Those of {phase1}, {classic}, {fast} and {quorums} that a YAML definition uses. */
   usedQuorumPlaceholders?: readonly string[];
   /**

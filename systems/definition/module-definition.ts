@@ -3,8 +3,8 @@ import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
-import { checkedQuorums } from './declared-quorums.ts';
 import { claimsObjection } from './defined-claims.ts';
+import { changeObjection, checkedQuorums } from './declared-quorums.ts';
 import type { SystemDefinition } from './definition.ts';
 import { inFolder } from './in-folder.ts';
 import { portsObjection } from './named-ports.ts';
@@ -98,6 +98,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'us
   nodes: true,
   quorums: true,
   claims: true,
+  changeQuorums: true,
   zones: true,
   ports: true,
   settings: true,
@@ -151,7 +152,7 @@ function objectionTo(definition: unknown): string | null {
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" must have a client for at least one workload, such as "register".';
   }
-  return processesObjection(definition);
+  return changeObjection(definition) ?? processesObjection(definition);
 }
 
 /** Keys that are strings in YAML and functions in a module, each with an example. */

@@ -24,33 +24,31 @@ export function planDeclaredQuorums(
       `--nodes ${asked.nodes}: the quorums ${systemText(quorums)} have ${count} nodes; set the number with --quorums instead.`,
     );
   }
-  refuseUnpassable(quorums, system.name, definition);
+  const objection = unpassable(quorums, system.name, definition);
+  if (objection !== null) throw new UsageError(objection);
   if (asked.unsafeQuorums !== true) refuseUnsafeQuorums(quorums);
   return quorums;
 }
 
 /**
- * A definition that uses no placeholder takes any quorums: its nodes may get them in another way, and a test has to find out whether they
- * do. @throws UsageError if a placeholder would have no value, or the nodes have no fast rounds
+ * Why the definition cannot give these quorums to its nodes; null if it can. One that uses no placeholder takes any quorums: its nodes may get them in another way, and a test has to find out whether they
+ * do.
  */
-function refuseUnpassable(quorums: QuorumSystem, name: string, definition: SystemDefinition): void {
+export function unpassable(quorums: QuorumSystem, name: string, definition: SystemDefinition): string | null {
   const own = readQuorumSystem(definition.quorums ?? '');
   const sizes = Object.keys(quorumSettings(own)).filter((key) => key !== 'quorums');
   const used = definition.usedQuorumPlaceholders ?? (sizes.length > 0 ? sizes : ['quorums']);
   const missing = used.find((key) => !Object.hasOwn(quorumSettings(quorums), key));
   const start = `the quorums ${systemText(quorums)}`;
   if (missing !== undefined) {
-    throw new UsageError(
-      quorums.kind === 'cardinality'
-        ? `${start} have no fast quorum, but ${name} needs one for {fast}; write N/L/R/F.`
-        : `${start} are not sizes, but ${name} needs one for {${missing}}; write sizes, or declare a quorum file in "quorums" and pass it on with {quorums}.`,
-    );
+    return quorums.kind === 'cardinality'
+      ? `${start} have no fast quorum, but ${name} needs one for {fast}; write N/L/R/F.`
+      : `${start} are not sizes, but ${name} needs one for {${missing}}; write sizes, or declare a quorum file in "quorums" and pass it on with {quorums}.`;
   }
   if (usesFastRounds(quorums) && !usesFastRounds(own) && !used.includes('quorums')) {
-    throw new UsageError(
-      `${start} have a fast quorum, but ${name} declares none; leave it out, or add one to "quorums" and pass it on with {fast}.`,
-    );
+    return `${start} have a fast quorum, but ${name} declares none; leave it out, or add one to "quorums" and pass it on with {fast}.`;
   }
+  return null;
 }
 
 /** Nodes that are defined elsewhere, in the order of the quorums. The names n1 to nN stand for any nodes. @throws UsageError */

@@ -14,6 +14,8 @@ export type PlannedDefinition = Readonly<{
   needs: SystemDefinition['needs'] | null;
   /** The quorums with which the nodes start, as in a quorum file; absent: the definition declares none. */
   quorums?: Readonly<Record<string, unknown>>;
+  /** The quorums to which rolling restarts change the nodes, as in a quorum file; absent: they never change. */
+  changeTo?: Readonly<Record<string, unknown>>;
   /** Whether `--unsafe-quorums` was given; absent: no. */
   unsafeQuorums?: boolean;
   /** The file from which claims are collected; null: the log. Absent: the nodes report none. */

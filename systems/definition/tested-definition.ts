@@ -3,6 +3,7 @@ import {
   type AskedRun,
   type OptionHelp,
   type RunPlan,
+  type RunRequest,
   refuseWithLocks,
   type SystemPlan,
   type TestedSystem,
@@ -22,6 +23,7 @@ import { keepsData } from './keeps-data.ts';
 import type { LoadedDefinition } from './load-definition.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
+import { planRollingChange } from './plan-rolling-change.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
@@ -32,6 +34,7 @@ export type DefinitionOptions = Readonly<{
   image: string;
   quorums: string;
   unsafeQuorums: boolean;
+  changeTo: string;
 }>;
 
 /** `nodes`: the names of nodes that are defined elsewhere. */
@@ -52,6 +55,11 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   },
   nodes: { group: 'Cluster', flag: '--nodes <n>', help: 'number of nodes, 1 to 31' },
   ...quorumRunOptions,
+  changeTo: {
+    group: 'Faults',
+    flag: '--change-to <N/L/R/F or file>',
+    help: 'quorums to which a rolling restart changes the nodes of a definition; makes quorum-change the default fault (default: random sizes that can run beside the first)',
+  },
 };
 
 const nodesMax = 31;
@@ -102,6 +110,7 @@ export function capabilitiesOf(
     leader: leader !== undefined,
     quorums: quorums !== undefined,
     'known-quorums': quorums !== undefined || needs === 'majority',
+    'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
     deduplication: definition.deduplicates === true,
     data: data.length > 0,
     persistence: keepsData(definition, environment, settings),
@@ -124,6 +133,7 @@ function planned(
   const can = capabilitiesOf(definition, given.environment, settings);
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
   const nodes = nodesOfRun(given, definition, quorums, external);
+  const changeTo = planRollingChange(given, quorums, { name, can }, definition);
   refuseOldData(given.workload, { name, definition });
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
     refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');
@@ -137,6 +147,7 @@ function planned(
     ...(external !== null && { isForeign: true }),
     needs: needs ?? null,
     ...(quorums !== null && { quorums: systemJson(quorums) }),
+    ...(changeTo !== null && { changeTo: systemJson(changeTo) }),
     ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
     ...plannedClaims(name, definition, given.environment),
     alarms,
@@ -151,8 +162,9 @@ function planned(
     nodes,
     can,
     quorums: quorums === null ? neededQuorums(nodes.length, needs) : quorumFamily(quorums),
+    ...(quorums !== null && changeTo !== null && { changeableQuorums: quorums, rollingTarget: changeTo }),
     own: { system },
-    defaults: { ...pace, resend: '0' },
+    defaults: { ...pace, resend: '0', ...(changeTo !== null && rollingDefaults(given)) },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
@@ -164,6 +176,11 @@ function planned(
     workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
   };
+}
+
+/** A window has two rolling restarts, so it is long. With other faults, the usual number of windows is needed for all of them. */
+function rollingDefaults({ nemesis = '' }: Given): RunRequest {
+  return nemesis.includes(',') ? {} : { nemesis: 'quorum-change', nemesisInterval: '30' };
 }
 
 function nodesOfRun(

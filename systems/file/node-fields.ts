@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
-import { checkedQuorums, quorumPlaceholders } from '../definition/declared-quorums.ts';
+import { changeObjection, checkedQuorums, quorumPlaceholders } from '../definition/declared-quorums.ts';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
@@ -23,6 +23,7 @@ export const nodeKeys = [
   'services',
   'nodes',
   'quorums',
+  'changeQuorums',
   'zones',
   'port',
   'ports',
@@ -86,6 +87,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     ...originIn(file, fields, folder),
     ...(!isExternal && { nodes }),
     ...(declared !== undefined && { quorums: declared.quorums, usedQuorumPlaceholders: quorumPlaceholdersIn(fields) }),
+    ...changeIn(fields),
     ...(zones !== undefined && { zones }),
     ...(fields.has('ports') && { ports: namedPortsIn(fields) }),
     settings,
@@ -117,6 +119,15 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     data: fields.get('data')?.texts() ?? [],
     alarms: fields.get('alarms')?.texts() ?? [],
   };
+}
+
+function changeIn(fields: Fields): Pick<NodePart, 'changeQuorums'> {
+  const value = fields.get('changeQuorums');
+  if (value === undefined) return {};
+  const changeQuorums = value.oneOf(['rolling-restart']);
+  const objection = changeObjection({ ...Object.fromEntries(fields), changeQuorums });
+  if (objection !== null) throw value.error(objection);
+  return { changeQuorums };
 }
 
 type Placeholders = Readonly<Record<string, PlaceholderValue>>;

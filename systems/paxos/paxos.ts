@@ -16,6 +16,7 @@ const can: ReadonlySet<Capability> = new Set([
   'container',
   'simulation',
   'leader',
+  'rounds',
   'quorums',
   'known-quorums',
   'quorum-change',

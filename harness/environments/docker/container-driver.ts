@@ -11,7 +11,7 @@ import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
 import { containerFile } from './container-file.ts';
 import { containerExit, containerLife, containerState, signalContainer } from './container-life.ts';
-import { directoryInside, engineKeepsOutput, scriptOf, writeScript } from './container-start.ts';
+import { directoryInside, engineKeepsOutput, fixedLaunch, scriptOf, writeScript } from './container-start.ts';
 import {
   type ContainerParts,
   createContainer,
@@ -54,6 +54,8 @@ export class ContainerDriver implements NodeDriver {
   readonly dataDirectory: string | null;
   readonly #parts: ContainerDriverParts;
   #container: Docker.Container;
+  /** The `fixedLaunch` with which the container was created. */
+  #launch: string;
   /** Null: the node writes its log itself. */
   readonly #output: SavedOutput | null;
 
@@ -69,6 +71,7 @@ export class ContainerDriver implements NodeDriver {
     this.disk = disk;
     this.dataDirectory = parts.setup.data === undefined ? files.data : (disk?.mountPoint ?? null);
     this.#container = container;
+    this.#launch = fixedLaunch(parts);
     this.#output = engineKeepsOutput(parts) ? new SavedOutput(files.log, parts.secrets) : null;
   }
 
@@ -105,6 +108,13 @@ export class ContainerDriver implements NodeDriver {
     return async () => {
       this.#container = await replaceContainer(this.#container, { ...this.#parts, image }, this);
     };
+  }
+
+  async reconfigure(): Promise<void> {
+    const launch = fixedLaunch(this.#parts);
+    if (launch === this.#launch) return;
+    this.#container = await replaceContainer(this.#container, { ...this.#parts, image: await this.image() }, this);
+    this.#launch = launch;
   }
 
   runBeside(script: string): Promise<string> {

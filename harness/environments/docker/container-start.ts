@@ -59,6 +59,12 @@ export function startOptions(
   };
 }
 
+/** The parts of a start that cannot change without a new container. */
+export function fixedLaunch(start: ContainerStart): string {
+  const { setup, place } = start;
+  return JSON.stringify([startOptions(start), setup.environment(place), setup.files(place)]);
+}
+
 /** Whether the output goes to the engine instead of the node's log. Redirecting it needs a shell, and would store secrets. */
 export function engineKeepsOutput(start: ContainerStart): boolean {
   return hasSecrets(start.secrets) || (start.setup.writesLog !== true && typeof scriptOf(start, 'first') !== 'string');

@@ -31,6 +31,8 @@ export interface FaultyNode {
   runBeside?(script: string): Promise<string>;
   /** Stops the node and gives it another image; null: its first one. Absent: the image is managed externally. */
   replaceImage?(image: string | null): Promise<void>;
+  /** Gives the stopped node the current variables, files and command of its system. Absent: each start reads them. */
+  reconfigure?(): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
   /** While `isExpected`, the node may exit, because a fault ends it or removes a resource that it needs. */
   expectEnd?(isExpected: boolean): void;

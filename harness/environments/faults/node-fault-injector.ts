@@ -9,7 +9,6 @@ import { BegunFaults, type Injectors } from './begun-faults.ts';
 import { DefinedFault } from './custom-fault.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
-import type { FaultyNode } from './faulty-node.ts';
 import { FullFileTable } from './full-file-table.ts';
 import { KillFault } from './kill-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
@@ -18,12 +17,13 @@ import { PowerFault } from './power-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
 import { RestartFault } from './restart-fault.ts';
+import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
 import { StarveFault } from './starve-fault.ts';
 
 export type NodeFaultInjectorParts = Readonly<{
-  nodes: readonly (FaultyNode & StatedNode)[];
+  nodes: readonly (RollingNode & StatedNode)[];
   /** Custom faults from the system's definition, and their view of the nodes. */
-  system?: Pick<System, 'customFaults' | 'settings'>;
+  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums'>;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
@@ -79,6 +79,11 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
       return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
     },
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),
-    quorums: (fault, prepare) => new QuorumChangeFault({ fault, changer, clock, prepare }),
+    quorums: (fault, prepare) => {
+      const assign = parts.system?.assignQuorums;
+      return assign === undefined
+        ? new QuorumChangeFault({ fault, changer, clock, prepare })
+        : new RollingChangeFault({ fault, nodes, assign, prepare, clock, readyTimeoutMs });
+    },
   };
 }
