@@ -37,6 +37,15 @@ export function cardinalityFamily(setting: CardinalitySetting): QuorumFamily {
   });
 }
 
+/** The sets that are a quorum of `one` or of `other`, which have the same nodes. */
+export function eitherFamily(one: QuorumFamily, other: QuorumFamily): QuorumFamily {
+  return familyOf(one.nodes, {
+    phase1: (set) => one.isPhase1(set) || other.isPhase1(set),
+    classic: (set) => one.isClassic(set) || other.isClassic(set),
+    fast: (set) => one.isFast(set) || other.isFast(set),
+  });
+}
+
 /**
  * The family with one test per phase; `fast: null`: no fast rounds.
  * @throws InvariantViolation when there are more than 31 nodes, or a set names a node that does not exist

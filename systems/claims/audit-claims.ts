@@ -1,7 +1,7 @@
 import { listed } from '#checker';
 import type { TightKinds } from '#nemesis';
 import type { CollectedNode, SystemAudit } from '#ports';
-import { type QuorumSystem, quorumFamily, systemText, usesFastRounds } from '#quorums';
+import { eitherFamily, type QuorumSystem, quorumFamily, systemText, usesFastRounds } from '#quorums';
 import { type ClaimFacts, claimFacts } from './claim-facts.ts';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';
 import { instanceAtFault, instanceVotes } from './instance-votes.ts';
@@ -17,6 +17,8 @@ export type ClaimsAudit = Pick<
 
 export type AuditedClaims = Readonly<{
   quorums: QuorumSystem;
+  /** Other quorums that nodes had during the run. Claims do not say which ones a round used, so both count (default: none). */
+  changedTo?: QuorumSystem | undefined;
   tightKinds: TightKinds;
   /** Where the claims were looked for, such as `log`. */
   source: string;
@@ -26,13 +28,14 @@ export type AuditedClaims = Readonly<{
 
 /** Checks the claims that a run has collected. `files` are in the order of the nodes of the quorums. */
 export async function auditClaims(files: readonly CollectedNode[], audited: AuditedClaims): Promise<ClaimsAudit> {
-  const { quorums, tightKinds, source, isLossy } = audited;
+  const { quorums, changedTo, tightKinds, source, isLossy } = audited;
   const nodes = await Promise.all(
     files.map(async ({ node, claims = null }): Promise<NodeClaims> => {
       return { node, claims: claims === null ? [] : await storedClaims(claims), mayLack: isLossy ? 'any' : 'end' };
     }),
   );
-  const run = claimedRun(nodes, quorumFamily(quorums));
+  const family = quorumFamily(quorums);
+  const run = claimedRun(nodes, changedTo === undefined ? family : eitherFamily(family, quorumFamily(changedTo)));
   const { claims, tight: counts } = claimFacts(run);
   const tight = { ...counts, ...tightKinds };
   const obstacle = obstacleTo(nodes, audited);
