@@ -35,7 +35,7 @@ export function overlapOnLeader(
 
 /** Resolves a plan along quorums to a fault, once `leader` is known. Returns null if the quorums do not allow it. */
 export function faultOnQuorums(
-  { on: _, choice, ...moment }: QuorumPlan,
+  { choice, ...moment }: QuorumPlan,
   quorums: NamedQuorums,
   leader: string,
 ): QuorumFault | null {
