@@ -23,9 +23,10 @@ export class OutputByLife {
       firstLine += 1;
     const bytes = Buffer.from(output.subarray(isContinued ? this.#before.length : 0));
     this.#lives.push({ bytes, firstLine, repeated: this.#lastLine, isReplacement: this.#isReplacement });
+    this.#isReplacement = next === 'replacement';
+    if (output.length === 0) return; // perhaps it could not be read this time
     this.#before = output.subarray(0, output.subarray(0, -1).lastIndexOf(newline) + 1);
     this.#lastLine = output.subarray(this.#before.length).toString().replace(/\n$/, '');
-    this.#isReplacement = next === 'replacement';
   }
 
   get lives(): NodeOutput['lives'] {

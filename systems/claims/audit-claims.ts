@@ -1,7 +1,7 @@
 import { listed } from '#checker';
 import type { TightKinds } from '#nemesis';
 import type { CollectedNode, SystemAudit } from '#ports';
-import { eitherFamily, type QuorumSystem, quorumFamily, systemText, usesFastRounds } from '#quorums';
+import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type ClaimFacts, claimFacts } from './claim-facts.ts';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';
 import { instanceAtFault, instanceVotes } from './instance-votes.ts';
@@ -17,8 +17,8 @@ export type ClaimsAudit = Pick<
 
 export type AuditedClaims = Readonly<{
   quorums: QuorumSystem;
-  /** Other quorums that nodes had during the run. Claims do not say which ones a round used, so both count (default: none). */
-  changedTo?: QuorumSystem | undefined;
+  /** The quorums to which rolling restarts changed the nodes. */
+  later: readonly QuorumSystem[];
   tightKinds: TightKinds;
   /** Where the claims were looked for, such as `log`. */
   source: string;
@@ -28,15 +28,16 @@ export type AuditedClaims = Readonly<{
 
 /** Checks the claims that a run has collected. `files` are in the order of the nodes of the quorums. */
 export async function auditClaims(files: readonly CollectedNode[], audited: AuditedClaims): Promise<ClaimsAudit> {
-  const { quorums, changedTo, tightKinds, source, isLossy } = audited;
+  const { quorums, later, tightKinds, source, isLossy } = audited;
   const nodes = await Promise.all(
     files.map(async ({ node, claims = null }): Promise<NodeClaims> => {
       return { node, claims: claims === null ? [] : await storedClaims(claims), mayLack: isLossy ? 'any' : 'end' };
     }),
   );
-  const family = quorumFamily(quorums);
-  const run = claimedRun(nodes, changedTo === undefined ? family : eitherFamily(family, quorumFamily(changedTo)));
-  const { claims, tight: counts } = claimFacts(run);
+  const run = claimedRun(nodes, [quorums, ...later]);
+  const { claims, tight: found } = claimFacts(run);
+  // An event is tight only for the quorums of its rounds, and logs do not say which those were.
+  const counts = later.length === 0 ? found : { classic: 0, fast: 0 };
   const tight = { ...counts, ...tightKinds };
   const obstacle = obstacleTo(nodes, audited);
   const silent = run.traces.filter(({ state }) => state === 'missing').map(({ node }) => node);
@@ -53,7 +54,7 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
           `no claim of ${listed(silent)} was found in its ${source}, so its votes are unknown. Every node has to log its promises and votes`,
         ]
       : []),
-    ...(obstacle === null && usesFastRounds(quorums) && claims.decided.fast === 0
+    ...(obstacle === null && [quorums, ...later].every(usesFastRounds) && claims.decided.fast === 0
       ? [`fast rounds are on (${systemText(quorums)}), but nothing was decided in a fast round`]
       : []),
   ];
@@ -70,10 +71,11 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
         sentence,
       })),
     ],
-    evidence: obstacle === null ? [countsText(claims), ...tightEvidence(tight, quorums)] : [],
+    evidence:
+      obstacle === null ? [countsText(claims), ...(later.length === 0 ? tightEvidence(tight, quorums) : [])] : [],
     table: { heading: 'Protocol', rows: rowsOf(claims, counts) },
     violation: broken === null || table === null ? null : { ...broken, ...table },
-    notJudged: obstacle === null ? notJudged(claims, tight) : [],
+    notJudged: obstacle === null ? notJudged(claims, tight, later.length > 0) : [],
     facts: { claims, tight },
   };
 }
@@ -107,6 +109,7 @@ function countsText({ promises, votes, choices, decided, decidingRounds }: Claim
 function notJudged(
   { promises, choices, votersMin }: ClaimFacts,
   tight: TightKinds & ClaimFacts['decided'],
+  isChanged: boolean,
 ): readonly string[] {
   const hasVoters = votersMin.classic !== null || votersMin.fast !== null;
   return [
@@ -114,8 +117,9 @@ function notJudged(
     ...(hasVoters
       ? []
       : [`No choice ${choices === 0 ? 'was logged' : 'names its voters'}, so the counting of votes was not checked.`]),
+    ...(isChanged ? ['Tight events were not counted, because the quorums changed during the run.'] : []),
     ...tight.wanted
-      .filter((kind) => tight[kind] === 0)
+      .filter((kind) => tight[kind] === 0 && !isChanged)
       .map(
         (kind) =>
           `The claims show no tight event of a ${kind} round, so the quorums may not have been tested at their bound.`,

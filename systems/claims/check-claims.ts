@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
 import type { NamedVerdict } from '#ports';
-import { nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
+import { nodeNames, type QuorumSystem } from '#quorums';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';
 import { loggedVerdicts } from './logged-verdicts.ts';
 import { type ReadClaims, readClaims } from './read-claims.ts';
@@ -11,7 +11,7 @@ export async function checkClaims(files: readonly string[], system: QuorumSystem
   const nodes = nodesOf(system, read).map(
     (name): NodeClaims => read.nodes.find(({ node }) => node === name) ?? { node: name, claims: [], mayLack: 'any' },
   );
-  return loggedVerdicts(claimedRun(nodes, quorumFamily(system)), nodes);
+  return loggedVerdicts(claimedRun(nodes, [system]), nodes);
 }
 
 /** All nodes of the system. If the system has only sizes, any names are allowed. */

@@ -22,7 +22,7 @@ type Chosen = Ballot & Readonly<{ instance: number }>;
 
 /** Counts the claims of a run, and its tight events. Pure. */
 export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight: ClaimFacts['decided'] }> {
-  const votes = new VoteIndex(run);
+  const votes = new VoteIndex({ ...run, family: run.permitted });
   const chosen = [...votes.instances].flatMap((instance) =>
     votes.ballots(instance).flatMap((ballot) => (votes.isQuorum(ballot, ballot.voters) ? { ...ballot, instance } : [])),
   );

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ClaimedRun, JournalClaim, JournalClaims, TraceClaim, VoteClaim } from '#checker';
-import type { QuorumFamily } from '#quorums';
+import { type QuorumFamily, type QuorumSystem, quorumFamily } from '#quorums';
 import type { CheckedClaim } from './claim.ts';
 import type { StoredClaim } from './collect-claims.ts';
 import { lostVotes } from './lost-votes.ts';
@@ -12,10 +12,14 @@ export type NodeClaims = Readonly<{ node: string; claims: readonly StoredClaim[]
 /** A node began to lead in `round`, with the promises of `voters`. */
 export type Election = Readonly<{ node: string; round: number; voters: readonly string[] }>;
 
-/** `ambiguity`: why the order of the rounds is not known; null: it is. */
+/**
+ * `family`: the sets that are quorums in every setting of the run. `permitted`: those that are quorums in one of them, which a node may
+ * count. `ambiguity`: why the order of the rounds is not known; null: it is.
+ */
 export type LoggedRun = ClaimedRun &
   Readonly<{
     family: QuorumFamily;
+    permitted: QuorumFamily;
     roundText: Rounds['text'];
     elections: readonly Election[];
     ambiguity: string | null;
@@ -23,15 +27,23 @@ export type LoggedRun = ClaimedRun &
 
 const valueLengthMax = 120;
 
-/** The claims of nodes as the checkers take them. `nodes` are in the order of `family`. */
-export function claimedRun(nodes: readonly NodeClaims[], family: QuorumFamily): LoggedRun {
+/** The claims of nodes as the checkers take them. `settings`: all quorums that the nodes were given, in the order of `nodes`. */
+export function claimedRun(nodes: readonly NodeClaims[], settings: readonly QuorumSystem[]): LoggedRun {
   const rounds = new Rounds(
     nodes.flatMap(({ claims }) => claims.flatMap((claim) => ('round' in claim ? [claim.round] : []))),
   );
   const logs = nodes.map((node) => logOf(node, rounds));
+  const families = settings.map(quorumFamily);
+  const inSettings = (how: 'every' | 'some'): QuorumFamily => ({
+    nodes: nodes.length,
+    isPhase1: (set) => families[how]((family) => family.isPhase1(set)),
+    isClassic: (set) => families[how]((family) => family.isClassic(set)),
+    isFast: (set) => families[how]((family) => family.isFast(set)),
+  });
   return {
     nodes: nodes.map(({ node }) => node),
-    family,
+    family: inSettings('every'),
+    permitted: inSettings('some'),
     journals: logs.flatMap(({ journals }) => journals),
     traces: logs.map(({ node, state, events }) => ({ node, state, events })),
     elections: logs.flatMap(({ elections }) => elections),

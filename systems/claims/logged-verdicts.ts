@@ -12,7 +12,7 @@ export function loggedVerdicts(run: LoggedRun, nodes: readonly NodeClaims[]): re
   const unread: readonly NamedVerdict[] =
     reasons.length === 0 ? [] : [{ checker: 'claims', verdict: { kind: 'unknown', reasons } }];
   const hasChoices = nodes.some(({ claims }) => claims.some(({ event }) => event === 'choice'));
-  const verdicts = claimVerdicts(run).filter(({ checker }) => {
+  const verdicts = claimVerdicts(run, run.permitted).filter(({ checker }) => {
     if (checker === 'acceptor rules') return run.ambiguity === null;
     return checker !== 'counted votes' || hasChoices;
   });
@@ -25,10 +25,10 @@ function malformedLines({ node, claims }: NodeClaims): readonly string[] {
   return [`${node}, ${first.problem}.${more.length === 0 ? '' : ` ${more.length} more of its lines cannot be used.`}`];
 }
 
-function electionVerdict({ nodes, family, elections, roundText }: LoggedRun): NamedVerdict {
+function electionVerdict({ nodes, permitted, elections, roundText }: LoggedRun): NamedVerdict {
   const [findings, bits] = [new Findings(), new NodeBits(nodes)];
   for (const { node, round, voters } of elections) {
-    if (family.isPhase1(bits.setOf(voters))) continue;
+    if (permitted.isPhase1(bits.setOf(voters))) continue;
     const counted = voters.length === 0 ? 'nobody' : listed(voters, nodes.length);
     findings.violation({
       sentence: `${node} began to lead ${roundText(round)} with the promises of ${counted}, which is not a quorum.`,
