@@ -44,7 +44,7 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
       if (record.kind === 'chosen') compare({ node, ...record }, { known, findings });
     }
   }
-  judgeBacking(known, { run, votes, findings });
+  judgeBacking(known, { run, votes, findings, unread });
 
   if (run.isLogged === true ? known.size === 0 : decidedCount === 0)
     findings.gap('The traces contain no decisions, so there is nothing to check.');
@@ -135,7 +135,12 @@ function compare(
 
 function judgeBacking(
   known: ReadonlyMap<number, Knowledge>,
-  { run, votes, findings }: Readonly<{ run: ClaimedRun; votes: VoteIndex; findings: Findings }>,
+  {
+    run,
+    votes,
+    findings,
+    unread,
+  }: Readonly<{ run: ClaimedRun; votes: VoteIndex; findings: Findings; unread: ReadonlyMap<string, unknown> }>,
 ): void {
   const open: number[] = [];
   for (const [instance, { node, value }] of known) {
@@ -148,7 +153,7 @@ function judgeBacking(
       node,
     });
   }
-  if (open.length === 0) return;
+  if (open.length === 0 || (run.isLogged === true && unread.size > 0)) return; // the gap about the voters has the same advice
   findings.gap(
     run.isLogged === true
       ? `The logs show no quorum for the chosen value in instances ${listed(open)}. ${lostAdvice}`
