@@ -70,7 +70,7 @@ export async function auditDefinedClaims(
   const names = { zones: Object.entries(zones).map(([name, members]) => ({ name, nodes: members })) };
   return auditClaims(files, {
     quorums,
-    later: [],
+    later: asked === null ? quorumsOfRun(system).slice(1) : [],
     tightKinds: tightKinds(parseFaultSpecs(nemesis, nodes, names), nodes, quorumFamily(quorums)),
     source: file === null ? 'log' : `file ${file}`,
     // Only the last lines of an external container's log are read.
