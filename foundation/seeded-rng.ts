@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { invariant } from './invariant.ts';
 
 /** A stream of random numbers. Streams forked by name are independent: draws from one do not affect another. */
@@ -90,11 +90,12 @@ class Xoroshiro128Plus {
 
   /** The state is a hash of the path, so forks do not depend on draws or on their order. */
   constructor(path: string) {
-    const digest = createHash('sha256').update(path).digest();
-    this.#high0 = digest.readInt32LE(0);
-    this.#low0 = digest.readInt32LE(4);
-    this.#high1 = digest.readInt32LE(8);
-    this.#low1 = digest.readInt32LE(12);
+    // A run forks a stream for each operation, and a string is made several times faster than a buffer.
+    const digest = hash('sha256', path, 'binary');
+    this.#high0 = wordAt(digest, 0);
+    this.#low0 = wordAt(digest, 4);
+    this.#high1 = wordAt(digest, 8);
+    this.#low1 = wordAt(digest, 12);
   }
 
   /** A whole number from -2^31 to 2^31 - 1. */
@@ -109,4 +110,14 @@ class Xoroshiro128Plus {
     this.#high1 = (lowMixed << 5) ^ (highMixed >>> 27);
     return drawn;
   }
+}
+
+/** The four bytes from `at` on as a signed number, lowest byte first. Each character of `bytes` is one byte. */
+function wordAt(bytes: string, at: number): number {
+  return (
+    bytes.charCodeAt(at) |
+    (bytes.charCodeAt(at + 1) << 8) |
+    (bytes.charCodeAt(at + 2) << 16) |
+    (bytes.charCodeAt(at + 3) << 24)
+  );
 }

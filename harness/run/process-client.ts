@@ -12,7 +12,8 @@ export type ProcessClientOptions = Readonly<{
 const reconnectAfterMs = 20;
 
 /** The part of an operation that every attempt sends. The client adds its current acknowledgements. */
-type Request = Omit<Attempt, 'acknowledged'>;
+type Request = Pick<Attempt, 'client' | 'sequence'> &
+  Readonly<{ operation: Omit<Attempt, 'client' | 'sequence' | 'acknowledged'> }>;
 
 /**
  * One logical client. It may have several operations open. A sequence number identifies an operation that is sent more than once.
@@ -42,14 +43,13 @@ export class ProcessClient implements AsyncDisposable {
     nextNode?: (failed: string) => string,
   ): Promise<Completion> {
     this.#sequence += 1;
-    const request: Request = {
-      client: this.#options.client,
-      sequence: this.#sequence,
+    const operation = {
       f: op.f,
       ...(op.key !== undefined && { key: op.key }),
       value: op.value,
       ...(op.workload !== undefined && { workload: op.workload, isReadOnly: !accessOf(op).writes }),
     };
+    const request: Request = { client: this.#options.client, sequence: this.#sequence, operation };
     this.#open.add(request.sequence);
     const end = (): void => void this.#open.delete(request.sequence);
     if (nextNode === undefined) return this.#attempt(request, attempts, timeoutMs, end);
@@ -88,22 +88,23 @@ export class ProcessClient implements AsyncDisposable {
     end?: () => void,
   ): Promise<Completion> {
     const answer = Promise.withResolvers<Completion>();
-    const answered = new AbortController();
+    // Only a delayed attempt needs a signal, and signals are expensive.
+    const answered = attempts.some(({ afterMs }) => afterMs > 0) ? new AbortController() : undefined;
     const undecided: Completion[] = [];
     for (const planned of attempts) {
-      this.#send(request, planned, timeoutMs, answered.signal)
+      this.#send(request, planned, timeoutMs, answered?.signal)
         .then((given) => {
           const completion = planned.node === attempts[0]?.node ? given : passedOn(given);
           const { kind, receipt } = completion;
           if (kind === 'ok' || (kind === 'rejected' && receipt === undefined)) answer.resolve(completion);
           else undecided.push(completion);
-          if (kind === 'rejected' && receipt !== undefined) answered.abort();
+          if (kind === 'rejected' && receipt !== undefined) answered?.abort();
           if (undecided.length === attempts.length) answer.resolve(combined(undecided));
         })
         .catch(answer.reject);
     }
     return answer.promise.finally(() => {
-      answered.abort();
+      answered?.abort();
       end?.();
     });
   }
@@ -112,7 +113,7 @@ export class ProcessClient implements AsyncDisposable {
     request: Request,
     { node, afterMs }: PlannedAttempt,
     timeoutMs: number,
-    answered: AbortSignal,
+    answered: AbortSignal | undefined,
   ): Promise<Completion> {
     if (afterMs > 0) {
       try {
@@ -121,8 +122,8 @@ export class ProcessClient implements AsyncDisposable {
         return { kind: 'indefinite', error: 'answered before it was sent again', sent: false };
       }
     }
-    const [acknowledged = request.sequence] = this.#open;
-    const { client, sequence, ...operation } = request;
+    const { client, sequence, operation } = request;
+    const [acknowledged = sequence] = this.#open;
     return this.#endpoint(node).attempt({ client, sequence, acknowledged, ...operation }, timeoutMs - afterMs);
   }
 

@@ -66,8 +66,8 @@ export function workloadOf(
     keysOf: ({ process, f, key, value }) => {
       if (process === 'nemesis') return [];
       const { name, operations } = partOf(process);
-      const keys = operations[f]?.access === 'transaction' ? keysOfTransaction(value) : [key ?? []].flat();
-      return keys.map((each) => `${name}/${each}`);
+      if (operations[f]?.access === 'transaction') return keysOfTransaction(value).map((each) => `${name}/${each}`);
+      return key === undefined ? [] : [`${name}/${key}`];
     },
     finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes)),
     finalReadCount: (keys, nodes) =>

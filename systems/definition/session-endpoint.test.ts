@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Attempt } from '#ports';
 import { DefiniteFailure, NotConnected, type Session } from './definition.ts';
-import { SessionEndpoint } from './session-endpoint.ts';
+import { SessionEndpoint, within } from './session-endpoint.ts';
 
 const timeoutMs = 5000;
 const never = (): Promise<never> => new Promise(() => undefined);
@@ -85,4 +85,18 @@ test('an operation is not sent if there is no connection', async () => {
   });
   const late = endpointWith(() => Promise.reject(new NotConnected('refused')));
   expect(await late.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'indefinite', error: 'refused', sent: false });
+});
+
+test('clients that answer without any IO let the event loop turn', async () => {
+  let hasTurned = false;
+  setImmediate(() => {
+    hasTurned = true;
+  });
+  // After an unknown outcome, a process gets a new endpoint.
+  for (let count = 0; count < 1000; count += 1) await endpointWith(async () => 5).attempt(attempt('read'), timeoutMs);
+  expect(hasTurned).toBe(true);
+});
+
+test('a function of a definition may return a value instead of a promise', async () => {
+  expect(await within(true, timeoutMs)).toBe(true);
 });

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { hiddenSecrets, type Secrets } from '#foundation';
 import type { Attempt, Completion, Endpoint, Receipt } from '#ports';
 import type { Session } from './definition.ts';
@@ -18,6 +19,13 @@ export type EndpointOptions<Opened extends Session> = Readonly<{
 const unsent: Receipt = { node: null, isPassedOn: false, answers: [] };
 
 /**
+ * One in this many attempts of all endpoints ends in a later turn of the event loop. Otherwise, with `--rate max`, clients that answer
+ * without any IO would keep timers and signals from being handled, and the run would never end.
+ */
+const attemptsPerTurn = 256;
+let attempts = 0;
+
+/**
  * Connects the harness with the sessions of a definition. A session serves one workload and one attempt at a time, so attempts that overlap
  * open more. A session that failed or did not answer is replaced.
  */
@@ -36,10 +44,16 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
     this.#receiptOf = receiptOf;
   }
 
-  async attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
+  attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
+    const completion = this.#attempt(attempt, timeoutMs);
+    attempts += 1;
+    return attempts % attemptsPerTurn === 0 ? completion.then((ended) => nextTurn(ended)) : completion;
+  }
+
+  async #attempt(attempt: Attempt, timeoutMs: number): Promise<Completion> {
     const untilMs = performance.now() + timeoutMs;
     const { workload } = attempt;
-    const [idle] = [...this.#sessions].find(([, use]) => use.workload === workload && !use.isBusy) ?? [];
+    const idle = this.#idleSession(workload);
     let session: Opened;
     try {
       session = idle ?? (await within(Promise.resolve(workload).then(this.#open), timeoutMs, { late: closeSession }));
@@ -54,12 +68,16 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
     return this.#receiptOf === undefined ? completion : { ...completion, receipt: this.#receiptOf(session) };
   }
 
+  #idleSession(workload: string | undefined): Opened | undefined {
+    for (const [session, use] of this.#sessions) if (use.workload === workload && !use.isBusy) return session;
+    return undefined;
+  }
+
   async #perform(session: Opened, attempt: Attempt, untilMs: number): Promise<Completion> {
     const { f, key, value, isReadOnly = false } = attempt;
     try {
-      // Definitions in JavaScript may return a value instead of a promise.
-      const result = Promise.resolve(session.perform(f, value, key, { id: requestIdOf(attempt) }));
-      const returned = await within(result, Math.max(1, untilMs - performance.now()));
+      const result = session.perform(f, value, key, { id: requestIdOf(attempt) });
+      const returned = await within(result, Math.max(1, Math.ceil(untilMs - performance.now())));
       if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
       return { kind: 'ok', value: hiddenInValue(returned, this.#secrets) };
     } catch (error) {
@@ -115,26 +133,24 @@ export function textOf(error: unknown): string {
   return `${error.message}${why}`.replaceAll(/\s+/g, ' ').trim() || error.name;
 }
 
-/** @throws Error with `message` when `promise` takes longer; a late result is passed to `late` */
+/**
+ * Definitions in JavaScript may return a value instead of a promise.
+ * @throws Error with `message` when `result` takes longer; a late result is passed to `late`
+ */
 export async function within<T>(
-  promise: Promise<T>,
+  result: Promise<T> | T,
   timeoutMs: number,
   { late, message = 'timeout' }: Readonly<{ late?: (value: T) => void; message?: string }> = {},
 ): Promise<T> {
-  const { promise: over, reject } = Promise.withResolvers<never>();
+  const { promise, resolve, reject } = Promise.withResolvers<T>();
   let isOver = false;
   const timer = setTimeout(() => {
     isOver = true;
     reject(new Error(message));
   }, timeoutMs);
-  promise.then(
-    (value) => {
-      if (isOver) late?.(value);
-    },
-    () => undefined,
-  );
+  Promise.resolve(result).then((value) => (isOver ? late?.(value) : resolve(value)), reject);
   try {
-    return await Promise.race([promise, over]);
+    return await promise;
   } finally {
     clearTimeout(timer);
   }
