@@ -15,7 +15,7 @@ type Answer = (op: PlannedOp, begun: number) => Readonly<{ afterMs: number; comp
 
 const ok: Answer = () => ({ afterMs: 5, completion: { kind: 'ok', value: 'read-value' } });
 
-async function run(generator: Generator, answer: Answer, processes = [0, 1], abortAtMs?: number) {
+async function run(generator: Generator, answer: Answer, processes = [0, 1], abortAtMs?: number, savesTimers = false) {
   const clock = standaloneClock();
   const ops: Op[] = [];
   const retired: number[] = [];
@@ -28,6 +28,7 @@ async function run(generator: Generator, answer: Answer, processes = [0, 1], abo
     clock,
     rng: seededRng(1),
     processes,
+    savesTimers,
     signal: stop.signal,
     recorder: {
       record: (op) => {
@@ -183,3 +184,26 @@ test('a harness error in a client stops the interpreter', async () => {
 function fault(): never {
   throw new Error('not an outcome');
 }
+
+test('saving timers changes no operation, but the generator is not asked while all processes are busy', async () => {
+  const slow: Answer = () => ({ afterMs: 50, completion: { kind: 'ok', value: null } });
+  const outcome = async (savesTimers: boolean) => {
+    const askedAtMs = new Set<number>();
+    const watched = (source: Generator): Generator => ({
+      next: (context) => {
+        askedAtMs.add(context.nowNs / 1e6);
+        const next = source.next(context);
+        return next.kind === 'done' ? next : { ...next, generator: watched(next.generator) };
+      },
+      update: (event, context) => watched(source.update(event, context)),
+    });
+    const { ops } = await run(watched(until(70e6, each(writes(9)))), slow, [0, 1], undefined, savesTimers);
+    return { ops, askedAtMs: [...askedAtMs] };
+  };
+  const [usual, saving] = [await outcome(false), await outcome(true)];
+  expect(saving.ops).toEqual(usual.ops);
+  expect([usual.askedAtMs, saving.askedAtMs]).toEqual([
+    [0, 50, 70, 100],
+    [0, 50, 100],
+  ]);
+});

@@ -14,6 +14,11 @@ export type Interpretation = Readonly<{
   rng: Rng;
   /** The initial processes, all idle. */
   processes: readonly number[];
+  /**
+   * Whether to save the timer while all processes are busy and no operation can be issued anyway (default: false). This changes what a seed
+   * does in virtual time, because a generator may draw a number whenever it is asked.
+   */
+  savesTimers?: boolean;
   /** Ends the workload early. Open operations are recorded as `info`. */
   signal: AbortSignal;
 }>;
@@ -78,7 +83,7 @@ class Interpreter {
         return true;
       case 'pending':
         this.#generator = next.generator;
-        await this.#wait(next.untilNs);
+        await this.#wait(this.#savesTimer() ? null : next.untilNs);
         return true;
       case 'done':
         if (this.#running.size > 0) await this.#wait(null);
@@ -86,6 +91,10 @@ class Interpreter {
       default:
         return assertNever(next);
     }
+  }
+
+  #savesTimer(): boolean {
+    return this.#given.savesTimers === true && this.#idle.length === 0 && this.#running.size > 0;
   }
 
   #begin(op: PlannedOp): void {
@@ -140,14 +149,15 @@ class Interpreter {
   /** Waits until `untilNs`, until an operation ends, or until the signal aborts. */
   async #wait(untilNs: number | null): Promise<void> {
     const { clock } = this.#given;
-    const awake = new AbortController();
     const waits: Promise<void>[] = [this.#wake.promise];
+    let awake: AbortController | undefined;
     if (untilNs !== null) {
+      awake = new AbortController();
       const delayMs = Math.max(0, (untilNs - clock.nowNs()) / 1e6);
       waits.push(clock.sleep(delayMs, awake.signal).catch(() => undefined));
     }
     await Promise.race(waits);
-    awake.abort(isAwake);
+    awake?.abort(isAwake);
     this.#wake = newWake();
   }
 }

@@ -35,6 +35,7 @@ export async function runWorkload(
         clock,
         rng: rng.fork('ops'),
         processes,
+        savesTimers: plan.environment !== 'sim',
         signal,
       });
     },
