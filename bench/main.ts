@@ -15,15 +15,10 @@ import { benchmarkRecording, type SlicePair } from './record-benchmark.ts';
 import { parseRecordBenchOptions } from './record-options.ts';
 import { recordHeading, recordLine, recordVerdict } from './record-report.ts';
 import { Report } from './report.ts';
+import { benchmarkRun, parseRunBenchOptions, runHeading, runLine } from './run-benchmark.ts';
 import { measureStarts, startReport } from './start-benchmark.ts';
 
-// `npm run bench`: the start-up time of commands
-// `npm run bench -- node`: the write throughput of a cluster of local nodes
-// `npm run bench -- quorum`: the cost of a decision for each role
-// `npm run bench -- record`: the cost of recording the inputs of nodes
-// `npm run bench -- checker`: the time to check histories
-// `npm run bench -- sim`: the speed of simulated clusters
-// `npm run bench -- environment`: the time to start, partition and remove containers
+// `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/benchmarks.md has their results.
 // Exit status: 0, 1 the measured cost is too high, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(255));
@@ -42,8 +37,11 @@ async function bench(args: readonly string[]): Promise<number> {
   // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')
     return measured('bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
+  if (args[0] === 'figures' && !args.includes('--help')) return measureFigures(args.slice(1));
   if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
-  if (args[0] === 'checker' && !args.includes('--help')) {
+  if (args[0] === 'run' && !args.includes('--help')) {
+    await measureRun(args.slice(1));
+  } else if (args[0] === 'checker' && !args.includes('--help')) {
     measureChecker(args.slice(1));
   } else if (args[0] === 'quorum' && !args.includes('--help')) {
     await measureQuorums(args.slice(1));
@@ -106,6 +104,18 @@ async function measureRecording(args: readonly string[]): Promise<number> {
   const { sentence, exitStatus } = recordVerdict(all);
   console.log(`\n${sentence}`);
   return exitStatus;
+}
+
+/** Exit status 2: some points of real processes are missing. */
+async function measureFigures(args: readonly string[]): Promise<number> {
+  const { drawFigures, prepareFigures } = await import('./figures/draw-figures.ts');
+  return (await drawFigures(prepareFigures(args), console.log)) ? 0 : 2;
+}
+
+async function measureRun(args: readonly string[]): Promise<void> {
+  const options = parseRunBenchOptions(args);
+  console.log(runHeading(options).join('\n'));
+  await benchmarkRun(options, (readings) => console.log(runLine(readings)));
 }
 
 function measureChecker(args: readonly string[]): void {

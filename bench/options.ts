@@ -23,7 +23,13 @@ export type BenchOptions = Readonly<{
 
 export const benchUsage = `Usage: npm run bench [-- start]
                         start-up time of commands, compared with "node -e 0"; exit status 1: over 5 times as long
+       npm run bench -- run [--seconds NUMBER] [--clients NUMBER] [--repetitions NUMBER]
+                        operations per second that a run can issue and record, with clients that do nothing
+       npm run bench -- figures [--out DIR] [--processes on|off]
+                        draws latency and throughput of the four protocols into DIR (default: docs/paxos/figures);
+                        exit status 2: some points of real processes are missing
        npm run bench -- environment
+                        time to start, partition and remove containers
        npm run bench -- collisions
                         waiting times of colliding writes while three of ten nodes are down
        npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]
@@ -75,7 +81,7 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
   if (values.help === true) return null;
   if (positionals.length !== 1 || positionals[0] !== 'node') {
     throw new BenchUsageError(
-      'choose a benchmark: npm run bench -- start, -- node, -- record, -- quorum, -- checker, -- sim or -- environment',
+      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- sim, -- collisions or -- environment',
     );
   }
   return {

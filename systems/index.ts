@@ -27,7 +27,7 @@ export { huntDefaults, planHunt } from './paxos/hunt/plan-hunt.ts';
 export type { ScenarioOptions } from './paxos/hunt/scenario-options.ts';
 export { scenarioFlags } from './paxos/hunt/scenario-options.ts';
 export { changeQuorums } from './paxos/measure/change-quorums.ts';
-export { leaderAmong } from './paxos/measure/led-cluster.ts';
+export { leaderAmong, putLeaderInPlace } from './paxos/measure/led-cluster.ts';
 export { measureQuorums } from './paxos/measure/measure-quorums.ts';
 export { paxosTest } from './paxos/paxos.ts';
 export { type ListeningLine, paxosLaunch } from './paxos/paxos-launch.ts';
