@@ -9,13 +9,6 @@ import { paxos } from './paxos/paxos.ts';
 /** The options of `run` that some system takes. */
 export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definitionOptions, ...paxos.options };
 
-/** The options of `run` that only the system with this name or file takes. Contacts nothing. @throws UsageError */
-export async function optionsOfSystem(source: string = paxos.name): Promise<TestedSystem['options']> {
-  if (source === paxos.name) return paxos.options;
-  const { quorums: _, unsafeQuorums: __, ...others } = definitionOptions;
-  return (await loadDefinition(source)).definition.quorums === undefined ? others : definitionOptions;
-}
-
 /** The system that `--system` names, or that a definition describes. Starts nothing. @throws UsageError */
 export async function loadSystem(source: string | LoadedDefinition = paxos.name): Promise<TestedSystem> {
   if (source === paxos.name) return paxos;

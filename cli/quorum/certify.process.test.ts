@@ -37,3 +37,21 @@ test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is r
   expect(await callBallotproof('quorum', 'certify', setting, ...options)).toMatchObject({ status: 254 });
   expect(existsSync(join(store, 'absent'))).toBe(false);
 });
+
+const example = join(import.meta.dirname, '../../examples/systems/flexible-paxos.yaml');
+
+test('an unsafe rolling restart is ruled out before anything runs', async () => {
+  const options = ['--today', '5/3/3', '--system', example, '--store', join(store, 'rolling')];
+  const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /)]);
+  expect(readdirSync(join(store, 'rolling'))).toEqual(['certificates']);
+});
+
+test.each([
+  [['5/4/2', '--set', 'a=b'], '--set needs --system'],
+  [['5/4/2', '--set', 'a=b', '--system', example], '--set a: flexible-paxos has no'],
+  [['5/4/2/4', '--system', example], 'have a fast quorum, but flexible-paxos declares none'],
+])('%j is refused', async (options, message) => {
+  const refused = await callBallotproof('quorum', 'certify', ...options, '--store', join(store, 'absent'));
+  expect(refused).toMatchObject({ status: 254, stderr: expect.stringContaining(message) });
+});

@@ -1,5 +1,5 @@
 import { exitStatus } from '#harness/judge';
-import { type CertifyOptions, certifiedText, certify } from '#systems';
+import { type CertifyOptions, certifiedText, certify, testSourceOf } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
@@ -12,8 +12,9 @@ export type CertifyCommandOptions = AskedCircumstances & CertifyOptions & Readon
 export async function certifyCommand(file: string, options: CertifyCommandOptions): Promise<number> {
   const candidate = askedSystem(file, {});
   const circumstances = askedCircumstances(options, [candidate]);
+  const source = await testSourceOf(candidate, options);
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
-  const certified = await certify({ candidate, file, circumstances, options, signal: interrupts.stop, say });
+  const certified = await certify({ candidate, file, circumstances, options, source, signal: interrupts.stop, say });
   const text = certifiedText(certified);
   printResult(options, { ...certified.certificate, page: certified.page }, () => `${text}\n`);
   if (options.json === true) say(text);

@@ -153,12 +153,17 @@ function addChange(quorum: Command, end: (status: number) => void): void {
 function addCertify(quorum: Command, end: (status: number) => void): void {
   withPrices(quorum.command('certify').argument('<new>', fileHelp))
     .description('examine a change of the quorums, and write a page for the change request')
-    .option('--time-limit <time>', 'total time limit, such as 20m or 1h30m', '20m')
+    .option(
+      '--time-limit <time>',
+      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 10m)',
+    )
     .option('--environment <name>', environmentHelp)
     .option(
-      '--system <file>',
-      'your own system; its nodes cannot be tested with the new quorums, so the exit status is 2 at best',
+      '--system <name or file>',
+      'test your own nodes; the definition needs "quorums" and "leader" (default: the built-in node)',
     )
+    .option('--set <key=value>', 'a setting of that system; can be given several times', collected)
+    .option('--image <name>', 'image of its nodes, instead of the one in the definition')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', certifyHelp)
@@ -212,7 +217,8 @@ Example: ballotproof quorum change 5/4/2/4
 
 const certifyHelp = `
 Exit status: 0 no objection was found, 1 do not change, 2 there is not enough evidence, 254 wrong usage.
-Example: ballotproof quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-limit 10m`;
+Example: ballotproof quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-limit 10m
+         ballotproof quorum certify 5/4/2 --today 5/4/3 --system examples/systems/flexible-paxos.yaml`;
 
 const measureHelp = `
 Exit status: 0 every path behaved as predicted, 1 one did not, 2 one could not be measured,

@@ -18,6 +18,7 @@ jobs:
           node-version: 24
       - if: steps.quorums.outputs.changed
         run: npm ci
+      # Add "--system my-paxos.yaml" to test your own nodes instead of the built-in node (docs/rollouts.md in Ballotproof).
       # Status 1 is an objection. Status 2, not enough evidence, stops the merge too: nobody has shown that the change is harmless. Raise the
       # time limit, or let a person decide who has read the page.
       - if: steps.quorums.outputs.changed

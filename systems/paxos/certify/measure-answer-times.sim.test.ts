@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { CardinalitySystem } from '#quorums';
 import { delayTable } from '#quorums/report';
+import type { AnswerTime } from '../../rollout/certify/answer-time.ts';
 import { SimEnvironment } from '../simulated/sim-environment.ts';
-import type { AnswerTime } from './answer-time.ts';
 import { measureAnswerTimes } from './measure-answer-times.ts';
 
 const store = mkdtempSync(join(tmpdir(), 'answer-times-'));

@@ -3,8 +3,8 @@ import { OperatingError } from '#foundation';
 import type { Environment } from '#ports';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type DelayTable, priceOf, usualCircumstances } from '#quorums/report';
+import { type AnswerTime, answerTime } from '../../rollout/certify/answer-time.ts';
 import { measureLatency } from '../measure/measure-latency.ts';
-import { type AnswerTime, answerTime } from './answer-time.ts';
 
 export type AnswerTimesRequest = Readonly<{
   settings: readonly QuorumSystem[];

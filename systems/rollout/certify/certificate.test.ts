@@ -9,7 +9,9 @@ const good = {
   trials: [trial],
   controls: [control],
   isInterrupted: false,
-  takesQuorums: true,
+  isBuiltIn: true,
+  missing: [],
+  change: null,
 } as const;
 
 test('there is no objection if the tests found no violation and caught every broken control', () => {
@@ -47,6 +49,15 @@ test.each([
   [{ trials: [] }, 'there was not enough time for all tests; give a longer --time-limit'],
 ] as const)('%o is not enough evidence', (changes, reason) => {
   expect(answerOf({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
+});
+
+test.each([
+  ['rolling-restart', 'DO NOT'],
+  ['unknown', 'NOT ENOUGH EVIDENCE'],
+  ['log', 'NO OBJECTION FOUND'],
+] as const)('if old and new quorums need not intersect, the method %s gets %s', (method, words) => {
+  const change = { method, isTodayAssumed: false, sideBySide: 'unsafe', passThrough: null } as const;
+  expect(answerOf({ ...good, change }, null).words).toBe(words);
 });
 
 test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {

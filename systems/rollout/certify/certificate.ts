@@ -1,6 +1,7 @@
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { AnswerTime } from './answer-time.ts';
+import { type Change, changeObjection } from './change-over.ts';
 
 /** The result of one test of the candidate. */
 export type Trial = Readonly<{
@@ -11,10 +12,27 @@ export type Trial = Readonly<{
   sentence: string;
   /** The number of decisions that a minimal quorum made and the next leader had to recover from a minimal quorum. Absent: not counted. */
   tight?: Readonly<{ classic: number; fast: number }>;
+  /** The directory of its run. Absent: there is none. */
+  directory?: string;
 }>;
 
 /** A deliberately broken setup under the same tests, and how often they caught it. */
-export type Control = Readonly<{ what: string; command: string; seeds: number; convicted: number }>;
+export type Control = Readonly<{
+  what: string;
+  command: string;
+  /** The number of clusters that were tried. */
+  seeds: number;
+  convicted: number;
+  /** The violation that convicted it, or else how its last run ended. Absent: not recorded. */
+  sentence?: string;
+}>;
+
+/** Whether the nodes made progress on one path exactly as the quorums predict. */
+export type PathResult = Readonly<{
+  path: string;
+  outcome: 'agrees' | 'contradicted' | 'unmeasured';
+  sentence: string;
+}>;
 
 /** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
 export type Certificate = Readonly<{
@@ -36,6 +54,10 @@ export type Certificate = Readonly<{
   trials: readonly Trial[];
   controls: readonly Control[];
   measured: readonly AnswerTime[];
+  /** Empty for the built-in node. */
+  paths: readonly PathResult[];
+  /** The evidence that is missing, each with its remedy; the most basic first. */
+  missing: readonly string[];
   /** The file with the delays between the user's nodes; null: they are unknown. */
   delaysFrom: string | null;
   /** Where the nodes ran: `sim`, `process` or `docker`. Null: none was needed. */
@@ -43,9 +65,13 @@ export type Certificate = Readonly<{
   isInterrupted: boolean;
   /** Whether the system can be given quorums. Only then its nodes are tested. */
   takesQuorums: boolean;
+  /** Whether the system is the built-in node. */
+  isBuiltIn: boolean;
   /** Which nodes were tested, as a sentence. */
   nodes: string;
-  /** Whether nodes with the old and the new quorums may run at the same time. */
+  /** Null: the candidate is not safe. */
+  change: Change | null;
+  /** How to make the change, in sentences. */
   changeOver: string;
   notCovered: readonly string[];
 }>;
@@ -57,24 +83,25 @@ export type Answer = Readonly<{
   reason: string;
 }>;
 
-type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'controls' | 'isInterrupted' | 'takesQuorums'>;
+type Judged = Pick<
+  Certificate,
+  'safety' | 'objection' | 'trials' | 'controls' | 'missing' | 'change' | 'isInterrupted' | 'isBuiltIn'
+>;
 
 /** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
-  const { safety, objection, trials, controls, isInterrupted, takesQuorums } = certificate;
+  const { safety, objection, trials, controls, missing, change, isInterrupted, isBuiltIn } = certificate;
+  const ofChange = change === null ? null : changeObjection(change);
   const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
   const notEnough = (reason: string): Answer => ({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
   if (safety === 'unsafe') return doNot(objection ?? 'the quorums are unsafe');
+  if (ofChange?.verdict === 'invalid') return doNot(ofChange.reason);
   if (lostText !== null) return doNot(lostText);
   const convicted = trials.find(({ verdict }) => verdict === 'invalid');
-  if (convicted !== undefined) return doNot(`${convicted.what}: ${convicted.sentence}`);
+  if (convicted !== undefined) return doNot(`${convicted.what}: ${convicted.sentence.replace(/\.$/, '')}`);
   if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
-  if (!takesQuorums) {
-    return notEnough(
-      'the quorums are safe, but they were not tested on the nodes of your system: --system cannot give them these quorums. Without --system, the built-in node is tested',
-    );
-  }
   if (isInterrupted) return notEnough('the certification was interrupted');
+  if (missing[0] !== undefined) return notEnough(missing[0]);
   const proved = new Set(trials.filter(({ verdict }) => verdict === 'valid').map(({ what }) => what));
   const open = trials.find(({ what }) => !proved.has(what));
   if (open !== undefined) return notEnough(`${open.what}: ${open.sentence}`);
@@ -85,9 +112,12 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     );
   if (trials.length === 0 || controls.length === 0)
     return notEnough('there was not enough time for all tests; give a longer --time-limit');
+  if (ofChange !== null) return notEnough(ofChange.reason);
   return {
     verdict: 'valid',
     words: 'NO OBJECTION FOUND',
-    reason: `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`,
+    reason: isBuiltIn
+      ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
+      : `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${controls.map(({ what }) => what).join(' and ')}`,
   };
 }

@@ -1,16 +1,38 @@
 import { mutants } from '#cluster-node';
-import { shellQuoted } from '#foundation';
 import { resultOfCommand, verdictOfResult } from '#harness/nightly';
+import { defaultEnvironment, environmentNamed } from '#harness/runner';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
+import { type Certificate, type Control, type Trial } from '../../rollout/certify/certificate.ts';
+import { commandText } from '../../rollout/certify/command-text.ts';
+import type { Tested, TestSource, TestsRequest } from '../../rollout/certify/test-source.ts';
 import { type PaxosFacts } from '../audit/paxos-facts.ts';
-import { type Certificate, type Control, type Trial } from './certificate.ts';
+import { paxosSimulation } from '../simulated/paxos-simulation.ts';
 import { type AnswerTimesRequest, measureAnswerTimes } from './measure-answer-times.ts';
 import { runSeconds, runsWithin } from './runs-within.ts';
 
-export type CertifiedTests = Omit<AnswerTimesRequest, 'settings' | 'hasTime'> &
-  Readonly<{ candidate: QuorumSystem; today: QuorumSystem; timeLimitMs: number; nowMs: () => number }>;
+/** The tests of `quorum certify` on the built-in node. */
+export const builtInTests: TestSource = {
+  isBuiltIn: true,
+  takesQuorums: true,
+  changeMethod: 'log',
+  obstacle: null,
+  defaultTimeLimit: '20m',
+  defaultEnvironment: async () => (await defaultEnvironment()).name,
+  perform: async (request) => {
+    const environment = await environmentNamed(request.environment, [], paxosSimulation);
+    const tests = await performTests({ ...request, environment });
+    return {
+      ...tests,
+      paths: [],
+      missing: [],
+      nodes:
+        "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them.",
+      notCovered: notCovered(request, tests.measured),
+    };
+  },
+};
 
-type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured'>;
+type CertifiedTests = Omit<TestsRequest, 'environment'> & Pick<AnswerTimesRequest, 'environment'>;
 
 const controlSeeds = 100;
 /** Broken protocols that are hunted with the quorums of the candidate. */
@@ -29,7 +51,7 @@ const endOfRunShare = 0.5;
 const measurementMs = { simulated: 2_000, real: 25_000, removal: 15_000 } as const;
 
 /** Tests the candidate and the negative controls on the built-in node until the time is up. */
-export async function performTests(request: CertifiedTests): Promise<Tested> {
+async function performTests(request: CertifiedTests): Promise<Pick<Tested, 'trials' | 'controls' | 'measured'>> {
   const { candidate, timeLimitMs, nowMs, signal, say } = request;
   const endMs = nowMs() + timeLimitMs;
   const leftMs = (): number => (signal.aborted ? 0 : endMs - nowMs());
@@ -61,6 +83,19 @@ export async function performTests(request: CertifiedTests): Promise<Tested> {
   const others = await runsWithin({ leftMs, aroundMs, run });
   const runs = first.length === 0 ? [notRun(request)] : [...first, ...again, ...others];
   return { trials: [...trials, ...runs], controls, measured };
+}
+
+function notCovered({ environment, delays }: TestsRequest, measured: Tested['measured']): readonly string[] {
+  return [
+    'Your own implementation: declare its quorums in its definition, and give that with --system.',
+    ...(measured.length === 0 ? ['Answer times: there was no time to measure them, or the nodes did not start.'] : []),
+    ...(environment === 'sim' ? ['Real nodes: all nodes in the tests were simulated.'] : []),
+    ...(delays === null
+      ? []
+      : ['Faults combined with your network delays: the delays were applied only when measuring answer times.']),
+    'The load of your clients, and faults that last longer than the tests.',
+    'The change itself, from the old quorums to the new ones.',
+  ];
 }
 
 function whereNodesRun({ environment }: CertifiedTests): keyof typeof aroundRunMs {
@@ -116,14 +151,14 @@ async function control(
   const limited = [...args, '--time-limit', seconds(timeLimitMs), '--store', store];
   const result = await resultOfCommand(limited, { timeLimitMs: timeLimitMs + aroundHuntMs, signal });
   const { seeds, failures } = result.kind === 'hunt' ? result.report : { seeds: 0, failures: [] };
-  return { what, command: commandOf(args), seeds, convicted: failures.length };
+  return { what, command: commandText(args), seeds, convicted: failures.length };
 }
 
 async function hunted({ candidate, store, signal }: CertifiedTests, forSeconds: number): Promise<Trial> {
   const args = ['hunt', ...flagsOf(candidate), '--time-limit', String(Math.max(1, Math.round(forSeconds)))];
   const limits = { timeLimitMs: forSeconds * 1000 + aroundHuntMs, signal };
   const result = await resultOfCommand([...args, '--store', store], limits);
-  const trial = { what: 'random clusters in the simulator', command: commandOf(args), ...verdictOfResult(result) };
+  const trial = { what: 'random clusters in the simulator', command: commandText(args), ...verdictOfResult(result) };
   if (result.kind !== 'hunt' || result.report.failures.length > 0) return trial;
   return { ...trial, sentence: `${result.report.seeds} clusters, ${result.report.operations} operations` };
 }
@@ -136,14 +171,14 @@ async function ran(request: CertifiedTests, forSeconds: number, withinMs: number
   const tight = result.kind === 'run' ? (result.results.facts as Partial<PaxosFacts>).tight : undefined;
   return {
     what: nodesOf(request),
-    command: commandOf(args),
+    command: commandText(args),
     ...verdictOfResult(result),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
   };
 }
 
 function notRun(request: CertifiedTests): Trial {
-  const command = commandOf(runArgs(request, runSeconds.most));
+  const command = commandText(runArgs(request, runSeconds.most));
   return { what: nodesOf(request), command, verdict: 'unknown', sentence: 'there was no time to run it' };
 }
 
@@ -175,10 +210,6 @@ function flagsOf(system: QuorumSystem): readonly string[] {
   const { nodes, phase1, classic, fast } = system;
   const sizes = ['--nodes', String(nodes), '--phase1', String(phase1), '--classic', String(classic)];
   return fast === null ? ['--protocol', 'flexible', ...sizes] : [...sizes, '--fast', String(fast)];
-}
-
-function commandOf(args: readonly string[]): string {
-  return `npx ballotproof ${args.map(shellQuoted).join(' ')}`;
 }
 
 function seconds(ms: number): string {

@@ -1,9 +1,9 @@
 import { escapedXml } from '#foundation';
 import { htmlPage } from '#harness/report';
 import { zonesText } from '#quorums/report';
-import { throughputClients } from '../measure/measure-throughput.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
+import { gainsSvg } from './gains-svg.ts';
 import { measuredSentences } from './measured-sentences.ts';
 
 type Cell = string | number;
@@ -20,6 +20,7 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
 <p class="faint">Change of the quorums from ${escapedXml(today)} to ${escapedXml(candidate)}, examined on ${escapedXml(startedAt.slice(0, 10))}</p></header>
 ${counterexample.length === 0 ? '' : `<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${comparisonSection(certificate)}
+${missingSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
 <p>${escapedXml(changeOver)}</p>
@@ -28,13 +29,12 @@ ${throughputSection(certificate)}
 <h2>Proof and margins</h2>
 <p>New: ${escapedXml(candidate)}</p>${preformatted(proof.candidate)}
 <p>Today: ${escapedXml(today)}</p>${preformatted(proof.today)}
+${pathsSection(certificate)}
 <h2>Tests performed</h2>
 <p>${escapedXml(nodes)}</p>
-${table([['Test', 'Result', ''], ...trials.map(({ what, verdict: result, sentence }) => [what, result, sentence])], 'None.')}
+${table([['Test', 'Result', '', 'Run'], ...trials.map(({ what, verdict: result, sentence, directory = '' }) => [what, result, sentence, directory])], 'None.')}
 ${tightEvents(certificate)}
-<h2>Would these tests detect a bug?</h2>
-<p>The same random clusters with a deliberate bug:</p>
-${table([['Deliberate bug', 'Detected in'], ...controls.map(({ what, seeds, convicted }) => [what, `${convicted} of ${seeds} clusters${convicted > 0 && convicted < seeds * rareFraction ? ': rarely, so longer tests would help' : ''}`])], 'Not tried.')}
+${controlsSection(certificate)}
 <h2>Not covered</h2>
 <ul>${notCovered.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 <h2>Repeat it</h2>
@@ -55,6 +55,7 @@ function comparisonSection({ comparison, candidate, today, measured }: Certifica
     ...measuredSentences({ measured, today, candidate }),
   ];
   return `<h2>What you gain and lose</h2>
+${gainsSvg(comparison)}
 <ul>${inShort.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
 ${table([['', `Today: ${today}`, `New: ${candidate}`, 'Better'], ...rows], '')}
 ${pathNotes(comparison.b.price)
@@ -82,6 +83,29 @@ function pathNotes({
       ? 'Waiting: average time until enough nodes have answered once, in mean reply times of a node.'
       : "Median ms: until the client's node knows the result, counting only message delays.",
   ];
+}
+
+function missingSection({ missing }: Certificate): string {
+  if (missing.length < 2) return ''; // the answer has the first
+  return `<h2>Missing evidence</h2>
+<ul>${missing.map((sentence) => `<li>${escapedXml(sentence)}.</li>`).join('')}</ul>`;
+}
+
+function pathsSection({ paths }: Certificate): string {
+  if (paths.length === 0) return '';
+  return `<h2>Do the nodes use these quorums?</h2>
+<p>Each path has to make progress with as many crashes as it should survive, and none with one more.</p>
+${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [path, outcome, sentence])], '')}`;
+}
+
+function controlsSection({ controls, isBuiltIn }: Certificate): string {
+  const rows = controls.map(({ what, seeds, convicted, sentence = '' }) => {
+    const isRare = convicted > 0 && convicted < seeds * rareFraction;
+    return [what, `${convicted} of ${seeds} clusters${isRare ? ': rarely, so longer tests would help' : ''}`, sentence];
+  });
+  return `<h2>Would these tests detect a bug?</h2>
+<p>${isBuiltIn ? 'The same random clusters with a deliberate bug:' : 'The same tests on the same code, with quorums that are too small:'}</p>
+${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}`;
 }
 
 function zonesSection({ zones, comparison }: Certificate): string {
@@ -121,7 +145,7 @@ function throughputSection({ measured }: Certificate): string {
     runs === 1 ? '-' : `${Math.round(least)} to ${Math.round(most)}`,
   ]);
   return `<h2>Throughput</h2>
-<p>The same clusters with ${throughputClients} concurrent clients, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
+<p>The same clusters with many concurrent clients, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
 ${table([['Setting', 'Path', 'Writes per second', 'All runs'], ...rows], '')}`;
 }
 

@@ -28,6 +28,10 @@ const certificate: Certificate = {
   environment: 'process',
   isInterrupted: false,
   takesQuorums: true,
+  isBuiltIn: true,
+  paths: [],
+  missing: [],
+  change: null,
   nodes: '',
   changeOver: '',
   notCovered: [],
@@ -72,4 +76,12 @@ test.each([
   expect(certificatePage({ ...certificate, measured }, { verdict: 'valid', words: '', reason: '' })).toContain(
     sentence,
   );
+});
+
+test('pictures of gains and losses come before the table', () => {
+  const flexible = comparison(today, { ...today, phase1: 4, classic: 2 }, usualCircumstances);
+  const page = certificatePage({ ...certificate, comparison: flexible }, { verdict: 'valid', words: '', reason: '' });
+  const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
+  expect(picture).toContain('Crashes survived. classic path: today 2, new 3; leader change: today 2, new 1');
+  expect(picture).toMatch(/>classic path<.*▲ gain.*\n.*>leader change<.*▼ loss/);
 });

@@ -1,0 +1,193 @@
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { durationMs, oneOf, shellQuoted } from '#foundation';
+import { environmentNames } from '#harness/plan';
+import { newDirectory, writeJson } from '#harness/run';
+import { timeStamp } from '#harness/runner';
+import { type QuorumSystem, systemText } from '#quorums';
+import {
+  type CheckReport,
+  type Circumstances,
+  checkReport,
+  comparison,
+  lostText,
+  requirementLines,
+  todayOf,
+  witnessText,
+} from '#quorums/report';
+import { type Answer, answerOf, type Certificate } from './certificate.ts';
+import { certificatePage } from './certificate-page.ts';
+import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
+import type { Tested, TestSource } from './test-source.ts';
+
+/** The options of `quorum certify` as the user wrote them. The page repeats them. */
+export type CertifyOptions = Readonly<
+  Partial<Record<'zones' | 'today' | 'latency' | 'system' | 'image' | 'environment' | 'timeLimit', string>> & {
+    set?: readonly string[];
+    store: string;
+  }
+>;
+
+export type CertifyRequest = Readonly<{
+  candidate: QuorumSystem;
+  /** The candidate as the user named it. */
+  file: string;
+  circumstances: Circumstances;
+  options: CertifyOptions;
+  source: TestSource;
+  signal: AbortSignal;
+  say: (line: string) => void;
+}>;
+
+/** `page`: the path of the page for the change request. */
+export type Certified = Readonly<{ certificate: Certificate; answer: Answer; page: string }>;
+
+/** Examines a change of the quorums, tests it if the system can be given quorums, and writes a page. @throws UsageError */
+export async function certify({
+  candidate,
+  file,
+  circumstances,
+  options,
+  source,
+  signal,
+  say,
+}: CertifyRequest): Promise<Certified> {
+  const today = todayOf(candidate, circumstances);
+  const given =
+    options.environment === undefined ? null : oneOf('--environment', options.environment, environmentNames);
+  const timeLimitMs = durationMs('--time-limit', options.timeLimit ?? source.defaultTimeLimit);
+  const store = resolve(options.store);
+  const started = new Date();
+  const startMs = performance.now();
+  const nowMs = (): number => performance.now() - startMs;
+  const report = checkReport(candidate, { ...circumstances, today });
+  const lost = lostText(report.zones);
+  const isSafe = report.safety === 'safe';
+  const isTodayAssumed = circumstances.today === null;
+  const change = isSafe ? changeOf(today, candidate, { method: source.changeMethod, isTodayAssumed }) : null;
+  const ofChange = change === null ? null : changeObjection(change);
+  const untested = whyUntested(change, source);
+  const environment = given ?? (untested === null ? await source.defaultEnvironment() : null);
+  const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
+  if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
+  const tests =
+    untested === null && environment !== null
+      ? await source.perform({
+          candidate,
+          today,
+          testsChange: !isTodayAssumed && change?.sideBySide === 'safe',
+          environment,
+          delays: circumstances.delays,
+          store,
+          startedAt: timeStamp(started),
+          timeLimitMs,
+          hasTimeLimit: options.timeLimit !== undefined,
+          nowMs,
+          signal,
+          say,
+        })
+      : noTests(untested ?? '', source);
+  const certificate: Certificate = {
+    version: 1,
+    startedAt: started.toISOString(),
+    tookMs: Math.round(nowMs()),
+    command: commandOf(file, { ...options, ...(environment !== null && { environment }) }),
+    candidate: systemText(candidate),
+    today: systemText(today),
+    safety: report.safety,
+    objection: isSafe ? null : objectionIn(report),
+    proof: {
+      today: requirementLines(today, checkReport(today, circumstances)),
+      candidate: requirementLines(candidate, report),
+    },
+    counterexample: counterexampleIn(report, file),
+    comparison: comparison(today, candidate, circumstances),
+    zones: report.zones,
+    ...tests,
+    delaysFrom: options.latency ?? null,
+    environment,
+    isInterrupted: signal.aborted,
+    takesQuorums: source.takesQuorums,
+    isBuiltIn: source.isBuiltIn,
+    change,
+    changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
+    notCovered: [...notSpecified(options), ...tests.notCovered],
+  };
+  const answer = answerOf(certificate, lost);
+  const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
+  const page = join(directory, 'certificate.html');
+  writeFileSync(page, certificatePage(certificate, answer));
+  writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
+  if (change?.passThrough?.name === passThroughFile)
+    writeJson(join(directory, passThroughFile), change.passThrough.system);
+  return { certificate, answer, page };
+}
+
+/** The answer with its reason and the path of the page, as text. */
+export function certifiedText({ certificate, answer, page }: Certified): string {
+  const evidence = certificate.counterexample.map((line) => `  ${line}`);
+  return [`${answer.words}: ${answer.reason}.`, ...evidence, ...warningOf(certificate), `Page: ${page}`].join('\n');
+}
+
+function objectionIn({ reason, consequence, nearestSafe }: CheckReport): string {
+  if (reason !== null) return reason;
+  const harm = consequence === 'alarm' ? 'a leader may find two values and stop' : 'two values may be chosen';
+  return `the quorums are unsafe: ${harm}; the nearest safe ones are ${nearestSafe.map(({ text }) => text).join(' or ')}`;
+}
+
+function counterexampleIn({ witness }: CheckReport, file: string): readonly string[] {
+  if (witness === null) return [];
+  return [...witnessText(witness), `See it happen: npx ballotproof quorum break ${shellQuoted(file)} --run`];
+}
+
+/** Without `--today` the answer says nothing about the change, but most clusters have majorities. */
+function warningOf({ change, today }: Certificate): readonly string[] {
+  if (change === null || change.method === 'log' || !change.isTodayAssumed || change.sideBySide === 'safe') return [];
+  return [`If your quorums are ${today} today, a rolling restart can lose writes. Examine the change with --today.`];
+}
+
+/** Why no nodes run; null: they do. */
+function whyUntested(change: Change | null, { obstacle }: TestSource): string | null {
+  if (change === null) return 'only safe quorums are tested';
+  if (changeObjection(change)?.verdict === 'invalid') return 'the change itself is unsafe';
+  return obstacle === null ? null : 'the nodes of your system cannot be tested with these quorums';
+}
+
+function noTests(reason: string, { obstacle }: TestSource): Tested {
+  return {
+    trials: [],
+    controls: [],
+    measured: [],
+    paths: [],
+    missing:
+      obstacle === null
+        ? []
+        : [`the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`],
+    nodes: `No tests ran: ${reason}.`,
+    notCovered: ['Faults, load, answer times and the change itself: no nodes ran.'],
+  };
+}
+
+function notSpecified({ latency, zones, today }: CertifyOptions): readonly string[] {
+  return [
+    ...(today === undefined ? ['Your current quorums: majorities were assumed; specify others with --today.'] : []),
+    ...(latency === undefined ? ['The delays between your nodes: specify them with --latency.'] : []),
+    zones === undefined
+      ? 'Which nodes may fail together: specify them with --zones.'
+      : 'The loss of a whole zone: it was computed, not tested.',
+  ];
+}
+
+function commandOf(file: string, options: CertifyOptions): string {
+  const given = (['zones', 'today', 'latency', 'system', 'image', 'environment'] as const).flatMap((name) => {
+    const value = options[name];
+    return value === undefined ? [] : [`--${name} ${shellQuoted(value)}`];
+  });
+  return [
+    'npx ballotproof quorum certify',
+    shellQuoted(file),
+    ...given,
+    ...(options.set ?? []).map((setting) => `--set ${shellQuoted(setting)}`),
+    ...(options.timeLimit === undefined ? [] : [`--time-limit ${shellQuoted(options.timeLimit)}`]),
+  ].join(' ');
+}

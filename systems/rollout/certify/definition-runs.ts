@@ -1,0 +1,118 @@
+import { UsageError } from '#foundation';
+import { resultOfCommand } from '#harness/nightly';
+import { readObservations, runFiles } from '#harness/run';
+import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
+import type { Environment } from '#ports';
+import type { QuorumSystem } from '#quorums';
+import { measureNodes } from '../measure/measure-nodes.ts';
+import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';
+import type { PathResult } from './certificate.ts';
+import { commandText } from './command-text.ts';
+import { nameOf } from './evidence.ts';
+import type { FaultTest } from './fault-tests.ts';
+import { type RunOutcome, runOutcome } from './run-outcome.ts';
+import { planOf, type RunTarget, runArguments } from './run-target.ts';
+import type { TestsRequest } from './test-source.ts';
+import type { Neighbour } from './unsafe-neighbours.ts';
+
+/** The time of a run beyond its workload. The first half of it is kept free at the end, for a late run to heal and clean up. */
+const aroundRunMs = 30_000;
+const measurementMinMs = 45_000;
+
+/** Runs tests and measurements on the nodes of a definition, as long as there is time. */
+export class DefinitionRuns {
+  /** Whether a run had power failures. */
+  hasFailedPower = false;
+  readonly #target: RunTarget;
+  readonly #request: TestsRequest;
+  readonly #environment: Environment;
+
+  /** @throws UsageError if the environment cannot be used */
+  static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
+    const { environment, store, say } = request;
+    await removeAllLeftOvers({ store, environment, say });
+    return new DefinitionRuns(target, request, await environmentNamed(environment));
+  }
+
+  private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {
+    this.#target = target;
+    this.#request = request;
+    this.#environment = environment;
+  }
+
+  /** Runs a test in its own process, on a neighbour or on the candidate. Null: there is no time for it. */
+  async run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null> {
+    const { candidate, store, signal, say } = this.#request;
+    const seconds = test.windows * test.windowSeconds;
+    if (this.#leftMs() < seconds * 1000 + aroundRunMs) return null;
+    const quorums = neighbour?.system ?? test.startsWith ?? candidate;
+    const faults = test.faults.length > 1 ? await this.#possible(test.faults, quorums) : test.faults;
+    const args = [
+      ...runArguments(this.#target, quorums),
+      '--nemesis',
+      faults.join(),
+      '--nemesis-interval',
+      String(test.windowSeconds),
+      '--time-limit',
+      String(seconds),
+      ...(test.flags ?? []),
+    ];
+    say(`${neighbour === null ? test.what : `the same on ${nameOf(neighbour)}`}, ${seconds} s`);
+    const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
+    const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
+    if (result.kind !== 'run') return runOutcome(result, commandText(args), []);
+    const { directory, plan, facts } = result.results;
+    this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');
+    const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
+      text.replace(/ in .*/, ''),
+    );
+    return runOutcome(result, commandText([...args, '--seed', String(plan.seed)]), leaders);
+  }
+
+  /** Measures whether the nodes use the quorums of the candidate. Null: there is no time for it. */
+  async measure(): Promise<readonly PathResult[] | null> {
+    const { candidate, store, startedAt, signal, say } = this.#request;
+    if (this.#leftMs() < measurementMinMs) return null;
+    const { rows } = await measureNodes({
+      test: planOf(this.#target, candidate, { nemesis: 'none' }),
+      system: candidate,
+      environment: this.#environment,
+      storeDirectory: store,
+      startedAt,
+      signal: AbortSignal.any([signal, AbortSignal.timeout(Math.round(this.#leftMs() - aroundRunMs / 2))]),
+      say: (line) => say(`measuring with nodes down: ${line}`),
+    });
+    return [...new Set(rows.map(({ path }) => path))].map((path) => {
+      const own = rows.filter((row) => row.path === path);
+      const outcome = outcomeOf(own);
+      const shown = own.filter(({ agrees }) => outcome === 'agrees' || agrees !== true);
+      const sentences = shown.map(({ killed, predicted, measured }) =>
+        killed === null ? measured : `without ${namesInWords(killed)}, ${predicted} was predicted: ${measured}`,
+      );
+      return {
+        path: path === 'leaderChange' ? pathWords[path] : `${pathWords[path]} path`,
+        outcome,
+        sentence: sentences.join('; '),
+      };
+    });
+  }
+
+  #leftMs(): number {
+    const { signal, timeLimitMs, nowMs } = this.#request;
+    return signal.aborted ? 0 : timeLimitMs - nowMs();
+  }
+
+  /** The faults that these quorums and this machine allow. If there is none, all of them, so that the run says why. */
+  async #possible(faults: readonly string[], quorums: QuorumSystem): Promise<readonly string[]> {
+    const possible: string[] = [];
+    for (const nemesis of faults) {
+      try {
+        await environmentNamed(this.#environment.name, faultsOfPlan(planOf(this.#target, quorums, { nemesis }).plan));
+        possible.push(nemesis);
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+      }
+    }
+    return possible.length > 0 ? possible : faults;
+  }
+}

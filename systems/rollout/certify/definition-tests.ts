@@ -1,0 +1,118 @@
+import { invariant, UsageError } from '#foundation';
+import { defaultEnvironment } from '#harness/runner';
+import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { quorumsArgument } from '../../definition/declared-quorums.ts';
+import type { SystemDefinition } from '../../definition/definition.ts';
+import type { LoadedDefinition } from '../../definition/load-definition.ts';
+import { capabilitiesOf } from '../../definition/tested-definition.ts';
+import { loadSystem } from '../../load-system.ts';
+import type { CertifyOptions } from './certify.ts';
+import { DefinitionRuns } from './definition-runs.ts';
+import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
+import { changeTest, faultTests } from './fault-tests.ts';
+import { gatherEvidence } from './gather-evidence.ts';
+import { planOf, type RunTarget } from './run-target.ts';
+import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import { unsafeNeighbours } from './unsafe-neighbours.ts';
+
+/** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
+export async function definitionTests(
+  loaded: LoadedDefinition,
+  candidate: QuorumSystem,
+  options: CertifyOptions & Readonly<{ system: string }>,
+): Promise<TestSource> {
+  const { definition } = loaded;
+  const takesQuorums = definition.quorums !== undefined;
+  // Without quorums nothing runs, so external nodes need not be reachable.
+  const system = takesQuorums ? await loadSystem(loaded) : null;
+  const workloads = Object.keys(definition.workloads);
+  const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
+  const target: RunTarget | null = system && { ...options, tested: system, workload };
+  if (target !== null) planOf(target, candidate, { nemesis: 'none' });
+  return {
+    isBuiltIn: false,
+    takesQuorums,
+    changeMethod: definition.changeQuorums ?? 'unknown',
+    obstacle: obstacleOf(definition),
+    defaultTimeLimit: '10m',
+    defaultEnvironment: async () => {
+      if (system?.runsIn('docker') !== true) return 'process';
+      const { name, reason } = await defaultEnvironment();
+      if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+      return name;
+    },
+    perform: (request) => {
+      invariant(target !== null, 'only definitions with quorums are tested');
+      return perform({ ...target, environment: request.environment }, definition, request);
+    },
+  };
+}
+
+function obstacleOf({ quorums, leader }: SystemDefinition): string | null {
+  if (quorums === undefined)
+    return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If its quorums are fixed majorities, it cannot take others. Without --system, the built-in node is tested';
+  return leader === undefined ? 'the tests have to find the leader. Add "leader" to the definition' : null;
+}
+
+async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
+  const { candidate, today, environment } = request;
+  const can = capabilitiesOf(definition, environment);
+  const testsChange =
+    request.testsChange &&
+    can.has('quorum-change') &&
+    can.has('persistence') &&
+    quorumsArgument(today) !== quorumsArgument(candidate);
+  if (testsChange) planOf(target, today, { nemesis: 'none' });
+  const runs = await DefinitionRuns.open(target, request);
+  const evidence = await gatherEvidence({
+    tests: [...faultTests(candidate, can), ...(testsChange ? [changeTest(today, candidate)] : [])],
+    neighbours: unsafeNeighbours(candidate),
+    usesAllTime: request.hasTimeLimit,
+    run: (test, neighbour) => runs.run(test, neighbour),
+    measure: () => runs.measure(),
+    say: request.say,
+  });
+  const hasClaims = definition.claims !== undefined;
+  return {
+    trials: trialsOf(evidence),
+    controls: evidence.controls.map(controlOf),
+    measured: [],
+    paths: evidence.paths,
+    missing: missingEvidence(evidence, { hasClaims }),
+    nodes: `The tests ran on the nodes of ${target.tested.name}, ${environment === 'docker' ? 'in containers' : 'as processes'}.`,
+    notCovered: [
+      ...(hasClaims
+        ? []
+        : ['The votes of the nodes: only the answers to clients were checked. Add "claims" to the definition.']),
+      ...(can.has('persistence')
+        ? []
+        : ['Crashes and restarts: the definition keeps no data, so no node was restarted.']),
+      ...(can.has('persistence') && !runs.hasFailedPower
+        ? ['Power failures, which find writes that were not synced: they need containers with "data", and root.']
+        : []),
+      ...(testsChange
+        ? []
+        : [
+            'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.',
+          ]),
+      ...(usesFastRounds(candidate)
+        ? ['The recovery of collisions with nodes down: it was computed, not measured.']
+        : []),
+      'Answer times: they were computed, not measured.',
+      'The load of your clients, and faults that last longer than the tests.',
+    ],
+  };
+}
+
+function trialsOf({ tests }: Evidence): Tested['trials'] {
+  return tests.flatMap(({ test: { what }, runs }) =>
+    runs.map(({ command, verdict, sentence, tight, directory }) => ({
+      what,
+      command,
+      verdict,
+      sentence,
+      ...(tight !== undefined && { tight }),
+      ...(directory !== undefined && { directory }),
+    })),
+  );
+}

@@ -1,0 +1,102 @@
+import { quorumsArgument } from '../../definition/declared-quorums.ts';
+import type { Control, PathResult } from './certificate.ts';
+import type { FaultTest } from './fault-tests.ts';
+import type { RunOutcome } from './run-outcome.ts';
+import type { Neighbour } from './unsafe-neighbours.ts';
+
+/** What the tests on a definition have shown so far. */
+export type Evidence = Readonly<{
+  tests: readonly Readonly<{ test: FaultTest; runs: readonly RunOutcome[] }>[];
+  controls: readonly Readonly<{ neighbour: Neighbour; runs: readonly RunOutcome[] }>[];
+  /** Empty: not measured yet. */
+  paths: readonly PathResult[];
+}>;
+
+/**
+ * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
+ * choose a second value. So there the nodes themselves have to disagree.
+ */
+export function convictionOf({ phase }: Neighbour, { conflict, twoChosen }: RunOutcome): string | null {
+  return conflict ?? (phase === 'phase1' ? twoChosen : null);
+}
+
+export function controlOf({ neighbour, runs }: Evidence['controls'][number]): Control {
+  const convicting = runs.filter((run) => convictionOf(neighbour, run) !== null);
+  const shown = convicting[0] ?? runs.at(-1);
+  return {
+    what: nameOf(neighbour),
+    command: shown?.command ?? '',
+    seeds: runs.length,
+    convicted: convicting.length,
+    ...(shown !== undefined && { sentence: convictionOf(neighbour, shown) ?? `${shown.verdict}: ${shown.sentence}` }),
+  };
+}
+
+/** `the unsafe 5/3/2`. */
+export function nameOf({ system, phase }: Neighbour): string {
+  if (system.kind === 'cardinality') return `the unsafe ${quorumsArgument(system)}`;
+  return `the unsafe setting with smaller ${phase === 'phase1' ? 'phase-1' : phase} quorums`;
+}
+
+const moreTime = 'give a longer --time-limit';
+
+/** Everything that `NO OBJECTION FOUND` needs and the evidence lacks, each with its remedy; the most basic first. Pure. */
+export function missingEvidence(
+  evidence: Evidence,
+  { hasClaims }: Readonly<{ hasClaims: boolean }>,
+): readonly string[] {
+  const { tests, controls, paths } = evidence;
+  const withOutcome = (wanted: PathResult['outcome']): readonly PathResult[] =>
+    paths.filter(({ outcome }) => outcome === wanted);
+  const runs = tests.flatMap((one) => one.runs);
+  const [firstRun] = runs;
+  if (firstRun === undefined) return [`there was no time to run a test; ${moreTime}`];
+  if (!runs.some(({ hasServed }) => hasServed))
+    return [
+      `the nodes served no client with these quorums (${bare(firstRun.sentence)}); try the definition with "ballotproof systems check"`,
+    ];
+  return [
+    ...(runs.some(({ hasLeaderChange }) => hasLeaderChange)
+      ? []
+      : [
+          'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader"',
+        ]),
+    ...withOutcome('contradicted').map(
+      ({ path, sentence }) =>
+        `the nodes do not behave like these quorums (${path}: ${bare(sentence)}); check that the definition passes the quorums on, and that the nodes use them`,
+    ),
+    ...tests.flatMap(({ test, runs: own }) => {
+      const last = own.at(-1);
+      if (last === undefined) return [`there was no time to test ${test.what}; ${moreTime}`];
+      if (own.some(({ verdict }) => verdict === 'valid')) return [];
+      return [
+        `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
+      ];
+    }),
+    ...(paths.length === 0 ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`] : []),
+    ...withOutcome('unmeasured').map(
+      ({ path, sentence }) => `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`,
+    ),
+    ...(controls.length === 0
+      ? ['no unsafe setting is near these quorums, so nothing shows that the tests can find a bug']
+      : []),
+    ...controls.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
+  ];
+}
+
+function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasClaims: boolean): string {
+  const name = nameOf(neighbour);
+  const last = runs.at(-1);
+  if (last === undefined) return `there was no time to try the tests on ${name}; ${moreTime}`;
+  if (!runs.some(({ hasServed }) => hasServed))
+    return `the nodes did not work with ${name} (${bare(last.sentence)}); if they refuse unsafe quorums, add a setting that allows them, and give it with --set`;
+  const remedies = [
+    'check that the nodes use every quorum that they are given',
+    ...(hasClaims ? [] : ['add "claims" to the definition, so that votes are checked']),
+  ];
+  return `the tests did not convict ${name} in ${runs.length === 1 ? '1 run' : `${runs.length} runs`}, so they may miss a bug; ${remedies.join(', ')}, or ${moreTime}`;
+}
+
+function bare(sentence: string): string {
+  return sentence.replace(/\.$/, '');
+}

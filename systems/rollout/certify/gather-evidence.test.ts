@@ -1,0 +1,122 @@
+import { expect, test } from 'vitest';
+import { answerOf, type PathResult } from './certificate.ts';
+import { controlOf, missingEvidence } from './evidence.ts';
+import { type FaultTest, faultTests } from './fault-tests.ts';
+import { gatherEvidence } from './gather-evidence.ts';
+import type { RunOutcome } from './run-outcome.ts';
+import { sizes } from './testing/sizes.ts';
+import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
+
+const valid: RunOutcome = {
+  command: '',
+  verdict: 'valid',
+  sentence: 'fine',
+  hasServed: true,
+  hasLeaderChange: true,
+  conflict: null,
+  twoChosen: null,
+};
+const convicted = { verdict: 'invalid', conflict: 'a lost write' } as const;
+
+/** How the nodes differ from correct ones. `runsMax`: the number of runs for which there is time. */
+type Nodes = Readonly<{
+  candidate?: (test: FaultTest) => Partial<RunOutcome>;
+  control?: (neighbour: Neighbour, run: number) => Partial<RunOutcome>;
+  path?: PathResult['outcome'];
+  runsMax?: number;
+  usesAllTime?: boolean;
+}>;
+
+async function certified({
+  candidate = () => ({}),
+  control = () => convicted,
+  path = 'agrees',
+  runsMax = 100,
+  usesAllTime = false,
+}: Nodes) {
+  let runs = 0;
+  const evidence = await gatherEvidence({
+    tests: faultTests(sizes('5/4/2'), new Set(['persistence'])),
+    neighbours: unsafeNeighbours(sizes('5/4/2')),
+    usesAllTime,
+    run: async (one, neighbour) => {
+      if (runs === runsMax) return null;
+      runs += 1;
+      return { ...valid, ...(neighbour === null ? candidate(one) : control(neighbour, runs)) };
+    },
+    measure: async () => [{ path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }],
+    say: () => {},
+  });
+  const judged = {
+    safety: 'safe',
+    objection: null,
+    change: null,
+    isInterrupted: false,
+    isBuiltIn: false,
+    trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
+    controls: evidence.controls.map(controlOf),
+    missing: missingEvidence(evidence, { hasClaims: false }),
+  } as const;
+  return { ...answerOf(judged, null), runs, evidence };
+}
+
+test('correct nodes take each test once', async () => {
+  expect(await certified({})).toMatchObject({
+    verdict: 'valid',
+    reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
+    runs: 6,
+  });
+});
+
+test('a time limit from the user is used up', async () => {
+  expect(await certified({ usesAllTime: true, runsMax: 15 })).toMatchObject({ verdict: 'valid', runs: 15 });
+});
+
+test('a violation on the candidate ends the tests', async () => {
+  const candidate = ({ faults }: FaultTest) => (faults.includes('pause@leader') ? convicted : {});
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 3 });
+});
+
+test.each<[string, Nodes, RegExp]>([
+  ['ignore both flags', { control: () => ({}) }, /did not convict the unsafe 5\/3\/2 in 4 runs.*add "claims"/],
+  [
+    'ignore the flag of phase 1',
+    { control: ({ phase }) => (phase === 'phase1' ? {} : convicted) },
+    /did not convict the unsafe 5\/3\/2/,
+  ],
+  [
+    'ignore the flag of phase 2',
+    { control: () => ({ verdict: 'invalid', twoChosen: 'by one vote each' }) },
+    /did not convict the unsafe 5\/4\/1/,
+  ],
+  ['crash with unsafe quorums', { control: () => ({ verdict: 'invalid' }) }, /did not convict/],
+  [
+    'refuse unsafe quorums',
+    { control: () => ({ verdict: 'failed', hasServed: false }) },
+    /did not work with the unsafe 5\/3\/2.*--set/,
+  ],
+  ['use other quorums', { path: 'contradicted' }, /do not behave like these quorums \(classic path: progress/],
+  ['cannot be measured', { path: 'unmeasured' }, /unknown whether the nodes use these quorums/],
+  ['keep their leader', { candidate: () => ({ hasLeaderChange: false }) }, /^no leader change was ever seen/],
+  ['never start', { candidate: () => ({ verdict: 'failed', hasServed: false }) }, /served no client/],
+  ['stall in every run', { candidate: () => ({ verdict: 'unknown' }) }, /proved too little/],
+  ['have no time at all', { runsMax: 0 }, /no time to run a test/],
+  ['have no time for a control', { runsMax: 5 }, /no time to try the tests on the unsafe 5\/4\/1/],
+])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
+  expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
+});
+
+test('the candidate takes the test of the controls as often as they need it', async () => {
+  const { verdict, evidence } = await certified({ control: (_, run) => (run < 10 ? {} : convicted) });
+  const counts = [...evidence.tests, ...evidence.controls].map(({ runs }) => runs.length);
+  expect([verdict, counts]).toEqual(['valid', [3, 1, 1, 1, 3, 3]]);
+});
+
+test('slow elections get longer windows', async () => {
+  const candidate = ({ windowSeconds }: FaultTest) => (windowSeconds < 11 ? ({ verdict: 'unknown' } as const) : {});
+  expect((await certified({ candidate })).verdict).toBe('valid');
+});
+
+test('nodes without data are not killed', () => {
+  expect(faultTests(sizes('5/4/2'), new Set()).filter(({ faults }) => /kill|power/.test(faults.join()))).toEqual([]);
+});

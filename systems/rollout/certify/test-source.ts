@@ -1,0 +1,40 @@
+import type { QuorumSystem } from '#quorums';
+import type { Circumstances } from '#quorums/report';
+import type { Certificate } from './certificate.ts';
+import type { ChangeMethod } from './change-over.ts';
+
+/** The tests of one system: the built-in node or a definition. */
+export type TestSource = Readonly<{
+  isBuiltIn: boolean;
+  takesQuorums: boolean;
+  changeMethod: ChangeMethod;
+  /** Why its nodes cannot be tested, with the remedy; null: they can. */
+  obstacle: string | null;
+  defaultTimeLimit: string;
+  /** Finding the default may build an image, so it is asked for only if nodes run. @throws UsageError */
+  defaultEnvironment(): Promise<string>;
+  perform(request: TestsRequest): Promise<Tested>;
+}>;
+
+export type TestsRequest = Readonly<{
+  candidate: QuorumSystem;
+  today: QuorumSystem;
+  /** Whether the user named today's quorums, and they may run beside the new ones. */
+  testsChange: boolean;
+  environment: string;
+  delays: Circumstances['delays'];
+  store: string;
+  /** For the names of directories, for example `20261122T014915`. */
+  startedAt: string;
+  timeLimitMs: number;
+  /** Whether the user set the time limit. */
+  hasTimeLimit: boolean;
+  nowMs: () => number;
+  signal: AbortSignal;
+  say: (line: string) => void;
+}>;
+
+export type Tested = Pick<
+  Certificate,
+  'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
+>;
