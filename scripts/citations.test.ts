@@ -15,6 +15,7 @@ const folders = [
   'ports',
   'quorums',
   'simulator',
+  'specification',
   'systems',
   'workloads',
 ];
@@ -24,7 +25,7 @@ const citations = folders
   .flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
   )
-  .filter((file) => /\.(ts|txt)$/.test(file))
+  .filter((file) => /\.(ts|txt|qnt)$/.test(file))
   .flatMap((file) => {
     // a citation may continue on the next line of its comment
     const text = readFileSync(join(root, file), 'utf8').replaceAll(/\n\s*(\*|\/\/|#)?\s*/g, ' ');
