@@ -133,9 +133,11 @@ function isMicroOperation(value: unknown): boolean {
 
 function microFunctions({ values }: OperationTable): readonly string[] {
   const found = new Set<string>();
-  for (const value of values) {
+  for (let place = 0; place < values.length; place += 1) {
+    const value = values[place];
     if (!Array.isArray(value)) continue;
-    for (const micro of value) {
+    for (let at = 0; at < value.length; at += 1) {
+      const micro: unknown = value[at];
       if (!Array.isArray(micro) || typeof micro[0] !== 'string') continue;
       found.add(micro[0]);
       if (micro[0] === 'r' && Array.isArray(micro[2])) found.add('append'); // a list was read, so there are lists

@@ -242,7 +242,7 @@ export class TableBuilder {
     return {
       size,
       process: this.#process.toArray(),
-      f: Uint8Array.from(this.#f.toArray()),
+      f: new Uint8Array(this.#f.toArray()),
       key: this.#key.toArray(),
       input: this.#input.toArray(),
       output: this.#output.toArray(),

@@ -80,11 +80,23 @@ function sorted(value: unknown): unknown {
   return ['object', ...fields.sort(([a], [b]) => (a < b ? -1 : 1))];
 }
 
-test('the memory of the value index is accounted for, and the old index is released on growth', () => {
-  const room = 3 * 2 * 4 * 4096; // the old index beside one of twice its size
+// The room is for the old index beside one of twice its size.
+test.each([
+  { index: 'hash table', offset: 0.5, room: 3 * 2 * 4 * 4096 },
+  { index: 'array of small numbers', offset: 0, room: 3 * 4 * 1024 },
+])('the memory of the $index is accounted for, and the old one is released on growth', ({ offset, room }) => {
   const interner = new ValueInterner(new ColumnMemory(room));
-  for (let value = 0; value < 2048; value += 1) interner.place(value);
+  for (let value = 0; value < 2048; value += 1) interner.place(value + offset);
   expect(() => {
-    for (let value = 2048; value < 8192; value += 1) interner.place(value);
+    for (let value = 2048; value < 8192; value += 1) interner.place(value + offset);
   }).toThrow(expect.objectContaining({ code: 'HISTORY_TOO_LARGE' }));
+});
+
+test('a whole number keeps its index, whether it first came before or after the numbers below it', () => {
+  const interner = new ValueInterner();
+  const counted = Array.from({ length: 20_000 }, (_, number) => number);
+  const numbers = [9_000, 2 ** 31, ...counted, 9_000, 2 ** 31];
+  const places = numbers.map((number) => interner.place(number));
+  expect(places.map((place) => interner.values[place])).toEqual(numbers);
+  expect(interner.values).toHaveLength(counted.length + 1);
 });

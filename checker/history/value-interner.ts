@@ -15,6 +15,12 @@ export class ValueInterner<Value = unknown> {
   /** Open addressing with linear probing: value indices (-1: free), and their hashes. */
   #slots: Int32Array = new Int32Array(1024).fill(-1);
   #hashes: Int32Array = new Int32Array(1024);
+  #hashedCount = 0;
+  /** The indices of small whole numbers (-1: none). They usually count up, so this array is in the processor's cache. */
+  #ofSmall: Int32Array = new Int32Array(1024).fill(-1);
+  /** The least whole number in the hash table. `#ofSmall` must end before it. */
+  #hashedMin = Number.POSITIVE_INFINITY;
+  #ofNull = -1;
 
   /** `memory` counts the index. Default: not counted. */
   constructor(memory: ColumnMemory = new ColumnMemory()) {
@@ -23,6 +29,29 @@ export class ValueInterner<Value = unknown> {
 
   /** @throws HistoryError if the value is not JSON, cannot be stored exactly, or exceeds the memory limit */
   place(value: Value): number {
+    if (value === null) return this.#ofNull >= 0 ? this.#ofNull : (this.#ofNull = this.values.push(value) - 1);
+    if (typeof value !== 'number' || value < 0 || (value | 0) !== value) return this.#placeByHash(value);
+    if (value >= this.#ofSmall.length && !this.#growSmall(value)) return this.#placeByHash(value);
+    const place = this.#ofSmall[value] ?? -1;
+    return place >= 0 ? place : (this.#ofSmall[value] = this.values.push(value) - 1);
+  }
+
+  /** Makes room for `number`, unless most of the array would be empty. */
+  #growSmall(number: number): boolean {
+    const old = this.#ofSmall;
+    const length = Math.max(2 * old.length, number + 1);
+    if (length > this.#hashedMin || number > 4 * this.values.length + 1024) {
+      this.#hashedMin = Math.min(this.#hashedMin, number);
+      return false;
+    }
+    this.#memory.take(length * old.BYTES_PER_ELEMENT);
+    this.#ofSmall = new Int32Array(length).fill(-1);
+    this.#ofSmall.set(old);
+    this.#memory.release(old.byteLength);
+    return true;
+  }
+
+  #placeByHash(value: Value): number {
     const hash = hashOf(value, 0);
     let slot = this.#slotFrom(hash);
     for (; ; slot = (slot + 1) & (this.#slots.length - 1)) {
@@ -33,7 +62,7 @@ export class ValueInterner<Value = unknown> {
     const place = this.values.push(value) - 1;
     this.#slots[slot] = place;
     this.#hashes[slot] = hash;
-    if (2 * this.values.length > this.#slots.length) this.#grow();
+    if (2 * ++this.#hashedCount > this.#slots.length) this.#grow();
     return place;
   }
 
@@ -48,7 +77,8 @@ export class ValueInterner<Value = unknown> {
     this.#memory.take(2 * bytes);
     this.#slots = new Int32Array(2 * slots.length).fill(-1);
     this.#hashes = new Int32Array(2 * slots.length);
-    for (const [old, place] of slots.entries()) {
+    for (let old = 0; old < slots.length; old += 1) {
+      const place = slots[old] ?? -1;
       if (place < 0) continue;
       const hash = hashes[old] ?? 0;
       let slot = this.#slotFrom(hash);

@@ -57,6 +57,11 @@ export class RecordFields {
     return this.#all;
   }
 
+  /** The field of the record itself with this name, if it has occurred. */
+  named(name: string): Field | undefined {
+    return this.#top.get(name);
+  }
+
   read(record: JsonRecord): Found {
     // All slots are listed, so that every record has the same layout in the engine.
     const found: Found = {

@@ -6,10 +6,25 @@ import type { Statement } from '../fields/read-ending.ts';
 import { functionEntry, readAnswer, readInput, readKey, readProcess } from '../fields/read-operation.ts';
 import { eventTime } from '../fields/read-time.ts';
 import { type Entry, type Found, isEmpty, taken } from '../fields/record-fields.ts';
+import type { OpType } from '../op.ts';
+import type { ProcessName } from '../process-numbers.ts';
 import type { TableBuilder } from '../table-builder.ts';
 import { isTransaction } from '../transaction-answer.ts';
 import { atPlace, malformed, type Place } from './place.ts';
 import { printed } from './printed.ts';
+
+/** The meaning of an event that follows from its words for `type` and `f` alone, so that it is the same whenever they occur. */
+export type PlainEvent = Readonly<{ type: OpType; f: string }>;
+
+/** The rest of such an event. `others`: its ignored fields. */
+export type PlainValues = {
+  process: ProcessName | null;
+  key: string | number | null;
+  value: unknown;
+  timeNs: number | null;
+  node: string | null;
+  others: Entry[] | null;
+};
 
 /**
  * Adds events such as Jepsen's `{process, type, f, value}` to a table, in the order of the records. A missing value is null. `f` may
@@ -28,8 +43,11 @@ export class EventRecords {
     this.#needsOutcome = observed.words.given('none') !== undefined;
   }
 
-  /** @throws HistoryError with the location of the event */
-  add(found: Found, place: Place): void {
+  /**
+   * @returns the meaning of the event, if `repeat` may add others like it
+   * @throws HistoryError with the location of the event
+   */
+  add(found: Found, place: Place): PlainEvent | null {
     const builder = this.#builder;
     const observed = this.#observed;
     const process = readProcess(found, place);
@@ -47,7 +65,7 @@ export class EventRecords {
         if (found.others !== null) observed.ignore(builder.size, found.others, true);
         if (found.signs !== null) observed.ignore(builder.size, found.signs.filter(isError), true);
         builder.invoke({ process, f, key, value: readInput(found, f), timeNs, node });
-        return;
+        return { type: 'invoke', f };
       }
       const f = (named?.value ?? null) === null ? undefined : functionOf(named, null, place);
       const needsCall = f === undefined || found.output !== undefined || found.value?.value === false;
@@ -69,7 +87,7 @@ export class EventRecords {
           timeNs,
         });
         observed.endPlainly(row, this.#usualOf(f), phase.entry.field, found);
-        return;
+        return { type: 'ok', f };
       }
       const call = needsCall ? builder.running(process, f) : null;
       const usual = this.#usualOf(f ?? call?.f ?? 'txn');
@@ -82,9 +100,25 @@ export class EventRecords {
       });
       const row = builder.complete({ process, type: answer.type, f, key, value: answer.output, timeNs });
       observed.end(row, usual, answer, place);
+      return !needsCall && answer.type !== 'ok' && answer.basis === 'stated' ? { type: answer.type, f } : null;
     } catch (error) {
       throw atPlace(place, error);
     }
+  }
+
+  /**
+   * Has the effect of `add`, for an event with the same fields and words as one that `add` has read. Its value must not be false.
+   * @throws HistoryError without a location
+   */
+  repeat({ type, f }: PlainEvent, { process, key, value, timeNs, node, others }: PlainValues): void {
+    const builder = this.#builder;
+    const observed = this.#observed;
+    if (timeNs !== null) observed.hasTimes = true;
+    if (key !== null) observed.hasKeys = true;
+    let row = builder.size;
+    if (type === 'invoke') builder.invoke({ process, f, key, value, timeNs, node });
+    else row = builder.complete({ process, type, f, key, value, timeNs });
+    if (others !== null) observed.ignore(row, others, type === 'invoke');
   }
 
   #phaseOf({ type: entry }: Found, place: Place): Statement {

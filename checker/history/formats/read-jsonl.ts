@@ -1,8 +1,10 @@
+import { isObject } from '#foundation';
 import { endOfJson, parseExactJson } from './exact-json.ts';
 import { MalformedForm } from './form-scanner.ts';
-import { malformed, type Place } from './place.ts';
-import { type Line, readLines } from './read-lines.ts';
+import { atPlace, malformed, type Place } from './place.ts';
+import { type Line, type LineShortcut, readLines } from './read-lines.ts';
 import type { RecordReader } from './record-reader.ts';
+import { RepeatedLines } from './repeated-lines.ts';
 import { positionOf } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
@@ -17,6 +19,7 @@ export async function readJsonl(file: string, records: RecordReader, options?: T
   let index = 0;
   let isRecorded = false;
   let isTorn = false;
+  const repeated = new RepeatedLines(records);
   const readLine = (line: Line): void => {
     if (line.text.trim() === '') return;
     const place = { file, line: line.number, column: 1 };
@@ -26,11 +29,26 @@ export async function readJsonl(file: string, records: RecordReader, options?: T
       isTorn = true;
       return;
     }
-    if (isRecorded) assertIndex(event, index, place);
-    records.add(event, place);
+    if (isRecorded) assertIndex(isObject(event) ? event['index'] : undefined, index, place);
+    const plain = records.add(event, place);
+    if (plain !== null) repeated.learn(line.text, plain);
     index += 1;
   };
-  await readLines(file, readLine, { ...options, mayBeCut: true });
+  const shortcut: LineShortcut = {
+    load: (chunk) => repeated.load(chunk),
+    match: (from) => repeated.match(from),
+    take: (line) => {
+      const place = { file, line, column: 1 };
+      if (isRecorded) assertIndex(repeated.index, index, place);
+      try {
+        repeated.add();
+      } catch (error) {
+        throw atPlace(place, error);
+      }
+      index += 1;
+    },
+  };
+  await readLines(file, readLine, { ...options, mayBeCut: true, shortcut });
   return isTorn;
 }
 
@@ -54,7 +72,6 @@ function isOfRun(event: unknown): boolean {
   return typeof event === 'object' && event !== null && 'index' in event && 'timeNs' in event;
 }
 
-function assertIndex(event: unknown, index: number, place: Place): void {
-  const found = typeof event === 'object' && event !== null && 'index' in event ? event.index : undefined;
+function assertIndex(found: unknown, index: number, place: Place): void {
   if (found !== index) throw malformed(place, `"index": ${index}, one more than on the line before`, String(found));
 }

@@ -7,12 +7,26 @@ const lineLengthMax = 2 ** 26;
 /** A line without its terminator. `isLast`: nothing follows it; `isEnded`: it ends with a newline. */
 export type Line = Readonly<{ text: string; number: number; isLast: boolean; isEnded: boolean }>;
 
+/** A faster way to read some lines, without cutting them from the text around them. */
+export type LineShortcut = Readonly<{
+  /** Called with each chunk of the text. */
+  load: (chunk: string) => void;
+  /** If it can read the line at `from` in the chunk: the position after its newline. Else -1. */
+  match: (from: number) => number;
+  /** Called instead of `each` for the line that matched last. */
+  take: (number: number) => void;
+}>;
+
 /**
  * Calls `each` with every line of the file, in order, without loading the whole file. Trailing empty lines are ignored
  * when determining the last line.
  * @throws HistoryError if the file cannot be read, is not UTF-8, or has an overlong line; also whatever `each` throws
  */
-export async function readLines(file: string, each: (line: Line) => void, options: TextOptions = {}): Promise<void> {
+export async function readLines(
+  file: string,
+  each: (line: Line) => void,
+  { shortcut, ...options }: TextOptions & Readonly<{ shortcut?: LineShortcut }> = {},
+): Promise<void> {
   let number = 0;
   let rest: string[] = [];
   let restLength = 0;
@@ -20,8 +34,19 @@ export async function readLines(file: string, each: (line: Line) => void, option
   let held: Line | null = null;
   for await (const chunk of textChunks(file, options)) {
     let from = 0;
+    shortcut?.load(chunk);
     // Avoid split, because a chunk may hold a quarter million empty lines.
-    for (let end = chunk.indexOf('\n'); end >= 0; end = chunk.indexOf('\n', from)) {
+    while (from < chunk.length) {
+      const next = shortcut === undefined || restLength > 0 ? -1 : shortcut.match(from);
+      if (next >= 0) {
+        if (held !== null) each(held);
+        held = null;
+        shortcut?.take(++number);
+        from = next;
+        continue;
+      }
+      const end = chunk.indexOf('\n', from);
+      if (end < 0) break;
       number += 1;
       if (end > from || restLength > 0) {
         // Join the pieces of a long line once, not after every piece.

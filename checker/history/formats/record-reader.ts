@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import { type Doubt, untried } from '../doubt.ts';
 import { describeFields, type FieldsRead } from '../fields/describe-fields.ts';
 import { keyDoubts } from '../fields/key-doubts.ts';
@@ -7,14 +8,14 @@ import { ignoredIntervals, orderDoubts } from '../fields/order-doubts.ts';
 import { outcomeDoubts } from '../fields/outcome-doubts.ts';
 import { OutcomeWords } from '../fields/outcome-words.ts';
 import { ignored, quoted } from '../fields/questions.ts';
-import { type Found, isEmpty, isRecord, type JsonRecord, RecordFields } from '../fields/record-fields.ts';
+import { type Field, type Found, isEmpty, isRecord, type JsonRecord, RecordFields } from '../fields/record-fields.ts';
 import { type Raised, Seen } from '../fields/seen.ts';
 import { valueDoubts } from '../fields/value-doubts.ts';
 import { HistoryError } from '../history-error.ts';
 import { inTimeOrder } from '../in-time-order.ts';
 import type { OperationTable } from '../operation-table.ts';
 import type { TableBuilder } from '../table-builder.ts';
-import { EventRecords } from './event-records.ts';
+import { EventRecords, type PlainEvent, type PlainValues } from './event-records.ts';
 import { OperationRecords } from './operation-records.ts';
 import { malformed, type Place, placeText } from './place.ts';
 import { printed } from './printed.ts';
@@ -45,8 +46,11 @@ export class RecordReader {
     return this.#isEmpty;
   }
 
-  /** @throws HistoryError with the location of the record */
-  add(record: unknown, place: Place): void {
+  /**
+   * @returns the meaning of the record, if `repeat` may add others like it
+   * @throws HistoryError with the location of the record
+   */
+  add(record: unknown, place: Place): PlainEvent | null {
     if (this.#wrapper !== null)
       throw malformed(place, 'the end of the file after the object with the history', printed(record));
     const isFirst = this.#isEmpty;
@@ -66,6 +70,18 @@ export class RecordReader {
       list,
       others: Object.entries(record).filter(([name]) => name !== list.split('.')[0] && name !== list),
     };
+    return null;
+  }
+
+  /** See `EventRecords.repeat`. */
+  repeat(event: PlainEvent, values: PlainValues): void {
+    const reader = this.#records?.reader;
+    invariant(reader instanceof EventRecords, 'only events are repeated');
+    reader.repeat(event, values);
+  }
+
+  fieldNamed(name: string): Field | undefined {
+    return this.#records?.fields.named(name);
   }
 
   /** To be called after the last record. @throws HistoryError */
@@ -133,19 +149,20 @@ export class RecordReader {
     return order === 'time' && table.times !== null ? inTimeOrder(doubted, table.times) : doubted;
   }
 
-  #addRecord(record: unknown, place: Place): void {
+  #addRecord(record: unknown, place: Place): PlainEvent | null {
     if (!isRecord(record)) throw malformed(place, 'an event with "process", "type", "f" and "value"', printed(record));
     if (this.#records === null && this.#tipocket === null && isTipocketEvent(record)) {
       this.#tipocket = new TipocketEvents((operation, at) => this.#addFields(operation, at));
     }
-    if (this.#tipocket === null) this.#addFields(record, place);
-    else this.#tipocket.add(record, place);
+    if (this.#tipocket === null) return this.#addFields(record, place);
+    this.#tipocket.add(record, place);
+    return null;
   }
 
-  #addFields(record: JsonRecord, place: Place): void {
-    if (isNemesis(record['process'])) return this.builder.skip();
+  #addFields(record: JsonRecord, place: Place): PlainEvent | null {
+    if (isNemesis(record['process'])) return this.#skip();
     if (this.#records === null) {
-      if (isOfNemesis(new RecordFields(this.#mapping).read(record))) return this.builder.skip();
+      if (isOfNemesis(new RecordFields(this.#mapping).read(record))) return this.#skip();
       const { kind, fields, ...source } = recordShape(record, this.#mapping, this.#observed.words, place);
       const reader =
         kind === 'events'
@@ -154,8 +171,16 @@ export class RecordReader {
       this.#records = { fields, reader };
     }
     const found = this.#records.fields.read(record);
-    if (isOfNemesis(found)) this.builder.skip();
-    else this.#records.reader.add(found, place);
+    if (isOfNemesis(found)) return this.#skip();
+    const { reader } = this.#records;
+    if (reader instanceof EventRecords) return reader.add(found, place);
+    reader.add(found, place);
+    return null;
+  }
+
+  #skip(): null {
+    this.builder.skip();
+    return null;
   }
 
   /** The object around the list may give the registers a first value, which the models do not have. */

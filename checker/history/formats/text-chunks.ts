@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
@@ -7,6 +8,8 @@ import { malformed } from './place.ts';
 import type { TextLayout } from './text-layout.ts';
 
 const chunkBytes = 2 ** 18;
+/** V8 asks the operating system for the memory of each string over 128 KiB, which is slow. */
+const pieceBytes = 2 ** 16;
 
 export type TextOptions = Readonly<{
   /** Whether the file may end mid-character, as when its writer was killed. The partial character becomes U+FFFD. Default: false. */
@@ -28,7 +31,9 @@ export function textChunks(file: string, { mayBeCut = false, layout }: TextOptio
 async function* decodedChunks(file: string, mayBeCut: boolean): AsyncGenerator<string> {
   const decoder = new StrictDecoder(file);
   try {
-    for await (const bytes of await bytesOf(file)) yield decoder.decode(bytes);
+    for await (const bytes of await bytesOf(file)) {
+      for (let at = 0; at < bytes.length; at += pieceBytes) yield decoder.decode(bytes.subarray(at, at + pieceBytes));
+    }
   } catch (error) {
     if (error instanceof HistoryError) throw error;
     throw new HistoryError(
@@ -57,7 +62,7 @@ async function bytesOf(file: string): Promise<AsyncIterable<Uint8Array>> {
   return pipeline(bytes, zlib.createGunzip({ chunkSize: chunkBytes }), () => undefined);
 }
 
-async function isGzip(file: string): Promise<boolean> {
+export async function isGzip(file: string): Promise<boolean> {
   const handle = await open(file); // without `using`, because the file system of Yarn's Plug'n'Play has no disposable handles
   try {
     const { bytesRead, buffer } = await handle.read(Buffer.alloc(2), 0, 2, 0);
@@ -95,7 +100,7 @@ class StrictDecoder {
       this.#decoder = new TextDecoder(this.#encoding, { fatal: true });
     }
     try {
-      const text = this.#decoder.decode(bytes, { stream: true });
+      const text = this.#textOf(bytes, this.#decoder);
       this.#advance(text);
       return text;
     } catch {
@@ -113,6 +118,13 @@ class StrictDecoder {
       if (mayBeCut) return '\uFFFD';
       throw this.#undecodable();
     }
+  }
+
+  /** Copying ASCII is several times faster than decoding. The decoder gets the first byte, to notice an unfinished character. */
+  #textOf(bytes: Uint8Array, decoder: InstanceType<typeof TextDecoder>): string {
+    if (this.#encoding !== 'utf-8' || !isAscii(bytes)) return decoder.decode(bytes, { stream: true });
+    decoder.decode(bytes.subarray(0, 1), { stream: true });
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
   }
 
   #undecodable(): HistoryError {

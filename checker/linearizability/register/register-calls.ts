@@ -107,18 +107,25 @@ export function registerCalls(columns: RegisterColumns, rows: Int32Array): Calls
   const call = new Int32Array(rows.length);
   const ret = new Int32Array(rows.length);
   const kept = new Int32Array(rows.length);
+  // The rows are scattered. In a loop without branches, the processor fetches many of them at once.
+  for (let place = 0; place < rows.length; place++) {
+    const at = 4 * (rows[place] ?? 0);
+    a[place] = known[at] ?? nothing;
+    b[place] = known[at + 1] ?? noValue;
+    call[place] = known[at + 2] ?? 0;
+    ret[place] = known[at + 3] ?? neverReturned;
+  }
   let size = 0;
   for (let place = 0; place < rows.length; place++) {
-    const row = rows[place] ?? 0;
-    const what = known[4 * row] ?? nothing;
+    const what = a[place] ?? nothing;
     if (what === nothing) continue;
-    const left = known[4 * row + 1] ?? noValue;
+    const left = b[place] ?? noValue;
     kind[size] = what & 3;
     a[size] = numbersInPart.of(what >> 2);
     b[size] = left === noValue ? noValue : numbersInPart.of(left);
-    call[size] = known[4 * row + 2] ?? 0;
-    ret[size] = known[4 * row + 3] ?? neverReturned;
-    kept[size++] = row;
+    call[size] = call[place] ?? 0;
+    ret[size] = ret[place] ?? neverReturned;
+    kept[size++] = rows[place] ?? 0;
   }
   return {
     size,
