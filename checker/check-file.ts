@@ -1,4 +1,5 @@
 import type { HistoryQuestion, HistoryVerdict } from './check-history.ts';
+import type { CheckTask } from './check-task.ts';
 import { checkInThread, type ThreadOptions } from './check-thread.ts';
 import type { HistoryFile, ReadOptions } from './history/read-table.ts';
 import type { Counts } from './statistics/summarize-operations.ts';
@@ -29,10 +30,12 @@ export type FileCheck = Readonly<{
  * @throws HistoryError when the file holds no history or leaves the verdict open, ModelError when the model does not fit it
  */
 export function checkFile(path: string, options: FileCheckOptions = {}): Promise<FileCheck> {
-  const { format = 'auto', byKey = false, timeLimitMs, memoryLimitBytes, signal, onProgress, ...rest } = options;
-  const { fields, outcomes, ignoreFields, order, ...question } = rest;
-  return checkInThread(
-    { history: { path, format, byKey, fields, outcomes, ignoreFields, order }, question },
-    { timeLimitMs, memoryLimitBytes, signal, onProgress },
-  );
+  return checkInThread(fileTask(path, options), options);
+}
+
+/** Sorts the options into those for reading and those for checking. */
+export function fileTask(path: string, options: FileCheckOptions): Pick<CheckTask, 'history' | 'question'> {
+  const { timeLimitMs: _time, memoryLimitBytes: _memory, signal: _signal, onProgress: _progress, ...rest } = options;
+  const { format = 'auto', byKey = false, fields, outcomes, ignoreFields, order, ...question } = rest;
+  return { history: { path, format, byKey, fields, outcomes, ignoreFields, order }, question };
 }

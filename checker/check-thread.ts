@@ -1,7 +1,8 @@
 import { moduleUrl } from '#foundation';
 import { defaultMemoryBytes } from './adapters/machine-memory.ts';
 import type { FileCheck } from './check-file.ts';
-import type { CheckAnswer, CheckTask } from './check-worker.ts';
+import type { CheckTask } from './check-task.ts';
+import type { CheckAnswer } from './check-worker.ts';
 import { HistoryError } from './history/history-error.ts';
 import { leastMemory } from './least-memory.ts';
 import { runInWorker, type WorkerOutcome } from './limited-worker.ts';

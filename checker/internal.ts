@@ -2,6 +2,7 @@
 export { checkFile, type FileCheck, type FileCheckOptions } from './check-file.ts';
 export { checkHistory, type HistoryQuestion, type HistoryVerdict } from './check-history.ts';
 export { checkInWorker } from './check-in-worker.ts';
+export { checkSmallFile } from './check-small-file.ts';
 export { checkAcceptorRules } from './claims/acceptor-rules.ts';
 export { checkAgreement } from './claims/agreement.ts';
 export { checkAppliedValues } from './claims/applied-values.ts';
@@ -32,7 +33,7 @@ export { pairOps } from './history/pair-ops.ts';
 export { readHistory } from './history/read-history.ts';
 export { readTable } from './history/read-table.ts';
 export { TableBuilder } from './history/table-builder.ts';
-export { operationOfRow } from './history/table-rows.ts';
+export { operationOfRow, opsOfTable } from './history/table-rows.ts';
 export { ednLines, ednOfMinimal, jsonLines } from './history/write-table.ts';
 export { historyModels } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';

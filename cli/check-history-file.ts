@@ -1,4 +1,4 @@
-import { checkFile, type FileCheckOptions, formats, type Progress } from '#checker';
+import { checkFile, type FileCheck, type FileCheckOptions, formats, type Progress } from '#checker';
 import { durationMs, isObject, jsonOrNull, oneOf, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { assertWritable, fileCheckText, writeExplanation } from '#harness/report';
@@ -57,11 +57,10 @@ export async function checkHistoryFile(
 ): Promise<number> {
   const asked = { ...fileCheckOptions(options), explain: true, signal, onProgress: showProgress };
   assertWritable(path, options);
-  const checked = isStandardInput(path)
-    ? withStandardInput(path, signal, (copy) => checkFile(copy, asked))
-    : checkFile(path, asked);
-  // this thread is idle during the check, so it loads the explanations in the meantime
-  const [check, { explanationForms }] = await Promise.all([checked, import('./explanation-forms.ts')]);
+  const { checkSmallFile, explanationForms } = await import('./check-parts.ts');
+  const checked = async (file: string): Promise<FileCheck> =>
+    (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
+  const check = await (isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path));
   const { kind, explanations = [] } = check.verdict;
   const forms = explanations.length === 0 ? null : explanationForms(explanations);
   // The verdict is printed first, so that a full disk cannot hide it.

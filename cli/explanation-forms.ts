@@ -1,2 +1,0 @@
-// A separate module, so that pages and pictures are only loaded for an invalid history.
-export { explanationForms } from '#checker';
