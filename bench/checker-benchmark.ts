@@ -13,6 +13,8 @@ export type CheckerBenchOptions = Readonly<{
   /** Time limit of one check. The plain reference gets `plainSeconds`; 0 leaves it out. */
   limitSeconds: number;
   plainSeconds: number;
+  /** Shell commands of other checkers. If there are any, whole commands are compared instead, and medians count. */
+  peers: readonly string[];
 }>;
 
 /** The results of the checker and the plain reference for one history. Times are for checking alone. */

@@ -29,68 +29,13 @@ export const recordedCells: readonly RecordedCell[] = [
   ...['c10-ok', 'c10-bad', 'c50-ok', 'c50-bad'].map((name) => `porcupine/kv/${name}.txt`),
 ].map((file) => ({ kind: 'recorded', file, model: file.includes('/kv/') ? 'key-value' : 'etcd-cas' }));
 
-/**
- * Times of Porcupine (1.3.0 with state hashing, Go 1.19, GOMAXPROCS=1) for similar histories, measured on another
- * machine with two cores: check time only, limits 60 s and 8 GB. Single measurements may be off by a third. null: not
- * tried, because shorter histories had failed. For 100 keys only the overall range is known.
- */
-export function porcupineElsewhere(cell: CheckerCell): string | null {
-  if (cell.kind === 'recorded') return recorded[cell.file.split('/').at(-1) ?? ''] ?? null;
-  if (cell.kind === 'transactions') return null;
-  if (cell.keys === 100) return cell.values === 'unique' ? '3.9-8.9 s' : '3.1-3.4 s';
-  if (cell.hasStaleRead && cell.values !== 'unique') return null;
-  const block = cell.hasStaleRead ? stale : cell.values === 'unique' ? uniqueValues : small;
-  const line = block[`${cell.crashPercent}% ${cell.operations}`];
-  return line?.[clientColumns.indexOf(cell.clients)] ?? null;
-}
-
-/** Check times of single logs: fastest to slowest run. */
-const recorded: Readonly<Record<string, string>> = {
-  'etcd_002.log': '240-291 ms',
-  'etcd_007.log': '160-312 ms',
-  'etcd_040.log': '12-17 ms',
-  'etcd_057.log': '73-110 ms',
-  'etcd_075.log': '28-45 ms',
-  'etcd_080.log': '13-16 ms',
-  'etcd_099.log': '95-125 ms',
-  'c10-ok.txt': '0.6-1.1 ms',
-  'c50-ok.txt': '350-480 ms',
-  'c50-bad.txt': '12-75 ms',
-};
-
-const clientColumns = [5, 10, 20, 30, 50];
-
-type Anchors = Readonly<Record<string, readonly (string | null)[]>>;
-
-const uniqueValues: Anchors = {
-  '0% 1000': ['4 ms', '21 ms', '3.9 s', '>60 s', '>60 s'],
-  '0% 10000': ['82 ms', '425 ms', '>8 GB', '>60 s', '>8 GB'],
-  '0% 100000': ['2.6 s', '>8 GB', '>8 GB', '>8 GB', '>8 GB'],
-  '0% 1000000': ['>8 GB', null, null, null, null],
-  '1% 1000': ['3 ms', '9 ms', '1.4 s', '>60 s', '>60 s'],
-  '1% 10000': ['139 ms', '992 ms', '>8 GB', null, null],
-  '5% 1000': ['3 ms', '834 ms', '>60 s', '>60 s', '>60 s'],
-  '5% 10000': ['19.6 s', '>60 s', null, null, null],
-  '5% 100000': ['>8 GB', null, null, null, null],
-};
-
-const small: Anchors = {
-  '0% 1000': ['2 ms', '9 ms', '927 ms', '>60 s', '>60 s'],
-  '0% 10000': ['62 ms', '698 ms', '>8 GB', null, null],
-  '0.1% 1000': ['2 ms', '17 ms', '11.9 s', '>60 s', '>60 s'],
-  '0.1% 10000': ['59 ms', '482 ms', '>8 GB', null, null],
-  '1% 1000': ['6 ms', '26 ms', '6.6 s', '>60 s', '>60 s'],
-  '1% 10000': ['93 ms', '632 ms', '>8 GB', null, null],
-  '5% 1000': ['3 ms', '30 ms', '8.5 s', '>60 s', '>60 s'],
-  '5% 10000': ['264 ms', '26.8 s', '>8 GB', null, null],
-};
-
-const stale: Anchors = {
-  '0% 1000': ['4 ms', '83 ms', '23.4 s', null, '>60 s'],
-  '0% 10000': ['197 ms', '2.1 s', '>8 GB', null, null],
-  '1% 1000': ['99 ms', '25.1 s', '46.8 s', null, '>60 s'],
-  '1% 10000': ['>8 GB', '>8 GB', '>8 GB', null, null],
-};
+/** The histories for a comparison with other checkers. The first one is invalid, to notice a peer that accepts everything. */
+export const peerCells: readonly [RegisterCell, ...RegisterCell[]] = [
+  { ...unique, clients: 10, operations: 1_000, crashPercent: 0, hasStaleRead: true },
+  { ...unique, clients: 20, operations: 1_000, crashPercent: 0 },
+  { ...fiveValues, clients: 10, operations: 10_000, crashPercent: 0 },
+  { ...unique, clients: 10, operations: 1_000_000, crashPercent: 0, keys: 100 },
+];
 
 function grid(
   clients: readonly number[],

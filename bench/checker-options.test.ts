@@ -9,6 +9,7 @@ test('by default every history is checked five times, and the plain search gets 
     repetitions: 5,
     limitSeconds: 20,
     plainSeconds: 2,
+    peers: [],
   });
 });
 
@@ -25,6 +26,7 @@ test.each([
   [['--repetitions', '0']],
   [['--limit', '0']],
   [['--speed', '1']],
+  [['--peer', ' ']],
   [['node']],
 ])('%j is rejected', (argv) => {
   expect(() => parseCheckerBenchOptions(argv)).toThrow(BenchUsageError);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckerMeasurement } from './checker-benchmark.ts';
 import { cellName, type RegisterCell } from './checker-cell.ts';
-import { checkerCells, porcupineElsewhere, recordedCells } from './checker-cells.ts';
+import { checkerCells, recordedCells } from './checker-cells.ts';
 import { checkerHeading, checkerLine, checkerSummary } from './checker-report.ts';
 
 const cell: RegisterCell = {
@@ -24,7 +24,7 @@ const measured: CheckerMeasurement = {
 };
 const gaveUp: CheckerMeasurement = { ...measured, plain: { verdict: 'unknown', checkMs: 2_000 } };
 
-test('a row compares the check with the plain search of this run and with external measurements', () => {
+test('a row compares the check with the plain search of this run', () => {
   expect([
     checkerHeading.at(-1),
     checkerLine(measured),
@@ -32,10 +32,10 @@ test('a row compares the check with the plain search of this run and with extern
     checkerLine({ ...measured, plain: null }),
   ]).toMatchInlineSnapshot(`
     [
-      "history                                               verdict        decider     check     held  process      plain    times  Porcupine elsewhere",
-      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB     1.20 s     2400                1.4 s",
-      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB    >2.00 s    >4000                1.4 s",
-      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB          -        -                1.4 s",
+      "history                                               verdict        decider     check     held  process      plain    times",
+      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB     1.20 s     2400",
+      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB    >2.00 s    >4000",
+      "1 key unique C=20 1k 1%                                 valid          zones    0.5 ms     3 MB    90 MB          -        -",
     ]
   `);
 });
@@ -52,25 +52,6 @@ test('every history gets its own row', () => {
   expect(new Set([...checkerCells, ...recordedCells].map(cellName)).size).toBe(
     checkerCells.length + recordedCells.length,
   );
-});
-
-test('cases without an external measurement show none', () => {
-  expect(porcupineElsewhere(cell)).toBe('1.4 s');
-  expect(porcupineElsewhere({ ...cell, clients: 50, operations: 10_000 })).toBeNull();
-  expect(porcupineElsewhere({ ...cell, clients: 7 })).toBeNull();
-});
-
-test('the time is compared with the external Porcupine time, if that is long enough to compare', () => {
-  const quick: CheckerMeasurement = { ...measured, cell: { ...cell, clients: 5 } };
-  const slow: CheckerMeasurement = {
-    ...measured,
-    cell: { kind: 'recorded', file: 'jepsen/etcd_002.log', model: 'etcd-cas' },
-  };
-  expect(checkerSummary([measured, quick]).split('\n')[1]).toBe(
-    'Porcupine elsewhere, where it needed 50 ms or more (1): 2800 times as long (geometric mean), never faster.',
-  );
-  expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('0.5 times');
-  expect(checkerSummary([{ ...slow, checkMs: 480 }]).split('\n')[1]).toContain('faster for jepsen/etcd_002.log');
 });
 
 test('the growth of the time per operation is reported', () => {

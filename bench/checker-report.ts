@@ -1,10 +1,9 @@
 import { textTableRow } from '#foundation';
 import type { CheckerMeasurement } from './checker-benchmark.ts';
 import { type CheckerCell, cellName } from './checker-cell.ts';
-import { porcupineElsewhere } from './checker-cells.ts';
 
-const columns = ['history', 'verdict', 'decider', 'check', 'held', 'process', 'plain', 'times', 'Porcupine elsewhere'];
-const widths = [52, 7, 13, 8, 7, 7, 9, 7, 19];
+const columns = ['history', 'verdict', 'decider', 'check', 'held', 'process', 'plain', 'times'];
+const widths = [52, 7, 13, 8, 7, 7, 9, 7];
 
 /** The explanation of the columns, and their titles. */
 export const checkerHeading: readonly string[] = [
@@ -12,8 +11,7 @@ export const checkerHeading: readonly string[] = [
   'returns an overwritten value. Transactions: 20 processes, 1 to 4 micro-operations, 10 live keys, 250 writes per key;',
   'planted: every anomaly once. check: best time for the check only; held: memory that deciders hold in typed arrays;',
   'process: peak memory, including history generation. plain: Wing-Gong-Lowe without pruning, in the same run;',
-  '>: not finished; times: its time relative to check. Porcupine elsewhere: measured on another machine and on',
-  'other histories of the same kind, within 60 s and 8 GB; compare orders of magnitude.',
+  '>: not finished; times: its time relative to check.',
   '',
   textTableRow(widths, columns),
 ];
@@ -31,13 +29,12 @@ export function checkerLine({ plain, ...measured }: CheckerMeasurement): string 
     megabytes(residentBytes),
     plain === null ? '-' : `${gaveUp}${duration(plain.checkMs)}`,
     plain === null ? '-' : `${gaveUp}${ratio(plain.checkMs / checkMs)}`,
-    porcupineElsewhere(cell) ?? '-',
   ]);
 }
 
 /**
- * The overall slowdown of the plain reference: the geometric mean over the histories that both decided. Also the comparison
- * with Porcupine's times on another machine, and the growth of the time per operation with the size of the history.
+ * The overall slowdown of the plain reference: the geometric mean over the histories that both decided. Also the growth
+ * of the time per operation with the size of the history.
  */
 export function checkerSummary(measurements: readonly CheckerMeasurement[]): string {
   const ratios = measurements.flatMap(({ plain, checkMs, verdict }) =>
@@ -55,32 +52,7 @@ export function checkerSummary(measurements: readonly CheckerMeasurement[]): str
       ? 'it decided none.'
       : `on the ${ratios.length} that it decided, it takes ${ratio(mean)} times as long (geometric mean).`,
   ].join(' ');
-  return [againstPlain, ...againstPorcupine(measurements), ...growth(measurements)].join('\n');
-}
-
-/** Only histories that take Porcupine at least this long are compared; below that, start-up and warm-up dominate. */
-const comparedMs = 50;
-
-function againstPorcupine(measurements: readonly CheckerMeasurement[]): readonly string[] {
-  const compared = measurements.flatMap(({ cell, checkMs, verdict }) => {
-    const theirMs = millisecondsIn(porcupineElsewhere(cell));
-    return theirMs === null || theirMs < comparedMs || verdict === 'unknown'
-      ? []
-      : [{ cell, times: theirMs / checkMs }];
-  });
-  if (compared.length === 0) return [];
-  const mean = ratio(geometricMean(compared.map(({ times }) => times)));
-  const slower = compared.filter(({ times }) => times < 1).map(({ cell }) => cellName(cell));
-  const where = slower.length === 0 ? 'never faster' : `faster for ${slower.join(', ')}`;
-  return [
-    `Porcupine elsewhere, where it needed ${comparedMs} ms or more (${compared.length}): ${mean} times as long (geometric mean), ${where}.`,
-  ];
-}
-
-/** The lower bound of a range such as "3.9-8.9 s"; null if the check did not finish or was not tried. */
-function millisecondsIn(text: string | null): number | null {
-  const [, least, unit] = /^([\d.]+)(?:-[\d.]+)? (ms|s)$/.exec(text ?? '') ?? [];
-  return least === undefined ? null : Number(least) * (unit === 's' ? 1_000 : 1);
+  return [againstPlain, ...growth(measurements)].join('\n');
 }
 
 /**

@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { benchmarkChecker, type CheckerMeasurement } from './checker-benchmark.ts';
 import { parseCheckerBenchOptions } from './checker-options.ts';
+import { compareWithPeers } from './checker-peers.ts';
 import { checkerHeading, checkerLine, checkerSummary } from './checker-report.ts';
 import { etcdVersion } from './etcd-cluster.ts';
 import { connectionsPerNodeMax } from './load.ts';
@@ -39,10 +40,9 @@ async function bench(args: readonly string[]): Promise<number> {
     return measured('bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
   if (args[0] === 'figures' && !args.includes('--help')) return measureFigures(args.slice(1));
   if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
+  if (args[0] === 'checker' && !args.includes('--help')) return measureChecker(args.slice(1));
   if (args[0] === 'run' && !args.includes('--help')) {
     await measureRun(args.slice(1));
-  } else if (args[0] === 'checker' && !args.includes('--help')) {
-    measureChecker(args.slice(1));
   } else if (args[0] === 'quorum' && !args.includes('--help')) {
     await measureQuorums(args.slice(1));
   } else {
@@ -118,8 +118,9 @@ async function measureRun(args: readonly string[]): Promise<void> {
   await benchmarkRun(options, (readings) => console.log(runLine(readings)));
 }
 
-function measureChecker(args: readonly string[]): void {
+async function measureChecker(args: readonly string[]): Promise<number> {
   const options = parseCheckerBenchOptions(args);
+  if (options.peers.length > 0) return (await compareWithPeers(options, console.log)) ? 0 : 255;
   const measurements: CheckerMeasurement[] = [];
   console.log(checkerHeading.join('\n'));
   benchmarkChecker(options, process.env['BALLOTPROOF_CORPORA'] ?? '', (measurement) => {
@@ -127,6 +128,7 @@ function measureChecker(args: readonly string[]): void {
     console.log(checkerLine(measurement));
   });
   console.log(checkerSummary(measurements));
+  return 0;
 }
 
 /** Runs a separate program, to measure code that its folder does not export. */

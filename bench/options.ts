@@ -42,6 +42,9 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- checker [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS] [--plain-limit SECONDS]
                         time to check histories, compared with a plain search (--plain-limit 0: without it);
                         --only: histories whose name contains TEXT (example: --only '5 values C=30')
+       npm run bench -- checker --peer COMMAND [--peer COMMAND] [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS]
+                        "ballotproof check" and other checkers by turns: wall time, CPU time, peak memory and verdicts;
+                        COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/benchmarks.md)
        npm run bench -- node [options]
   --seconds NUMBER      duration of each load (default: 5)
   --warm-up NUMBER      duration of the warm-up before it, in seconds (default: 1)
@@ -106,7 +109,8 @@ export function optionValues<Defaults extends Record<string, string>>(
   return { ...defaults, ...parsed({ args: [...argv], options }).values };
 }
 
-function parsed<Config extends ParseArgsConfig>(config: Config): ReturnType<typeof parseArgs<Config>> {
+/** @throws BenchUsageError */
+export function parsed<Config extends ParseArgsConfig>(config: Config): ReturnType<typeof parseArgs<Config>> {
   try {
     return parseArgs(config);
   } catch (error) {
