@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '#foundation';
 import { looksLikeSetting, nodeNames, parseQuorumSystem, type QuorumSystem, systemJson } from '#quorums';
-import { readQuorumSystem } from '../paxos/plan/quorums-file.ts';
+import { readQuorumSystem } from '../quorums-file.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 

@@ -2,6 +2,7 @@ import type { PlannedTest, TestedSystem } from '#harness/plan';
 import type { Capability } from '#ports';
 import { quorumFamily } from '#quorums';
 import { simNodesMax } from '#simulator';
+import { readQuorumSystem } from '../quorums-file.ts';
 import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
 import { paxosProfile } from './paxos-profile.ts';
 import { paxosSystem } from './paxos-system.ts';
@@ -9,7 +10,6 @@ import type { PaxosPlan } from './plan/paxos-plan.ts';
 import { type PaxosRequest, paxosRunOptions } from './plan/paxos-request.ts';
 import type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
 import { planPaxos } from './plan/plan-paxos.ts';
-import { readQuorumSystem } from './plan/quorums-file.ts';
 
 const can: ReadonlySet<Capability> = new Set([
   'process',

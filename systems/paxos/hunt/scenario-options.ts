@@ -2,10 +2,10 @@ import { type Mutant, mutants, type ReadMode } from '#cluster-node';
 import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type DrawOptions, protocols, simNodesMax } from '#simulator';
+import { readQuorumSystem } from '../../quorums-file.ts';
 import { paxosRunOptions } from '../plan/paxos-request.ts';
 import { planQuorums } from '../plan/plan-quorums.ts';
 import { askedVariants, type VariantOptions, variantNames } from '../plan/protocol-variants.ts';
-import { readQuorumSystem } from '../plan/quorums-file.ts';
 
 /** Options that fix properties which the seed would otherwise choose. */
 export type ScenarioOptions = Readonly<{

@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { counterexampleOf } from '#quorums';
 import { counterexampleScenario } from '#simulator';
 import { reproduceLine } from '../../../harness/report/reproduce-line.ts';
+import { readQuorumSystem } from '../../quorums-file.ts';
 import { paxosTest } from '../paxos.ts';
 import { paxosProfile } from '../paxos-profile.ts';
 import { playPlan } from '../replay/play/play-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from './prepare-paxos-run.ts';
-import { readQuorumSystem } from './quorums-file.ts';
 
 /** The options that commander would parse from the line. */
 function asked(line: string): AskedPaxosRun {

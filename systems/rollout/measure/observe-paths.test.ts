@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, Cluster, UnexpectedExit } from '#ports';
 import { nodeNames, nodeSetOf, type QuorumSystem, quorumFamily } from '#quorums';
-import { readQuorums } from '../../paxos/plan/quorums-file.ts';
+import { readQuorums } from '../../quorums-file.ts';
 import { observeFast } from './observe-fast.ts';
 import { observeClassic, observeLeaderChange } from './observe-paths.ts';
 import { ObservedCluster } from './observed-cluster.ts';
