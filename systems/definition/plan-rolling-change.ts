@@ -1,9 +1,10 @@
 import { seededRng, UsageError, wholeNumber } from '#foundation';
 import { type CapableSystem, requireCapabilities } from '#harness/plan';
 import { otherQuorums } from '#nemesis';
-import { examineRounds, nodeNames, type QuorumSystem, systemText } from '#quorums';
+import { nodeNames, type QuorumSystem, systemText } from '#quorums';
 import { refuseUnsafeQuorums } from '../quorum-options.ts';
 import { readQuorumSystem } from '../quorums-file.ts';
+import { passThrough, safetySideBySide } from '../rollout/pass-through.ts';
 import { quorumsArgument } from './declared-quorums.ts';
 import type { SystemDefinition } from './definition.ts';
 import { unpassable } from './plan-declared-quorums.ts';
@@ -51,23 +52,16 @@ function objectionTo(from: QuorumSystem, to: QuorumSystem): string | null {
   return `the quorums ${systemText(to)} have other nodes than ${systemText(from)}; a change keeps the nodes and their order.`;
 }
 
-/** While a change is under way, a leader with either setting may follow a leader with the other. */
 function canMix(one: QuorumSystem, other: QuorumSystem): boolean {
-  return examineRounds([one, other]).safety === 'safe' && examineRounds([other, one]).safety === 'safe';
+  return safetySideBySide(one, other) === 'safe';
 }
 
 function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem): void {
   refuseUnsafeQuorums(to);
   if (canMix(from, to)) return;
-  const between = largerOf(from, to);
-  const isWay = between !== null && canMix(from, between) && canMix(between, to);
+  const between = passThrough(from, to);
+  const isWay = between?.kind === 'cardinality'; // a list of quorums is too long for a message
   throw new UsageError(
     `--change-to: quorums of ${systemText(from)} and of ${systemText(to)} need not share a node, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,
   );
-}
-
-function largerOf(one: QuorumSystem, other: QuorumSystem): QuorumSystem | null {
-  if (one.kind !== 'cardinality' || other.kind !== 'cardinality') return null;
-  const fast = one.fast === null || other.fast === null ? null : Math.max(one.fast, other.fast);
-  return { ...one, phase1: Math.max(one.phase1, other.phase1), classic: Math.max(one.classic, other.classic), fast };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { examineQuorums, parseQuorumSystem, type QuorumSystem, safeSettings } from '#quorums';
+import { passThrough, safetySideBySide } from '../pass-through.ts';
 import { type Change, changeObjection, changeOf } from './change-over.ts';
-import { passThrough, safetySideBySide } from './pass-through.ts';
 import { sizes } from './testing/sizes.ts';
 
 const rolling = { method: 'rolling-restart', isTodayAssumed: false } as const;

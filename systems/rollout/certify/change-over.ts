@@ -1,6 +1,6 @@
 import { type QuorumExamination, type QuorumSystem, systemJson, systemText } from '#quorums';
 import { quorumsArgument } from '../../definition/declared-quorums.ts';
-import { passThrough, safetySideBySide } from './pass-through.ts';
+import { passThrough, safetySideBySide } from '../pass-through.ts';
 
 /** How a system gets new quorums. `log`: its nodes agree on them while they run. `unknown`: its definition does not say. */
 export type ChangeMethod = 'log' | 'rolling-restart' | 'unknown';

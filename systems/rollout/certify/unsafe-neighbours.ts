@@ -6,7 +6,7 @@ import {
   usesFastRounds,
   type ZoneRule,
 } from '#quorums';
-import { asListed } from './as-listed.ts';
+import { asListed } from '../as-listed.ts';
 
 /** An unsafe setting near a safe one. `phase`: the quorum whose reduction made it unsafe. */
 export type Neighbour = Readonly<{ system: QuorumSystem; phase: QuorumPhase }>;
