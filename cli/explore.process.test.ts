@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
@@ -35,10 +36,20 @@ test.each([
   ['an option of the nodes with a variant', ['--variant', 'mixture', '--crashes', '1'], '--crashes'],
   ['a shared round without fast quorums', ['--variant', 'mixture', '--quorums', '3/2/2'], 'need fast quorums'],
   ['a node as a strategy', ['--variant', 'mixture', '--plan', 'n1,n2'], '--plan "n1" is unknown'],
-  ['quorums without a variant', ['--quorums', '3/2/2'], '--quorums needs --variant'],
+  ['quorums given twice', ['--quorums', '3/2/2', '--nodes', '3'], '3/2/2 and --nodes cannot be combined'],
 ])('rejected before the exploration starts: %s', async (_what, options, line) => {
   const { status, stdout, stderr } = await callBallotproof('explore', ...options);
   expect([status, stdout, stderr.trimEnd()]).toEqual([254, '', expect.stringContaining(line)]);
+});
+
+test.each([
+  ['3/2/2', 0, 'complete: every state'],
+  ['3/1/1', 1, 'violation'],
+  [join(import.meta.dirname, '..', 'examples', 'weights-2-1-1.json'), 0, 'classic by big'],
+])('the nodes are explored with --quorums %s', async (quorums, expected, text) => {
+  const plan = quorums.endsWith('.json') ? ['--plan', 'big,small-1'] : [];
+  const { status, stdout } = await callBallotproof('explore', '--quorums', quorums, ...plan);
+  expect([status, stdout]).toEqual([expected, expect.stringContaining(text)]);
 });
 
 test('a variant reports its bounds, and the situations that it did not reach', async () => {

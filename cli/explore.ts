@@ -44,6 +44,7 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
   for (const { flag, help, default: usual } of variantNames.map((name) => paxosRunOptions[name]))
     explore.option(flag, `${help} (default: ${usual})`);
   explore
+    .option('--quorums <N/L/R/F or file>', 'sizes such as 3/2/2, or a JSON file with nodes and quorums')
     .option('--nodes <n>', `number of nodes, 1 to ${exploredNodesMax}`)
     .option('--phase1 <n>', 'size of a phase-1 quorum, L')
     .option('--classic <n>', 'size of a phase-2 quorum in a classic round, R')
@@ -65,7 +66,6 @@ export function addExplore(explore: Command, end: (status: number) => void): voi
         nodeOptions,
       ),
     )
-    .option('--quorums <N/L/R/F or file>', 'quorums of the variant, of any kind (default: three nodes)')
     .optionsGroup('Options:')
     .option('--states-max <n>', 'maximum number of states', '200M')
     .option('--time-limit <time>', 'time limit, in seconds or such as 10m (default: none)')
@@ -122,24 +122,21 @@ export async function exploreCommand(options: ExploreOptions): Promise<number> {
 export function askedScope(options: ExploreOptions): ExploreScope | VariantScope {
   const sizes = Object.fromEntries(sizeNames.flatMap((name) => (options[name] ? [[name, options[name]]] : [])));
   const { variant, quorums } = options;
-  if (variant !== undefined) {
-    const hasSizes = Object.keys(sizes).length > 0;
-    if (hasSizes && quorums === undefined) refuseWithoutSizes(options);
-    return planVariant(hasSizes || quorums !== undefined ? askedSystem(quorums, sizes) : null, { ...options, variant });
-  }
+  const hasQuorums = quorums !== undefined || Object.keys(sizes).length > 0;
+  const asked = (): QuorumSystem => {
+    if (quorums === undefined) refuseWithoutSizes(options);
+    return askedSystem(quorums, sizes);
+  };
+  if (variant !== undefined) return planVariant(hasQuorums ? asked() : null, { ...options, variant });
   refuseWithoutVariant(options);
   const mutant =
     options.mutant === undefined ? null : mutants.get(oneOf('--mutant', options.mutant, [...mutants.keys()]));
-  const isOfMutant = mutant !== null && mutant !== undefined && Object.keys(sizes).length === 0;
-  if (!isOfMutant) refuseWithoutSizes(options);
-  const system = isOfMutant ? mutant.system : askedSystem(undefined, sizes);
+  const system = hasQuorums ? asked() : (mutant?.system ?? asked());
   return planExploration(system, mutant ?? null, options);
 }
 
 /** @throws UsageError */
-function refuseWithoutVariant({ quorums, mutant }: ExploreOptions): void {
-  if (quorums !== undefined)
-    throw new UsageError('--quorums needs --variant; for the nodes give --nodes, --phase1 and --classic.');
+function refuseWithoutVariant({ mutant }: ExploreOptions): void {
   const broken = variants.find((variant) => variant.mutants.some(({ name }) => name === mutant));
   if (broken !== undefined && !mutants.has(mutant ?? ''))
     throw new UsageError(`--mutant ${mutant} breaks a variant; add --variant ${broken.name}.`);
@@ -150,7 +147,7 @@ function refuseWithoutSizes(options: ExploreOptions): void {
   const missing = (['nodes', 'phase1', 'classic'] as const).find((size) => options[size] === undefined);
   if (missing === undefined) return;
   throw new UsageError(
-    `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or only ${options.variant === undefined ? '--mutant' : '--variant'}.`,
+    `--${missing} is missing; give --nodes, --phase1, --classic and optionally --fast, or --quorums, or only ${options.variant === undefined ? '--mutant' : '--variant'}.`,
   );
 }
 

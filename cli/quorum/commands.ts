@@ -19,7 +19,7 @@ const systemOptions = [
     "number of crashes that fast rounds survive; with --nodes and --eC an alternative to the sizes, as in Lamport's Fast Paxos",
   ],
   ['--eC <n>', 'number of crashes that classic rounds and leader changes survive'],
-  ['--quorums <file>', 'same as the argument [file], for consistency with "ballotproof run"'],
+  ['--quorums <N/L/R/F or file>', 'same as the argument [file], for consistency with "ballotproof run"'],
 ] as const;
 
 const zoneOptions = [
