@@ -13,6 +13,7 @@ import { planRuns } from '../run.ts';
 
 /** The options of `systems check` as parsed by commander. */
 export type CheckSystemOptions = Readonly<{
+  environment?: string;
   workload?: string;
   set?: readonly string[];
   quorums?: string;
@@ -22,10 +23,10 @@ export type CheckSystemOptions = Readonly<{
 /** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
-  { workload: named, set, ...quorumOptions }: CheckSystemOptions,
+  { environment: asked, workload: named, set, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
   const { definition } = await loadDefinition(source);
-  const name = canRunInContainers(definition) ? 'docker' : 'process';
+  const name = asked ?? (canRunInContainers(definition) ? 'docker' : 'process');
   const workload = named ?? Object.keys(definition.workloads)[0] ?? 'register';
   const [test] = await planRuns(undefined, {
     system: source,
@@ -39,7 +40,7 @@ export async function checkSystemCommand(
   });
   if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
   const { plan, profile } = test;
-  const environment = await environmentNamed(name, ['kill']);
+  const environment = await environmentNamed(plan.environment, ['kill']);
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
   process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
@@ -71,6 +72,7 @@ export async function checkSystemCommand(
     plan.workload,
     '--system',
     shellQuoted(source),
+    ...(asked === undefined ? [] : ['--environment', plan.environment]),
     ...(set ?? []).map((one) => `--set ${shellQuoted(one)}`),
     ...(quorumOptions.quorums === undefined ? [] : ['--quorums', shellQuoted(quorumOptions.quorums)]),
     ...(quorumOptions.unsafeQuorums === true ? ['--unsafe-quorums'] : []),

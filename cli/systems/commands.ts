@@ -16,6 +16,7 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .command('check')
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
+    .option('--environment <name>', 'docker or process (default: docker, if the definition describes containers)')
     .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
     .option(
       '--set <key=value>',
