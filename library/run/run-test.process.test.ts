@@ -44,5 +44,6 @@ test('wrong options and definitions are refused before anything starts', async (
   const etcd = await bundledSystem('etcd');
   await expect(runTest({ system: etcd, timelimit: 5, store })).rejects.toThrow('--timelimit is not an option');
   await expect(runTest({ system: { ...etcd, nodes: 0 }, store })).rejects.toThrow(UsageError);
+  await expect(runTest({ quorums: { nodes: 3 }, store })).rejects.toThrow('"quorums" takes a string or a number');
   await expect(bundledSystem('etc')).rejects.toThrow('did you mean "etcd"?');
 });

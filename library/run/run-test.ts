@@ -38,6 +38,8 @@ export async function runTest(options: TestOptions = {}): Promise<RunResults> {
     typeof system === 'object' ? { name, source: name, definition: checkedDefinition(system, name, '.') } : system,
   );
   const given = Object.entries(others).filter(([, value]) => value !== undefined && value !== false);
+  const [nested] = given.find(([, value]) => value?.constructor === Object) ?? [];
+  if (nested !== undefined) throw new UsageError(`"${nested}" takes a string or a number, as on the command line.`);
   const request = {
     ...Object.fromEntries(given.map(([option, value]) => [option, value === true ? value : String(value)])),
     ...(set !== undefined && { set: Object.entries(set).map(([key, value]) => `${key}=${value}`) }),
