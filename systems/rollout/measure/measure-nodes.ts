@@ -91,8 +91,8 @@ async function onNewCluster(
     rows = await observe(new ObservedCluster(cluster, load, signal), cluster, load);
   } catch (error) {
     if (signal.aborted) rows = [unmeasured('interrupted')];
-    else if (error instanceof OperatingError) rows = [unmeasured(error.message)];
-    else throw error;
+    else if (!(error instanceof OperatingError)) throw error;
+    else rows = [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
   }
   writeJson(join(directory, 'availability.json'), rows);
   return rows;

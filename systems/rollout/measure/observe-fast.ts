@@ -36,7 +36,7 @@ export async function observeFast(observation: FastObservation): Promise<readonl
     const sentence = 'only votes show fast rounds; add "claims" to the definition';
     return [rowOf(observed, predicted, { isSeen: null, sentence })];
   }
-  const sentence = `${chosen} values chosen in fast rounds; ${before} operations began before the kill`;
+  const sentence = `${chosen} values chosen in fast rounds, ${chosen > before ? 'more' : 'no more'} than the ${before} operations before the kill`;
   const isUnclear = predicted === 'progress' && chosen > 0 && chosen <= before;
   return [rowOf(observed, predicted, { isSeen: isUnclear ? null : chosen > before, sentence })];
 }

@@ -9,15 +9,16 @@ import { ObservedCluster } from './observed-cluster.ts';
 const signal = new AbortController().signal;
 const sized = (text: string): QuorumSystem => readQuorums(text) as QuorumSystem;
 
-type Behaviour = Readonly<{ electionMs?: number; exits?: readonly UnexpectedExit[] }>;
+type Behaviour = Readonly<{ electionMs?: number; termMs?: number; exits?: readonly UnexpectedExit[] }>;
 
 /** A cluster that really uses the quorums `used`. Its time passes only in `sleep`. */
-function modelOf(used: string, { electionMs = 1000, exits = [] }: Behaviour = {}) {
+function modelOf(used: string, { electionMs = 1000, termMs, exits = [] }: Behaviour = {}) {
   const system = sized(used);
   const [nodes, family] = [nodeNames(system), quorumFamily(system)];
   const state = { nowMs: 0, alive: nodes, leader: nodes[1], electsAtMs: 0 };
   const up = () => nodeSetOf(state.alive, nodes);
   const leader = (): string | undefined => {
+    if (termMs !== undefined) return state.alive[Math.floor(state.nowMs / termMs) % state.alive.length];
     if (state.leader === undefined && state.nowMs >= state.electsAtMs && family.isPhase1(up()))
       [state.leader] = state.alive;
     return state.leader;
@@ -72,6 +73,10 @@ test('nodes that never change their leader contradict the prediction', async () 
 
 test('a slow election is awaited, also where it must not happen', async () => {
   expect(await agreements('5/4/2', '5/3/2', { electionMs: 12_000 })).toEqual([true, true, true, false]);
+});
+
+test('leaders that keep replacing each other spoil the measurement', async () => {
+  await expect(agreements('5/4/2', '5/4/2', { termMs: 300 })).rejects.toThrow('the leader kept changing');
 });
 
 test('a node that ends by itself spoils the measurement', async () => {

@@ -1,3 +1,4 @@
+import { OperatingError } from '#foundation';
 import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import type { AvailabilityRow } from './measure-results.ts';
 import type { ObservedCluster, Sighting } from './observed-cluster.ts';
@@ -46,15 +47,16 @@ export async function observeLeaderChange(
     ];
   }
   if (survived.isSeen !== true) return [first];
-  const leaders = await cluster.leaders();
-  const rest = cluster.alive.filter((node) => !leaders.includes(node));
-  if (leaders.length === 0)
-    return [first, rowOf(cluster, 'no progress', { ...survived, isSeen: null, sentence: lost })];
-  await cluster.keepOnly(rest);
+  let next: string;
+  try {
+    next = await cluster.steadyLeader(patience.progressMs);
+  } catch (error) {
+    if (!(error instanceof OperatingError) || error.code !== 'NO_LEADER') throw error;
+    return [first, rowOf(cluster, 'no progress', { isSeen: null, sentence: error.message })];
+  }
+  await cluster.keepOnly(cluster.alive.filter((node) => node !== next));
   return [first, rowOf(cluster, 'no progress', await newLeader(longerThan(survived)))];
 }
-
-const lost = 'no node reported that it is the new leader';
 
 /** The nodes to keep, with the leader: a smallest fast quorum, or one node fewer. */
 export function livingForFast(

@@ -10,6 +10,8 @@ export type Sighting = Readonly<{ isSeen: boolean | null; afterMs: number; sente
 /** Time for messages of killed nodes to arrive. */
 const drainMs = 500;
 const statusTimeoutMs = 1000;
+/** A node that leads only for a moment may have been replaced when it is killed or kept. */
+const steadyMs = 1000;
 
 /** A cluster under load whose nodes are only killed, never restarted. So it also suits systems that keep nothing on disk. */
 export class ObservedCluster {
@@ -45,18 +47,33 @@ export class ObservedCluster {
       const why = lastError === null ? '' : `; the last error was: ${lastError}`;
       throw new OperatingError('NO_LEADER', `no write succeeded although all nodes were up${why}`);
     }
-    let leaders: readonly string[] = [];
+    return this.steadyLeader(timeoutMs);
+  }
+
+  /** Waits until one node has been the only leader for a second. @throws OperatingError NO_LEADER */
+  async steadyLeader(timeoutMs: number): Promise<string> {
+    const { clock } = this.#cluster;
+    const everAlone = new Set<string>();
+    let [leaders, sinceNs, isSteady]: [readonly string[], number, boolean] = [[], 0, false];
     await this.#wait(timeoutMs, async () => {
-      leaders = await this.leaders();
-      return leaders.length === 1;
+      const now = await this.#leaders();
+      if (now.join() !== leaders.join()) [leaders, sinceNs] = [now, clock.nowNs()];
+      if (now.length === 1) everAlone.add(now.join());
+      isSteady = now.length === 1 && clock.nowNs() - sinceNs >= steadyMs * 1e6;
+      return isSteady;
     });
-    const [leader, another] = leaders;
-    if (leader !== undefined && another === undefined) return leader;
-    throw new OperatingError('NO_LEADER', `"leader" was true for ${namesInWords(leaders)}, not for one node`);
+    const [leader] = leaders;
+    if (isSteady && leader !== undefined) return leader;
+    throw new OperatingError(
+      'NO_LEADER',
+      everAlone.size > 1
+        ? 'the leader kept changing; measuring needs one that stays'
+        : `"leader" was true for ${namesInWords(leaders)}, not for one node`,
+    );
   }
 
   /** The living nodes that report that they lead. */
-  async leaders(): Promise<readonly string[]> {
+  async #leaders(): Promise<readonly string[]> {
     const reports = await Promise.all(this.#alive.map((node) => this.#cluster.status(node, statusTimeoutMs)));
     return this.#alive.filter((_, place) => reports[place]?.leads === true);
   }
@@ -90,7 +107,7 @@ export class ObservedCluster {
     if (this.#alive.length === 0) return { isSeen: false, afterMs: 0, sentence: 'no nodes remain' };
     let leaders: readonly string[] = [];
     const afterMs = await this.#wait(timeoutMs, async () => {
-      leaders = await this.leaders();
+      leaders = await this.#leaders();
       return leaders.length > 0;
     });
     const [leader] = leaders;
