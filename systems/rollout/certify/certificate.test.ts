@@ -21,11 +21,15 @@ test('there is no objection if the tests found no violation and caught every bro
 test.each([
   [{ safety: 'unsafe', objection: 'two values may be chosen' }, null, 'two values may be chosen'],
   [{}, 'the loss of z1 stops the leader change', 'the loss of z1 stops the leader change'],
-  [{ trials: [trial, { ...trial, verdict: 'invalid', sentence: 'a lost write' }] }, null, 'real nodes: a lost write'],
+  [
+    { trials: [trial, { ...trial, verdict: 'invalid', sentence: 'a lost write' }] },
+    null,
+    'a test failed (real nodes): a lost write',
+  ],
   [
     { isInterrupted: true, trials: [{ ...trial, verdict: 'invalid', sentence: 'a lost write' }] },
     null,
-    'real nodes: a lost write',
+    'a test failed (real nodes): a lost write',
   ],
 ] as const)('%o rules out the change', (changes, lost, reason) => {
   expect(answerOf({ ...good, ...changes }, lost)).toEqual({ verdict: 'invalid', words: 'DO NOT', reason });

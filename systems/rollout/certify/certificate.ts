@@ -98,7 +98,8 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   if (ofChange?.verdict === 'invalid') return doNot(ofChange.reason);
   if (lostText !== null) return doNot(lostText);
   const convicted = trials.find(({ verdict }) => verdict === 'invalid');
-  if (convicted !== undefined) return doNot(`${convicted.what}: ${convicted.sentence.replace(/\.$/, '')}`);
+  if (convicted !== undefined)
+    return doNot(`a test failed (${convicted.what}): ${convicted.sentence.replace(/\.$/, '')}`);
   if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
   if (isInterrupted) return notEnough('the certification was interrupted');
   if (missing[0] !== undefined) return notEnough(missing[0]);

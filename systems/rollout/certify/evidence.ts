@@ -51,12 +51,17 @@ export function missingEvidence(
   const runs = tests.flatMap((one) => one.runs);
   const [firstRun] = runs;
   if (firstRun === undefined) return [`there was no time to run a test; ${moreTime}`];
+  if (runs.some(({ verdict }) => verdict === 'invalid')) return ['the tests ended at the first violation'];
   if (!runs.some(({ hasServed }) => hasServed))
     return [
       `the nodes served no client with these quorums (${bare(firstRun.sentence)}); try the definition with "ballotproof systems check"`,
     ];
+  const hasLeaderChange = runs.some((run) => run.hasLeaderChange);
+  // Later steps are left out on purpose then, and more time would not bring them.
+  const isCutShort = !hasLeaderChange || withOutcome('contradicted').length > 0;
+  const tried = isCutShort ? controls.filter((control) => control.runs.length > 0) : controls;
   return [
-    ...(runs.some(({ hasLeaderChange }) => hasLeaderChange)
+    ...(hasLeaderChange
       ? []
       : [
           'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader"',
@@ -73,14 +78,17 @@ export function missingEvidence(
         `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
       ];
     }),
-    ...(paths.length === 0 ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`] : []),
+    ...(paths.length === 0 && !isCutShort
+      ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`]
+      : []),
     ...withOutcome('unmeasured').map(
       ({ path, sentence }) => `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`,
     ),
     ...(controls.length === 0
       ? ['no unsafe setting is near these quorums, so nothing shows that the tests can find a bug']
       : []),
-    ...controls.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
+    ...tried.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
+    ...(tried.length < controls.length ? ['the tests are tried on unsafe settings only after that is resolved'] : []),
   ];
 }
 

@@ -57,7 +57,7 @@ async function certified({
     controls: evidence.controls.map(controlOf),
     missing: missingEvidence(evidence, { hasClaims: false }),
   } as const;
-  return { ...answerOf(judged, null), runs, evidence };
+  return { ...answerOf(judged, null), runs, evidence, missing: judged.missing };
 }
 
 test('correct nodes take each test once', async () => {
@@ -104,6 +104,15 @@ test.each<[string, Nodes, RegExp]>([
   ['have no time for a control', { runsMax: 5 }, /no time to try the tests on the unsafe 5\/4\/1/],
 ])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
   expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
+});
+
+test.each<[string, Nodes]>([
+  ['a violation', { candidate: () => convicted }],
+  ['a leader that never changes', { candidate: () => ({ hasLeaderChange: false }) }],
+  ['other quorums', { path: 'contradicted' }],
+])('after %s, nothing is blamed on the time limit', async (_, nodes) => {
+  const { missing } = await certified(nodes);
+  expect(missing.join()).not.toContain('--time-limit');
 });
 
 test('the candidate takes the test of the controls as often as they need it', async () => {
