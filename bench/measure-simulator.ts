@@ -1,14 +1,16 @@
 import { parseArgs } from 'node:util';
-import { durationMs, textTableRow, wholeNumber } from '#foundation';
-import { type SimLoad, type SimLoadProgress, simulateLoad } from '#simulator';
+import { durationMs, SystemClock, textTableRow, wholeNumber } from '#foundation';
+import { hunt, type SimLoad, type SimLoadProgress, simulateLoad, situations } from '#simulator';
 
 // `npm run bench -- sim`: measures how fast simulated clusters run, and whether memory use grows with simulated time.
 
 const usage = `Usage: npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]
+       npm run bench -- sim --hunt SEEDS [--seed NUMBER]
   --seconds NUMBER  simulated seconds (default: 240); 3600 also prints memory use after each tenth
   --rate NUMBER     operations per simulated second (default: 200)
   --seed NUMBER     seed of the run (default: 1)
   --oracles on|off  with or without oracles (default: both, one after the other)
+  --hunt SEEDS      instead: seeds of a default hunt per CPU second, such as 2000
 Example: npm run bench -- sim --seconds 60 --oracles on`;
 
 const columns = [
@@ -38,19 +40,20 @@ const longSeconds = 600;
 type Row = SimLoadProgress & Readonly<{ cpuMs: number; nextMs: number; heapMb: number; otherMb: number }>;
 
 try {
-  main();
+  await main();
 } catch (error) {
   console.error(error instanceof RangeError || error instanceof TypeError ? error.message : error);
   process.exitCode = error instanceof RangeError || error instanceof TypeError ? 254 : 255;
 }
 
-function main(): void {
+async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
       seconds: { type: 'string', default: '240' },
       rate: { type: 'string', default: '200' },
       seed: { type: 'string', default: '1' },
       oracles: { type: 'string' },
+      hunt: { type: 'string' },
       help: { type: 'boolean' },
     },
   });
@@ -60,6 +63,7 @@ function main(): void {
     operationsPerSecond: wholeNumber('--rate', values.rate, 1, Number.MAX_SAFE_INTEGER),
     seed: wholeNumber('--seed', values.seed, 1, Number.MAX_SAFE_INTEGER),
   };
+  if (values.hunt !== undefined) return measureHunt(load.seed, wholeNumber('--hunt', values.hunt, 1, 1e9));
   console.log(
     [
       `Five nodes (3/3/4), ${load.operationsPerSecond} writes per simulated second, one fault every five seconds, on one thread. An event is a`,
@@ -73,6 +77,28 @@ function main(): void {
     if (oracles !== 'on' && oracles !== 'off') throw new RangeError(`--oracles takes on or off, not ${oracles}.`);
     measure({ ...load, oracles: oracles === 'on' });
   }
+}
+
+/** Counts the processor time of all threads, also that for loading and compiling. */
+async function measureHunt(firstSeed: number, seeds: number): Promise<void> {
+  const before = process.cpuUsage();
+  const { ended, events, coverage, failures } = await hunt({
+    source: { kind: 'drawn', options: {} },
+    firstSeed,
+    seeds,
+    timeLimitMs: null,
+    seedLimitMs: 60_000,
+    workers: 1,
+    continues: true,
+    clock: new SystemClock(),
+    stop: new AbortController().signal,
+    observe: () => {},
+  });
+  const { user, system } = process.cpuUsage(before);
+  const seconds = (user + system) / 1e6;
+  console.log(`${ended} seeds in ${seconds.toFixed(1)} CPU seconds, ${failures.length} failed`);
+  console.log(`${(ended / seconds).toFixed(1)} seeds and ${Math.round(events / seconds)} events per CPU second`);
+  console.log(`${coverage.size} of ${Object.keys(situations).length} situations`);
 }
 
 function measure(load: SimLoad): void {

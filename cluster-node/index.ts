@@ -1,3 +1,4 @@
+export { CompactingJournal } from './adapters/compacting-journal.ts';
 export { peerFrameBytesMax } from './adapters/peer-protocol.ts';
 export { wholeJournal, wholeTrace } from './adapters/whole-files.ts';
 export {
@@ -38,7 +39,7 @@ export { type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
 export { sizes } from './mutants/mutant.ts';
 export { type NodeOptions, type NodeSettings, parseNodeOptions } from './node-options.ts';
 export { parseMessage } from './parse-message.ts';
-export type { NodeClock } from './ports.ts';
+export type { JournalStorage, NodeClock } from './ports.ts';
 export type { ReadMode, ReplicaConfiguration, RoundsBy } from './protocol/configuration.ts';
 export { highestRound, type Pick, pickValue, type Reports } from './protocol/decide.ts';
 export type { Effect, ReplicaEvent } from './protocol/effects.ts';
@@ -46,7 +47,7 @@ export { InstanceMap } from './protocol/instance-map.ts';
 export type { Message } from './protocol/messages.ts';
 export { changeCommand, quorumCommandText } from './protocol/quorum-changes.ts';
 export type { ReadBasis } from './protocol/read-index.ts';
-export type { JournalRecord } from './protocol/records.ts';
+export type { JournalRecord, Snapshot } from './protocol/records.ts';
 export { recoveryReporters } from './protocol/recovery-reporters.ts';
 export { Replica } from './protocol/replica.ts';
 export type { ReplicaDescription, ReplicaStatus } from './protocol/replica-status.ts';

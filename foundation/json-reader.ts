@@ -75,7 +75,7 @@ export class JsonReader {
     return typeof this.value === 'string' ? this.value : this.refuse('a string');
   }
 
-  oneOf<Word extends string | number>(words: readonly Word[]): Word {
+  oneOf<Word extends string | number | boolean>(words: readonly Word[]): Word {
     return words.find((word) => word === this.value) ?? this.refuse(`one of ${words.join(', ')}`);
   }
 

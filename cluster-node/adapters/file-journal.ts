@@ -11,8 +11,9 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { type DecodedJournal, decodeJournal, JournalDamage } from '../journal-codec.ts';
-import type { JournalStorage } from '../ports.ts';
 import { paxosRules, type Rules } from '../protocol/rules.ts';
+import { Archive } from './archive.ts';
+import type { ReplaceableJournal } from './compacting-journal.ts';
 import { replaceFile, syncDirectory } from './durable-files.ts';
 
 const appending = constants.O_APPEND | constants.O_CREAT | constants.O_RDWR;
@@ -22,7 +23,7 @@ const appending = constants.O_APPEND | constants.O_CREAT | constants.O_RDWR;
  * for synchronous writes, which takes one step instead of two. `done` is called only after the node has read the messages that
  * arrived in the meantime, so that the next append holds the records of all of them.
  */
-export class FileJournal implements JournalStorage {
+export class FileJournal implements ReplaceableJournal {
   /** The content of the file when it was opened, without a torn tail. */
   readonly found: DecodedJournal;
   readonly path: string;
@@ -55,7 +56,14 @@ export class FileJournal implements JournalStorage {
     return this.#offset;
   }
 
-  /** Replaces the content atomically. No append may be in progress. */
+  read(): Buffer {
+    return contentOf(this.#descriptor);
+  }
+
+  archive(firstFrame: number, bytes: Buffer): void {
+    new Archive(this.path).write(firstFrame, bytes);
+  }
+
   replace(bytes: Buffer): void {
     const replaced = this.#descriptor;
     this.#descriptor = replaceFile(this.path, bytes, this.#flags);

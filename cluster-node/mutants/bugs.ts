@@ -58,10 +58,7 @@ export const bugs: readonly Bug[] = [
   bug(38, 'commit by index', 'a follower treats its own vote as the chosen value', 'DIV'),
   bug(39, 'applies past a hole', 'an instance that is learned late is executed late, or never', 'DIV'),
   bug(40, 'no deduplication', 'a command that is chosen twice is executed twice', 'DUP'),
-  needs(
-    snapshots,
-    bug(41, 'session table not in the snapshot', 'duplicates are executed after an install', 'DUP', 'DIV'),
-  ),
+  bug(41, 'session table not in the snapshot', 'duplicates are executed after a restart from it', 'DUP', 'DIV'),
   bug(42, 'highest sequence with pipelining', 'an earlier command that arrives later is dropped', 'LW'),
   inClient(
     'the client chooses the id of a retry; nodes treat a new id as a new command',
@@ -73,7 +70,7 @@ export const bugs: readonly Bug[] = [
   bug(47, 'lease forgotten in a restart', 'a restarted acceptor answers a 1a at once', 'SR'),
   bug(48, 'client-side learning', 'a fast write is answered before the leader knows the decision', 'SR'),
   bug(49, 'reads before recovery is over', 'a new leader serves reads at once', 'SR'),
-  needs(snapshots, bug(50, 'snapshot drops promise or votes', 'an install resets the acceptor', 'AG')),
+  bug(50, 'snapshot drops promise or votes', 'a restart from a snapshot resets the acceptor', 'AG'),
   needs(snapshots, bug(51, 'truncated means never voted', 'a 1b omits truncated instances', 'AG', 'LW')),
   bug(52, 'sizes switched at once', 'the new L is used without the old R', 'AG'),
   inClient(
@@ -110,6 +107,13 @@ export const bugs: readonly Bug[] = [
     'read index vouches for open instances',
     'a node exposes a decision that was made after the leader sent the read index',
     'SR',
+  ),
+  bug(
+    80,
+    'report of an earlier recovery',
+    'a late 1b for one instance counts when a later round recovers it',
+    'AG',
+    'LW',
   ),
 ];
 

@@ -159,6 +159,13 @@ export const coordinatorMutants: readonly Mutant[] = [
     system: sizes(3, 2, 2),
     rules: broken({ votesPerPart: 1, isComplete: () => true }),
   },
+  {
+    name: 'earlier-recovery-report',
+    number: 80,
+    wrongStep: 'a report for one instance counts for its recovery in a later round',
+    system: sizes(4, 3, 2, 3),
+    rules: broken({ countsInstanceReport: () => true }),
+  },
 ];
 
 /** Picks as soon as there is one report, without waiting for more. */

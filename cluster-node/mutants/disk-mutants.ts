@@ -1,3 +1,4 @@
+import type { JournalRecord } from '../protocol/records.ts';
 import { broken, type Mutant, sizes } from './mutant.ts';
 
 /** Nodes that trust their disk, or their memory, too much. protocol.md 2.2 and 4.8. */
@@ -8,6 +9,25 @@ export const diskMutants: readonly Mutant[] = [
     wrongStep: 'a restarted node ignores its data directory',
     system: sizes(3, 2, 2, 3),
     rules: broken({ remembered: () => [] }),
+  },
+  {
+    name: 'snapshot-without-sessions',
+    number: 41,
+    wrongStep: 'a node that restarts from a snapshot has the data, but not the outcomes of earlier commands',
+    system: sizes(3, 2, 2),
+    rules: broken({ remembered: (records) => records.map(withoutSessions) }),
+  },
+  {
+    name: 'snapshot-resets-acceptor',
+    number: 50,
+    wrongStep: 'a node that restarts from a snapshot ignores its promises and its votes in later instances',
+    system: sizes(3, 2, 2),
+    rules: broken({
+      remembered: (records) =>
+        records[0]?.kind === 'snapshot'
+          ? records.filter((record) => record.kind === 'began' || !('round' in record))
+          : records,
+    }),
   },
   {
     name: 'last-checksum-ignored',
@@ -31,3 +51,9 @@ export const diskMutants: readonly Mutant[] = [
     rules: broken({ syncs: () => false }),
   },
 ];
+
+function withoutSessions(record: JournalRecord): JournalRecord {
+  if (record.kind !== 'snapshot') return record;
+  const [registers, transactions] = JSON.parse(record.state) as readonly unknown[];
+  return { ...record, state: JSON.stringify([registers, transactions, []]) };
+}

@@ -69,7 +69,7 @@ export class Collisions {
   /** Handles the report of an acceptor that has no vote in the fast round. */
   onReport(from: number, message: MessageOf<'phase1b-instance'>): Recovery | null {
     const recovery = this.#recoveries.get(message.instance);
-    if (recovery === undefined || recovery.round !== message.round) return null;
+    if (recovery === undefined || !this.#rules.countsInstanceReport(message.round, recovery.round)) return null;
     recovery.add(from, message.vote);
     return this.#takeIfReady(recovery);
   }

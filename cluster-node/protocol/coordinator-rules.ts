@@ -22,6 +22,8 @@ export type CoordinatorRules = Readonly<{
   asksFrom(chosenThrough: number, highestChosen: number): number;
   /** Does a 1b of round `reported` count for the round `begun`? */
   countsReport(reported: Round, begun: Round): boolean;
+  /** Does a 1b of round `reported` for one instance count for its recovery in `begun`? */
+  countsInstanceReport(reported: Round, begun: Round): boolean;
   /** The acceptor that a report from `sender` is credited to. `counted`: the acceptors that have already reported. */
   reporter(sender: number, counted: NodeSet, nodes: number): number;
   /** Does a report count while `missing` of its parts have not arrived? */
@@ -117,6 +119,7 @@ export const coordinatorRules: CoordinatorRules = {
   rememberedRound: (recorded) => recorded,
   asksFrom: (chosenThrough) => chosenThrough + 1,
   countsReport: (reported, begun) => reported === begun,
+  countsInstanceReport: (reported, begun) => reported === begun,
   reporter: (sender) => sender,
   isComplete: (missing) => missing === 0,
   decide,

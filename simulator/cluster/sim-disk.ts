@@ -20,7 +20,7 @@ type Append = Readonly<{ bytes: Buffer; stream: number; onDurable: () => void; d
 const endsMax = 4;
 
 /** Keys for the random decisions about an append. */
-const purpose = { duration: 1, crash: 2, tornAt: 3, interruption: 4, garbled: 5 } as const;
+const purpose = { duration: 1, crash: 2, tornAt: 3, interruption: 4, garbled: 5, replaced: 6 } as const;
 
 /**
  * A disk that distinguishes written from durable data. A crash loses unsynced data, keeps a prefix of it (a torn record),
@@ -40,6 +40,9 @@ export class SimDisk {
   #slowness = 1;
   #failsNext = false;
   #interruption: (() => void) | null = null;
+  #replaceInterruption: Readonly<{ act: () => void; keeps: number | undefined }> | null = null;
+  /** The size of the snapshot at the start of the content. */
+  #snapshotBytes = 0;
 
   constructor(time: VirtualTime, seed: number, behavior: DiskBehavior) {
     this.#time = time;
@@ -74,11 +77,34 @@ export class SimDisk {
     this.#interruption = act;
   }
 
+  /**
+   * Calls `act` in the middle of the next `replace`. `keeps`: 1 if the new content is in place by then, less if the old one
+   * still is; absent: random.
+   */
+  duringNextReplace(act: () => void, keeps?: number): void {
+    this.#replaceInterruption = { act, keeps };
+  }
+
+  /** Replaces the whole content atomically. It begins with a snapshot of `snapshotBytes`. */
+  replace(bytes: Buffer, snapshotBytes: number, onDurable: () => void): void {
+    const interruption = this.#replaceInterruption;
+    this.#replaceInterruption = null;
+    const isLucky = fractionFor(mixed(mixed(this.#seed, this.#life), this.#appends), purpose.replaced) < 0.75;
+    if (interruption === null || (interruption.keeps === undefined ? isLucky : interruption.keeps === 1)) {
+      this.#durable.replaceBy(bytes);
+      this.#ends.length = 0;
+      this.#snapshotBytes = snapshotBytes;
+      onDurable();
+    }
+    interruption?.act();
+  }
+
   /** From now on syncs succeed, and take as long as usual. */
   heal(): void {
     this.#slowness = 1;
     this.#failsNext = false;
     this.#interruption = null;
+    this.#replaceInterruption = null;
   }
 
   /** Aborts the append in progress. `keeps`: the fraction of it that stays on disk, from 0 to 1; absent: random. */
@@ -104,17 +130,21 @@ export class SimDisk {
 
   /**
    * Changes one durable byte, at the relative position `place`. The last two appends are excluded: they may be the last
-   * complete one and a torn one, and a reader could not distinguish damage there from a torn tail. Returns false if there
-   * is no other data.
+   * complete one and a torn one, and a reader could not distinguish damage there from a torn tail. A snapshot is never
+   * excluded. Returns false if there is no other data.
    */
   corrupt(place: number): boolean {
-    const sizeBytes = this.#ends.at(-3) ?? 0;
+    const sizeBytes = this.#ends.at(-3) ?? this.#snapshotBytes;
     if (sizeBytes === 0) return false;
     const bytes = this.#durable.read();
     const at = Math.floor(place * sizeBytes);
     bytes.writeUInt8(bytes.readUInt8(at) ^ 0x10, at);
     this.#durable.replaceBy(bytes);
     return true;
+  }
+
+  get sizeBytes(): number {
+    return this.#durable.sizeBytes;
   }
 
   /** The content that a restarted node reads. */

@@ -1,4 +1,14 @@
-import type { CommandOutcome, Effect, JournalRecord, Message, ReplicaEvent, TraceEvent, Value } from '#cluster-node';
+import type {
+  CommandOutcome,
+  Effect,
+  JournalRecord,
+  KeyValueStore,
+  Message,
+  Replica,
+  ReplicaEvent,
+  TraceEvent,
+  Value,
+} from '#cluster-node';
 import type { CrashedAppend } from './sim-disk.ts';
 import type { MessageLoss } from './sim-network.ts';
 
@@ -9,6 +19,10 @@ import type { MessageLoss } from './sim-network.ts';
 export type SimEvent =
   /** A process begins. `tornBytes`: the size of an unfinished append that was cut off its journal. */
   | Readonly<{ kind: 'started'; node: number; tornBytes: number }>
+  /** A process has restored its journal, which begins with a snapshot of the instances up to `instance`. It follows `started`. */
+  | Readonly<{ kind: 'restored'; node: number; instance: number; replica: Replica; store: KeyValueStore }>
+  /** A journal was replaced by `records`, which begin with a snapshot of the instances up to `instance`. */
+  | Readonly<{ kind: 'snapshot'; node: number; instance: number; records: readonly JournalRecord[] }>
   /** A replica has handled one input. */
   | Readonly<{ kind: 'stepped'; node: number; input: ReplicaEvent; effects: readonly Effect[] }>
   /** A timer fires in a process that is not paused. */

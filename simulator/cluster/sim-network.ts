@@ -24,7 +24,9 @@ export type MessageFate =
   | Readonly<{ kind: 'drop' }>
   | Readonly<{ kind: 'hold'; untilMs: number }>
   | Readonly<{ kind: 'delay'; byMs: number }>
-  | Readonly<{ kind: 'repeat'; afterMs: number }>;
+  | Readonly<{ kind: 'repeat'; afterMs: number }>
+  /** `keep` gets a function that delivers the message after a delay. `isCopy`: the message also arrives as usual. */
+  | Readonly<{ kind: 'keep'; isCopy: boolean; keep: (deliver: (afterMs: number) => void) => void }>;
 
 /** Why a message was not delivered: its link was cut, the network lost it, or a rule dropped it. */
 export type MessageLoss = 'cut' | 'lost' | 'dropped';
@@ -148,6 +150,9 @@ export class SimNetwork {
       case 'repeat':
         this.#carry(passage, delayMs);
         return this.#carry(passage, delayMs + fate.afterMs);
+      case 'keep':
+        if (fate.isCopy) this.#carry(passage, delayMs);
+        return fate.keep((afterMs) => this.#carry(passage, afterMs));
     }
   }
 

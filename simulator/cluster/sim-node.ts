@@ -1,10 +1,12 @@
 import {
   type CommandOutcome,
+  CompactingJournal,
   type DecodedJournal,
   decodeJournal,
   encodeJournalFrame,
   JournalDamage,
   type JournalRecord,
+  type JournalStorage,
   KeyValueStore,
   type Message,
   type NodeClock,
@@ -46,6 +48,7 @@ export class SimNode {
   readonly #rules: Rules;
   readonly #time: VirtualTime;
   readonly #disk: SimDisk;
+  readonly #snapshotBytes: number | null;
   /** The seed for the random decisions about its timers. */
   readonly #timers: number;
   readonly #send: (to: number, message: Message) => void;
@@ -66,6 +69,8 @@ export class SimNode {
     /** The initial reading of its monotonic clock. */
     uptimeMs: number;
     disk: SimDisk;
+    /** The least growth of its journal between two snapshots; null: it takes none. */
+    snapshotBytes: number | null;
     seed: number;
     send: (to: number, message: Message) => void;
     observe: (event: SimEvent) => void;
@@ -80,6 +85,7 @@ export class SimNode {
     this.#time = parts.time;
     this.clock = new SimNodeClock(parts.time, parts.uptimeMs);
     this.#disk = parts.disk;
+    this.#snapshotBytes = parts.snapshotBytes;
     this.#timers = streamSeed(parts.seed, 'timers', this.name);
     this.#send = parts.send;
     this.#observe = parts.observe;
@@ -157,6 +163,9 @@ export class SimNode {
     };
     this.#process = process;
     this.#observe({ kind: 'started', node: this.index, tornBytes: journal.tornBytes });
+    const [first] = journal.records;
+    if (first?.kind === 'snapshot')
+      this.#observe({ kind: 'restored', node: this.index, instance: first.instance, replica, store });
     const started = {
       kind: 'start',
       node: this.name,
@@ -237,10 +246,9 @@ export class SimNode {
           return effects;
         },
       },
-      storage: {
-        append: (bytes, done) =>
-          this.#append(bytes, written, (error) => this.#whenAwake(processOf(), () => done(error))),
-      },
+      storage: this.#withSnapshots(replica, processOf, (bytes, done) =>
+        this.#append(bytes, written, (error) => this.#whenAwake(processOf(), () => done(error))),
+      ),
       network: { send: (to, messages) => this.#sendAll(to, messages) },
       clock: this.#clockFor(processOf),
       observer: {
@@ -250,6 +258,36 @@ export class SimNode {
         halt: (reason) => this.#halt(reason),
       },
     });
+  }
+
+  /** The journal of a process. It takes snapshots with the code of real nodes, but keeps no archive. */
+  #withSnapshots(replica: Replica, processOf: () => Process, append: JournalStorage['append']): JournalStorage {
+    if (this.#snapshotBytes === null) return { append };
+    const disk = this.#disk;
+    const file = {
+      append,
+      get sizeBytes(): number {
+        return disk.sizeBytes;
+      },
+      read: () => disk.read(),
+      archive: (): void => {},
+      replace: (bytes: Buffer) => disk.replace(bytes, firstFrameBytes(bytes), () => this.#onReplaced()),
+    };
+    const journal = new CompactingJournal(file, this.#rules, () => replica.forgottenThrough, this.#snapshotBytes);
+    return {
+      append: (bytes, done) =>
+        journal.append(bytes, (error) => {
+          if (!processOf().isOver) done(error); // it may crash during a snapshot
+        }),
+    };
+  }
+
+  #onReplaced(): void {
+    const records = this.#readJournal()?.records;
+    if (records === undefined) return this.crash();
+    const [first] = records;
+    const instance = first?.kind === 'snapshot' ? first.instance : 0;
+    this.#observe({ kind: 'snapshot', node: this.index, instance, records });
   }
 
   #clockFor(processOf: () => Process): NodeClock {
@@ -265,7 +303,8 @@ export class SimNode {
       setTimer: (timer, minMs, maxMs, fire) => {
         const set = (timers.get(timer) ?? 0) + 1;
         timers.set(timer, set);
-        const delayMs = minMs + fractionFor(mixed(life, textHash(timer)), set) * (maxMs - minMs);
+        const luck = minMs === maxMs ? 0 : fractionFor(mixed(life, textHash(timer)), set);
+        const delayMs = minMs + luck * (maxMs - minMs);
         time.after(this.clock.trueMs(delayMs), () => {
           if (timers.get(timer) !== set) return;
           this.#whenAwake(processOf(), () => {
@@ -330,5 +369,11 @@ function observed(store: KeyValueStore, executed: (outcome: CommandOutcome) => v
   };
 }
 
-/** The offset of the checksum in the header of a journal frame. */
+function firstFrameBytes(journal: Buffer): number {
+  return headerBytes + journal.readUInt32BE(lengthAt);
+}
+
+/** The header of a journal frame: the offsets of the payload's length and of the checksum, and its size. */
+const lengthAt = 10;
 const checksumAt = 14;
+const headerBytes = 18;

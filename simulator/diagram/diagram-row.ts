@@ -76,6 +76,8 @@ export function diagramRow(event: RecordedEvent, names: readonly string[]): Diag
       return arrow(event.node, clientsColumn, `${valueWords(event.value)}: ${outcomeWords(event.outcome)}`);
     case 'durable':
       return mark(event.node, 'disk', recordsWords(event.records, names));
+    case 'snapshot':
+      return mark(event.node, 'disk', `takes a snapshot up to instance ${event.instance}`);
     case 'trace':
       return mark(event.node, event.trace.kind === 'decided' ? 'chosen' : 'does', traceWords(event.trace, names));
     case 'crashed':

@@ -7,7 +7,10 @@ import type { MessageLoss } from '../cluster/sim-network.ts';
  */
 export type RecordedEvent = Readonly<{ atMs: number; eventNumber: number }> & Extract<SimEvent, { kind: RecordedKind }>;
 
-type RecordedKind = Exclude<SimEvent['kind'], 'stepped' | 'timer' | 'failed-sync' | 'sent' | 'executed' | 'alarm'>;
+type RecordedKind = Exclude<
+  SimEvent['kind'],
+  'stepped' | 'timer' | 'failed-sync' | 'sent' | 'executed' | 'alarm' | 'restored'
+>;
 
 /** The type makes the compiler check that every kind is listed. */
 const recorded: Readonly<Record<RecordedKind, true>> = {
@@ -17,6 +20,7 @@ const recorded: Readonly<Record<RecordedKind, true>> = {
   asked: true,
   answered: true,
   durable: true,
+  snapshot: true,
   trace: true,
   halted: true,
   damaged: true,

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { paxosRules } from '#cluster-node';
 import type { SimObserver } from '../cluster/sim-event.ts';
 import { drawScenario } from './draw-scenario.ts';
 import { runScenario } from './run-scenario.ts';
@@ -95,4 +96,21 @@ test('a follower replaces the leader if it is the only node that reaches a phase
 test('a leader that receives nothing any more does not keep the others from replacing it', () => {
   const deaf = { atMs: 2_000, kind: 'isolate', node: 'n1', direction: 'in', forMs: forGood } as const;
   expect(isWritten([deaf], 3_000)).toBe(true);
+});
+
+describe('a broken node is convicted', () => {
+  const paused: SimFault = { ...trouble, kind: 'pause', node: 'n1' };
+  const messageOf = (scenario: SimScenario, rules = paxosRules) => runScenario(scenario, { rules }).violation?.message;
+
+  test('if its leader does not say that it is irreplaceable', () => {
+    const rules = { ...paxosRules, isIrreplaceable: () => false };
+    expect(messageOf(threeDown([paused]), rules)).toContain('does not say that it is irreplaceable');
+  });
+
+  test('if an irreplaceable leader and its followers decide nothing', () => {
+    const scenario = { ...threeDown([]), lostForGood: down, settleMs: 1_000 };
+    const lostVotes = [{ match: { kind: 'phase2b' }, action: { kind: 'drop' } } as const];
+    expect(messageOf(scenario)).toBeUndefined();
+    expect(messageOf({ ...scenario, messages: lostVotes })).toContain('still not answered');
+  });
 });

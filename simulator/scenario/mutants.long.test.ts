@@ -47,6 +47,17 @@ describe('checking simulated clusters', () => {
     expect(firstConviction(mutantNamed(name))).not.toBeNull();
   });
 
+  test.each([
+    ['snapshot-without-sessions', 'snapshot'],
+    ['snapshot-resets-acceptor', 'regression'],
+    ['earlier-recovery-report', 'picking'],
+    ['open-instance-vouched', 'reads'],
+  ])('catches %s in the scenarios of a default hunt', (name, judge) => {
+    const seeds = Array.from({ length: seedsMax }, (_, index) => index + 1);
+    const judgeOf = (seed: number) => runScenario({ ...drawScenario(seed), mutant: name }).violation?.judge;
+    expect(seeds.some((seed) => judgeOf(seed) === judge)).toBe(true);
+  });
+
   test.each(names)('finds no violation in the correct protocol with the settings of %s', (name) => {
     const { system, reads = 'log' } = mutantNamed(name);
     for (let seed = 1; seed <= 30; seed += 1) {

@@ -31,7 +31,7 @@ export function parseFault(reader: JsonReader, names: readonly string[], roundsB
   switch (kind) {
     case 'crash': {
       const keeps = own('keeps').optional((item) => item.numberFrom(0, 1));
-      const during = own('during').optional((item) => item.oneOf(['append'] as const));
+      const during = own('during').optional((item) => item.oneOf(['append', 'snapshot'] as const));
       const more = { ...(keeps === undefined ? {} : { keeps }), ...(during === undefined ? {} : { during }) };
       return { atMs, kind, nodes: nodes(), forMs: forMs(), ...more };
     }
@@ -58,18 +58,19 @@ export function parseFault(reader: JsonReader, names: readonly string[], roundsB
     }
     case 'slow-disk':
       return { atMs, kind, node: node(), factor: own('factor').numberFrom(0, 1_000_000), forMs: forMs() };
-    case 'corrupt':
-      return { atMs, kind, node: node() };
+    case 'corrupt': {
+      const during = own('during').optional((item) => item.oneOf(['snapshot'] as const));
+      return { atMs, kind, node: node(), ...(during === undefined ? {} : { during }) };
+    }
     case 'quorums':
       return { atMs, kind, node: node(), quorums: parseQuorums(own('quorums'), names) };
     case 'begin-round':
+      return { atMs, kind, node: node(), roundKind: own('roundKind').oneOf(['classic', 'fast'] as const) };
     case 'recover':
+      return { atMs, kind, node: node(), instance: own('instance').wholeNumberFrom(1, 1_000_000) };
     case 'let-go':
       if (roundsBy !== 'request') own('kind').refuse('a different kind unless roundsBy is "request"');
-      if (kind === 'let-go') return { atMs, kind, node: node() };
-      if (kind === 'recover')
-        return { atMs, kind, node: node(), instance: own('instance').wholeNumberFrom(1, 1_000_000) };
-      return { atMs, kind, node: node(), roundKind: own('roundKind').oneOf(['classic', 'fast'] as const) };
+      return { atMs, kind, node: node() };
   }
 }
 
@@ -83,7 +84,7 @@ const keysOf: Readonly<Record<SimFault['kind'], readonly string[]>> = {
   clock: ['nodes', 'rate', 'wallOffsetMs', 'forMs'],
   'slow-disk': ['node', 'factor', 'forMs'],
   'failed-sync': ['node', 'forMs'],
-  corrupt: ['node'],
+  corrupt: ['node', 'during'],
   quorums: ['node', 'quorums'],
   'begin-round': ['node', 'roundKind'],
   recover: ['node', 'instance'],

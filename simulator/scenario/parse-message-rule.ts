@@ -1,6 +1,6 @@
 import type { Message } from '#cluster-node';
 import type { JsonReader } from '#foundation';
-import { longestMs, type MessagePattern, type MessageRule } from './sim-scenario.ts';
+import { longestMs, type MessagePattern, type MessageRule, receiverEvents } from './sim-scenario.ts';
 
 /** All kinds of messages, so that a rule for an unknown kind is refused. */
 const messageKinds: Readonly<Record<Message['kind'], true>> = {
@@ -59,8 +59,8 @@ function parseRound(reader: JsonReader, nodes: readonly string[]): NonNullable<M
 }
 
 function parseAction(reader: JsonReader): MessageRule['action'] {
-  const kinds = ['pass', 'drop', 'hold', 'delay', 'repeat'] as const;
-  const kind = reader.fields(['kind', 'untilMs', 'byMs', 'afterMs'])('kind').oneOf(kinds);
+  const kinds = ['pass', 'drop', 'hold', 'delay', 'repeat', 'hold-back'] as const;
+  const kind = reader.fields(['kind', 'untilMs', 'byMs', 'afterMs', 'until', 'copy'])('kind').oneOf(kinds);
   switch (kind) {
     case 'pass':
     case 'drop':
@@ -72,6 +72,15 @@ function parseAction(reader: JsonReader): MessageRule['action'] {
       return { kind, byMs: reader.fields(['kind', 'byMs'])('byMs').numberFrom(0, longestMs) };
     case 'repeat':
       return { kind, afterMs: reader.fields(['kind', 'afterMs'])('afterMs').numberFrom(0, longestMs) };
+    case 'hold-back': {
+      const field = reader.fields(['kind', 'until', 'afterMs', 'copy']);
+      return {
+        kind,
+        until: field('until').oneOf(receiverEvents),
+        afterMs: field('afterMs').numberFrom(0, longestMs),
+        copy: field('copy').oneOf([false, true]),
+      };
+    }
   }
 }
 

@@ -18,6 +18,7 @@ const keys: readonly (keyof SimScenario)[] = [
   'roundsBy',
   'votesPerPart',
   'keptInstances',
+  'snapshotBytes',
   'uptimeMs',
   'protocol',
   'judgedBy',
@@ -36,6 +37,7 @@ const readModes: readonly ReadMode[] = ['log', 'index', 'lease', 'local'];
 /** More would not fit into the message of a real node. */
 const votesPerPartMax = 100_000;
 const keptInstancesMax = 1_000_000;
+const snapshotBytesMax = 2 ** 30;
 const uptimeMsMax = 1e12;
 const mutantNames: readonly string[] = [...mutants.keys()];
 
@@ -51,6 +53,7 @@ export function parseScenario(value: unknown): SimScenario {
   const roundsBy = field('roundsBy').oneOf(['timeouts', 'request'] as const);
   const votesPerPart = field('votesPerPart').optional((item) => item.wholeNumberFrom(1, votesPerPartMax));
   const keptInstances = field('keptInstances').optional((item) => item.wholeNumberFrom(0, keptInstancesMax));
+  const snapshotBytes = field('snapshotBytes').optional((item) => item.wholeNumberFrom(1, snapshotBytesMax));
   const uptimeMs = field('uptimeMs').optional((item) => item.wholeNumberFrom(0, uptimeMsMax));
   const judgedBy = field('judgedBy').optional((item) => item.oneOf(['clients'] as const));
   const protocol = field('protocol').optional(parseProtocol);
@@ -64,6 +67,7 @@ export function parseScenario(value: unknown): SimScenario {
     roundsBy,
     ...(votesPerPart === undefined ? {} : { votesPerPart }),
     ...(keptInstances === undefined ? {} : { keptInstances }),
+    ...(snapshotBytes === undefined ? {} : { snapshotBytes }),
     ...(uptimeMs === undefined ? {} : { uptimeMs }),
     ...(protocol === undefined ? {} : { protocol }),
     ...(judgedBy === undefined ? {} : { judgedBy }),

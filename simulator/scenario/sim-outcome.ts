@@ -14,6 +14,8 @@ export const convictingJudges: ReadonlySet<SimJudge> = new Set<SimJudge>([
   'report',
   'repetition',
   'reads',
+  'snapshot',
+  'irreplaceable',
   'linearizability',
   'transactions',
   'progress-without-quorum',

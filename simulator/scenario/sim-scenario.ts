@@ -23,6 +23,8 @@ export type SimScenario = Readonly<{
   votesPerPart?: number;
   /** The number of instances below the durable watermark that nodes keep in memory; absent: as in real nodes. */
   keptInstances?: number;
+  /** The least growth of a journal between two snapshots, in bytes; absent: nodes take no snapshots. */
+  snapshotBytes?: number;
   /** The initial reading of the nodes' monotonic clocks, in milliseconds; absent: 0. */
   uptimeMs?: number;
   /** Variants of the protocol; absent: the default of each. */
@@ -84,11 +86,17 @@ export const longestMs = 1e9;
 
 export type SimFault = Readonly<{ atMs: number }> &
   /**
-   * `during`: crash in the middle of the next journal append instead of immediately. `keeps`: the fraction of the current
-   * append that is left on the disk; absent: drawn from the seed.
+   * `during`: crash in the middle of the next journal append or snapshot instead of immediately. `keeps`: the fraction of the current
+   * append that is left on the disk, or 1 if the snapshot has replaced the journal; absent: drawn from the seed.
    */
   (
-    | Readonly<{ kind: 'crash'; nodes: readonly string[]; forMs: number; keeps?: number; during?: 'append' }>
+    | Readonly<{
+        kind: 'crash';
+        nodes: readonly string[];
+        forMs: number;
+        keeps?: number;
+        during?: 'append' | 'snapshot';
+      }>
     | Readonly<{ kind: 'pause'; node: string; forMs: number }>
     /** Cuts directed links. */
     | Readonly<{ kind: 'cut'; links: readonly Readonly<{ from: string; to: string }>[]; forMs: number }>
@@ -102,12 +110,12 @@ export type SimFault = Readonly<{ atMs: number }> &
     /** The next sync fails: the node has to stop. It is started again after `forMs`. */
     | Readonly<{ kind: 'failed-sync'; node: string; forMs: number }>
     /** The node crashes, and a byte of a durable record is changed while it is down: it must notice, and stay down. */
-    | Readonly<{ kind: 'corrupt'; node: string }>
+    | Readonly<{ kind: 'corrupt'; node: string; during?: 'snapshot' }>
     /** The node is asked to change the quorums of the running cluster to those of a quorum file. */
     | Readonly<{ kind: 'quorums'; node: string; quorums: Readonly<Record<string, unknown>> }>
-    /** Only with rounds by request. */
+    /** The node begins a round. */
     | Readonly<{ kind: 'begin-round'; node: string; roundKind: 'classic' | 'fast' }>
-    /** Only with rounds by request: the node recovers this instance of its fast round, as after a timeout. */
+    /** The node recovers this instance of its fast round, as after a timeout. */
     | Readonly<{ kind: 'recover'; node: string; instance: number }>
     /** Only with rounds by request: from now on this node begins rounds by timeouts. */
     | Readonly<{ kind: 'let-go'; node: string }>
@@ -140,5 +148,15 @@ export type MessageRule = Readonly<{
     | Readonly<{ kind: 'hold'; untilMs: number }>
     | Readonly<{ kind: 'delay'; byMs: number }>
     /** Arrives as usual, and once more after this time. */
-    | Readonly<{ kind: 'repeat'; afterMs: number }>;
+    | Readonly<{ kind: 'repeat'; afterMs: number }>
+    /** Arrives `afterMs` after `until` has happened at its receiver, or after healing. `copy`: it also arrives as usual. */
+    | Readonly<{ kind: 'hold-back'; until: ReceiverEvent; afterMs: number; copy: boolean }>;
 }>;
+
+/**
+ * `later-round`: the receiver takes part in a higher round or step than that of the message, for all instances or for that of the
+ * message. `same-instance`: it votes, or asks for a vote or a report, in that instance and in a round of a later phase 1; or it
+ * uses the number of the read or confirmation again. `restart`: it has restarted.
+ */
+export const receiverEvents = ['later-round', 'same-instance', 'restart'] as const;
+export type ReceiverEvent = (typeof receiverEvents)[number];

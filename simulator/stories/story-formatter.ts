@@ -59,6 +59,8 @@ export class StoryFormatter {
       }
       case 'durable':
         return this.#does(event.node, recordsWords(event.records, names));
+      case 'snapshot':
+        return this.#does(event.node, `takes a snapshot up to instance ${event.instance}`);
       case 'trace':
         return this.#does(event.node, this.#traceWords(event.trace));
       case 'started':

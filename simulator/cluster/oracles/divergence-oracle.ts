@@ -46,6 +46,13 @@ export class DivergenceOracle {
     executed.outcomes.length = 0;
   }
 
+  /** Records that the new process of `node` continues after a snapshot of the instances up to `instance`. */
+  onRestored(node: number, instance: number): void {
+    const executed = this.#node(node);
+    executed.applied = instance;
+    executed.state = this.#states[instance] ?? 0;
+  }
+
   /** Records the outcome of the command in the next `onApplied` call. */
   onExecuted(node: number, outcome: CommandOutcome): void {
     this.#node(node).outcomes.push(hashOf(outcome));

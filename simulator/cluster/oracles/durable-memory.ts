@@ -14,6 +14,9 @@ export class DurableMemory {
   #promised = 0;
   #votedInstances = 0;
   #highestVoted = 0;
+  #highestPromised = 0;
+  #highestInstance = 0;
+  #incarnation = 0;
   #recordedThrough = 0;
   /** The instances above `#recordedThrough` whose chosen value is on disk. */
   readonly #recorded = new Set<number>();
@@ -21,6 +24,26 @@ export class DurableMemory {
   /** The promise for all instances; 0: none. */
   get promised(): number {
     return this.#promised;
+  }
+
+  /** The highest round of any promise or vote. */
+  get highestPromised(): number {
+    return this.#highestPromised;
+  }
+
+  /** The highest round that the node has begun; 0: none. */
+  get highestBegun(): number {
+    return Math.max(0, ...this.#began);
+  }
+
+  /** The highest instance with a vote or a promise of its own. */
+  get highestInstance(): number {
+    return Math.max(this.#highestInstance, this.#highestVoted);
+  }
+
+  /** The number of the latest start. */
+  get incarnation(): number {
+    return this.#incarnation;
   }
 
   /** The number of instances in which the node has voted. */
@@ -61,6 +84,8 @@ export class DurableMemory {
   }
 
   add(record: JournalRecord): void {
+    if (record.kind !== 'began' && 'round' in record && record.round > this.#highestPromised)
+      this.#highestPromised = record.round;
     switch (record.kind) {
       case 'began':
         this.#began.add(record.round);
@@ -88,7 +113,10 @@ export class DurableMemory {
         while (this.#recorded.size > 0 && this.#recorded.delete(this.#recordedThrough + 1)) this.#recordedThrough += 1;
         return;
       case 'start':
+        this.#incarnation = record.incarnation;
+        return;
       case 'snapshot':
+        this.#recordedThrough = Math.max(this.#recordedThrough, record.instance);
         return;
     }
   }
@@ -99,6 +127,7 @@ export class DurableMemory {
   }
 
   #raise(instance: number, round: number): void {
+    if (instance > this.#highestInstance) this.#highestInstance = instance;
     if (round > (this.#raised.get(instance) ?? 0)) this.#raised.set(instance, round);
   }
 }

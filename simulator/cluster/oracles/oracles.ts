@@ -6,6 +6,7 @@ import { DivergenceOracle } from './divergence-oracle.ts';
 import { judgeDurability } from './durability-oracle.ts';
 import { DurableMemory } from './durable-memory.ts';
 import { judgeAnswer } from './early-answer-oracle.ts';
+import { IrreplaceableOracle } from './irreplaceable-oracle.ts';
 import { listedQuorums } from './listed-quorums.ts';
 import { ListedSettings } from './listed-settings.ts';
 import { PickingOracle } from './picking-oracle.ts';
@@ -15,6 +16,7 @@ import { judgeRegression } from './regression-oracle.ts';
 import { RepetitionOracle } from './repetition-oracle.ts';
 import { ReportOracle } from './report-oracle.ts';
 import { SharedVoteOracle } from './shared-vote-oracle.ts';
+import { type Executed, SnapshotOracle } from './snapshot-oracle.ts';
 import { OracleViolation } from './violation.ts';
 import { VouchingOracle } from './vouching-oracle.ts';
 
@@ -25,7 +27,15 @@ import { VouchingOracle } from './vouching-oracle.ts';
 const judgedAfterwards = 1_024;
 
 /** The variant of the protocol that the nodes run. Default: recovery by the coordinator, and the current rules. */
-type Variant = Readonly<{ reads: ReadMode; recoveredBy?: RecoveredBy; rulesVersion?: RulesVersion | undefined }>;
+type Variant = Readonly<{
+  reads: ReadMode;
+  recoveredBy?: RecoveredBy;
+  rulesVersion?: RulesVersion | undefined;
+  /** Whether the rules for irreplaceable leaders are checked. Default: false. */
+  checksLeaders?: boolean | undefined;
+  /** The reference for restarts from a snapshot. Absent: the nodes take none. */
+  executed?: Executed | undefined;
+}>;
 
 /**
  * Checks every event of a simulated cluster, and throws an `OracleViolation` at the event that breaks a rule. The oracles
@@ -36,6 +46,10 @@ export class Oracles {
   readonly picking: PickingOracle;
   readonly sharedVotes: SharedVoteOracle;
   readonly divergence: DivergenceOracle;
+  /** Null unless these rules are checked. */
+  readonly irreplaceable: IrreplaceableOracle | null;
+  /** Null if the nodes take no snapshots. */
+  readonly #snapshots: SnapshotOracle | null;
   readonly #reports: ReportOracle;
   readonly #repetitions: RepetitionOracle;
   /** Null while all reads are in the log. */
@@ -56,7 +70,7 @@ export class Oracles {
   /** `nodes`: access to the nodes' clocks and processes. `onViolation` receives violations; null: they are thrown. */
   constructor(
     system: QuorumSystem,
-    { reads, recoveredBy = 'coordinator', rulesVersion }: Variant,
+    { reads, recoveredBy = 'coordinator', rulesVersion, checksLeaders = false, executed }: Variant,
     nodes: Pick<ReadWitness, 'clockMs' | 'isRunning' | 'readBasis'>,
     onViolation: ((violation: OracleViolation) => void) | null = null,
   ) {
@@ -71,6 +85,10 @@ export class Oracles {
     this.#memories = this.#names.map(() => new DurableMemory());
     this.#repetitions = new RepetitionOracle(this.#names);
     this.#reports = new ReportOracle(this.#names, this.#memories);
+    this.#snapshots = executed === undefined ? null : new SnapshotOracle(this.#names, this.#memories, executed);
+    this.irreplaceable = checksLeaders
+      ? new IrreplaceableOracle(this.#quorums.of(0), this.#names, nodes.clockMs, reads === 'lease')
+      : null;
     const witness = { names: this.#names, memories: this.#memories, quorums: this.#quorums, ...nodes };
     this.#readOracle = reads === 'index' || reads === 'lease' ? new ReadOracle(witness) : null;
     this.#vouching = this.#readOracle !== null && rulesVersion !== 1 ? new VouchingOracle(this.#names) : null;
@@ -90,6 +108,9 @@ export class Oracles {
       else if (kind === 'executed') this.divergence.onExecuted(event.node, event.outcome);
       else if (kind === 'answered') this.#judgeAnswer(event);
       else if (kind === 'started') this.#onRestart(event.node);
+      else if (kind === 'crashed') this.irreplaceable?.onCrashed(event.node);
+      else if (kind === 'snapshot') this.#snapshots?.onSnapshot(event.node, event.instance, event.records);
+      else if (kind === 'restored') this.#onRestored(event);
     } catch (error) {
       this.#object(error);
     }
@@ -103,6 +124,11 @@ export class Oracles {
     this.picking.onRestart(node);
     this.sharedVotes.onRestart(node);
     this.divergence.onRestart(node);
+  }
+
+  #onRestored(event: Extract<SimEvent, { kind: 'restored' }>): void {
+    this.divergence.onRestored(event.node, event.instance);
+    this.#snapshots?.onRestored(event.node, event.instance, event);
   }
 
   #judgeSent(node: number, message: Message): void {
@@ -163,10 +189,13 @@ export class Oracles {
       if (value === undefined) return;
       this.#chosenThrough += 1;
       this.#quorums.onChosen(this.#chosenThrough, value);
+      this.#snapshots?.onChosen(value);
     }
   }
 
   #judgeStep({ node, input, effects }: Extract<SimEvent, { kind: 'stepped' }>): void {
+    // a third of all steps are ticks that only set the next one
+    if (input.kind === 'timer' && effects.length === 1 && effects[0]?.kind === 'timer') return;
     if (input.kind === 'message') {
       // messages of a node to itself do not pass the network
       if (input.from === node) judgeDurability(this.#name(node), input.message, this.#memory(node), this.#names);
@@ -184,6 +213,7 @@ export class Oracles {
       this.sharedVotes.onSent(node, before);
       this.#vouching?.onSent(node, before, this.#chosenThrough);
     }
+    this.irreplaceable?.onStepped(node, input, effects);
   }
 
   #judgeTrace(node: number, event: TraceEvent): void {

@@ -35,6 +35,7 @@ export class QuorumMasks {
   }
 }
 
-function maskOf(quorum: ListedQuorum): number {
+/** The members of `quorum` as a bit mask. */
+export function maskOf(quorum: ListedQuorum): number {
   return quorum.reduce((mask, node) => mask | (1 << node), 0);
 }

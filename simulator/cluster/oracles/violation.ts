@@ -9,6 +9,8 @@ export type OracleName =
   | 'report'
   | 'repetition'
   | 'reads'
+  | 'snapshot'
+  | 'irreplaceable'
   | 'progress-without-quorum';
 
 /** Stops a simulated run at the event that broke a rule. Stored fingerprints depend on its message; see `fingerprintOf`. */

@@ -11,6 +11,7 @@ import {
   phase1,
   phase2,
   proposes,
+  recovers,
   repeats,
   writes,
 } from './schedule.ts';
@@ -174,6 +175,23 @@ export const coordinatorSchedules: readonly Directed[] = [
       ...xAndZAreChosen,
       loses({ kind: 'phase1b', from: 'n2', to: 'n3', writes: 1 }),
       ...finishes('n3', 50, ['n2']),
+    ],
+  },
+  {
+    mutant: 'earlier-recovery-report',
+    because:
+      'n2 and n3 report no vote for a recovery of instance 1, and their reports are late. In the next fast round of n1, x is chosen there and acknowledged. n1 recovers the instance again, counts the late reports, and chooses a no-op.',
+    steps: [
+      ...opensFast('n1', 10, ['n2', 'n3'], ['n2', 'n3', 'n4']),
+      recovers(30, 'n1', 1),
+      passes({ kind: 'phase1a-instance', round: { number: 1 } }),
+      holds(110, { kind: 'phase1b-instance', to: 'n1' }),
+      begins(50, 'n1', 'fast'),
+      writes(80, 'n2', 'x'),
+      proposes('n2', ['n3', 'n4'], 'x'),
+      recovers(100, 'n1', 1),
+      passes({ kind: 'phase2a', from: 'n1', to: 'n3' }),
+      passes({ kind: 'phase2b', from: 'n3', to: 'n1', round: { step: 2 } }),
     ],
   },
 ];

@@ -1,5 +1,15 @@
 import { finishes, leads, n1ProposesX, proposesY, xIsChosen } from './openings.ts';
-import { crashes, type Directed, enableTimeouts, holds, passes, phase2, writes } from './schedule.ts';
+import { crashes, type Directed, enableTimeouts, holds, passes, phase2, reads, type Step, writes } from './schedule.ts';
+
+/** n1 leads, and n2 forgets the first instances on its timer. All messages before `untilMs` arrive. */
+function n2Forgets(untilMs: number): readonly Step[] {
+  return [...leads('n1', 10, []), passes({ untilMs }), enableTimeouts(20, 'n1'), enableTimeouts(20, 'n2')];
+}
+
+/** Writes of z every 50 ms. They bring decisions to the disks, and make the journals grow. */
+function writesOfZ(fromMs: number, count: number): readonly Step[] {
+  return Array.from({ length: count }, (_, place) => writes(fromMs + 50 * place, 'n1', 'z'));
+}
 
 export const diskSchedules: readonly Directed[] = [
   {
@@ -7,6 +17,36 @@ export const diskSchedules: readonly Directed[] = [
     because:
       'n2 votes for x, restarts and forgets the vote. x was acknowledged, but the next leader gets reports from n2 and n3 only and chooses y.',
     steps: [...xIsChosen, crashes(40, ['n2'], 10), ...proposesY('n3', [60, 80], ['n2'])],
+  },
+  {
+    mutant: 'snapshot-without-sessions',
+    because:
+      'x = 1 is chosen, but its client gets no answer. x = 2 follows. All nodes take a snapshot and restart from it. The client asks again, and they execute x = 1 a second time.',
+    snapshotBytes: 1,
+    steps: [
+      ...n2Forgets(1_500),
+      writes(100, 'n3', 'x', { retry: { afterMs: 2_500, node: 'n2' } }),
+      crashes(100.5, ['n3'], 10),
+      enableTimeouts(120, 'n3'),
+      reads(150, 'n1', 'x'),
+      writes(200, 'n1', 'x', { client: 2, value: 2 }),
+      ...writesOfZ(250, 8),
+      crashes(700, ['n1', 'n2', 'n3'], 10),
+    ],
+  },
+  {
+    mutant: 'snapshot-resets-acceptor',
+    because:
+      'n2 takes a snapshot, votes for x and restarts without the vote. x was acknowledged, but the next leader gets reports from n2 and n3 only and chooses y.',
+    snapshotBytes: 1,
+    steps: [
+      ...n2Forgets(490),
+      ...writesOfZ(100, 8),
+      writes(500, 'n1', 'x'),
+      phase2('n1', ['n2']),
+      crashes(520, ['n2'], 10),
+      ...proposesY('n3', [560, 580], ['n2']),
+    ],
   },
   {
     mutant: 'last-checksum-ignored',

@@ -93,6 +93,8 @@ function objectionTo(scenario: SimScenario, events: readonly RecordedEvent[]): s
   if (lostForGood.length > 0) return 'it loses nodes permanently';
   const fault = faults.map(({ kind }) => onlySimulated[kind]).find((words) => words !== undefined);
   if (fault !== undefined) return `it needs ${fault}, which only the simulator has`;
+  if (events.some(({ kind }) => kind === 'snapshot'))
+    return 'it needs snapshots, which real nodes take only of long journals';
   if (ratesIn(scenario) && jumpsIn(scenario)) return 'it combines clock jumps with clock rate changes';
   if (scenario.reads === 'lease' && events.some(({ kind }) => kind === 'crashed')) {
     return 'it restarts nodes during a lease, and real nodes take as long as the lease to start';
@@ -196,6 +198,7 @@ function stepsOf(
       return atMs === 0 ? [] : [{ atMs, kind: 'restart', node: nameOf(event.node) }];
     case 'trace':
     case 'durable':
+    case 'snapshot':
     case 'halted':
     case 'damaged':
     case 'fault':
