@@ -72,6 +72,7 @@ export function missingEvidence(
     ),
     ...tests.flatMap(({ test, runs: own }) => {
       const last = own.at(-1);
+      if (last === undefined && withOutcome('contradicted').length > 0) return [];
       if (last === undefined) return [`there was no time to test ${test.what}; ${moreTime}`];
       if (own.some(({ verdict }) => verdict === 'valid')) return [];
       return [

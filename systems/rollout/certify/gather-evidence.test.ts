@@ -72,6 +72,19 @@ test('a time limit from the user is used up', async () => {
   expect(await certified({ usesAllTime: true, runsMax: 15 })).toMatchObject({ verdict: 'valid', runs: 15 });
 });
 
+test.each([
+  ['agrees', 'invalid', 'a test failed'],
+  ['unmeasured', 'invalid', 'a test failed'],
+  ['contradicted', 'unknown', 'the nodes do not behave like these quorums'],
+] as const)('two chosen values that no node saw, and a measurement that is "%s"', async (path, verdict, reason) => {
+  const candidate = () => ({ verdict: 'invalid', twoChosen: 'two values are chosen' }) as const;
+  expect(await certified({ candidate, path })).toMatchObject({
+    verdict,
+    reason: expect.stringContaining(reason),
+    runs: 1,
+  });
+});
+
 test('a violation on the candidate ends the tests', async () => {
   const candidate = ({ faults }: FaultTest) => (faults.includes('pause@leader') ? convicted : {});
   expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 3 });

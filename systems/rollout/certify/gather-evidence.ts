@@ -48,8 +48,14 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
         return evidence;
       }
       hasRun = true;
-      one.runs.push(outcome);
       say(`${one.test.what}: ${outcome.verdict}`);
+      if (outcome.conflict === null && outcome.twoChosen !== null) {
+        // Nodes with other quorums overwrite a value that only the declared ones have chosen.
+        evidence.paths = (await gathering.measure()) ?? evidence.paths;
+        one.runs.push(hasOutcome('contradicted') ? withOtherQuorums(outcome) : outcome);
+        return evidence;
+      }
+      one.runs.push(outcome);
       if (outcome.verdict === 'invalid') return evidence;
       // Twice, because one failed start may be an accident.
       if (tests.flatMap(({ runs }) => runs).length > 1 && !someRun(evidence, 'hasServed')) return evidence;
@@ -80,6 +86,11 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
     if (!hasRun && !hasOutcome('unmeasured')) break; // nothing is left that another round could add
   }
   return evidence;
+}
+
+function withOtherQuorums(outcome: RunOutcome): RunOutcome {
+  const sentence = `the nodes use other quorums, so this says nothing about the new ones: ${outcome.sentence}`;
+  return { ...outcome, verdict: 'unknown', sentence };
 }
 
 function someRun({ tests }: Evidence, fact: 'hasServed' | 'hasLeaderChange'): boolean {
