@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeStatus } from '#cluster-node';
 import { Children } from './children.ts';
-import { measure } from './load.ts';
+import { LoadGenerator } from './load.ts';
 import { costsBetween, costsPerDecision, meanCosts, type NodeCosts, sumOfCosts } from './node-costs.ts';
 import { nodeStatus } from './node-status.ts';
 import { type PaxosCluster, type QuorumSizes, startPaxosCluster } from './paxos-cluster.ts';
@@ -80,8 +80,10 @@ async function watch(
   const home = leader === 0 ? 1 : 0;
   const homePort = cluster.clientPorts[home];
   if (homePort === undefined) throw new Error('there is no home node besides the leader');
-  const load = { kind: cluster.kind, clientPorts: [homePort], clients, warmUpSeconds: marginMs / 1_000 };
-  const busy = await watched(cluster, seconds, () => measure({ ...load, seconds: seconds + marginMs / 1_000 }));
+  await using generator = new LoadGenerator({ kind: cluster.kind, clientPorts: [homePort], clients });
+  await generator.run({ warmUpSeconds: 0, seconds: 0 }); // its thread may take longer to start than the measurement lasts
+  const times = { warmUpSeconds: marginMs / 1_000, seconds: seconds + marginMs / 1_000 };
+  const busy = await watched(cluster, seconds, () => generator.run(times));
   if (leaderOf(busy.after) !== leader) throw new Error('the leader changed during the measurement; try again');
 
   const decisions = { fast: decided(busy, 'fast'), classic: decided(busy, 'classic') };
