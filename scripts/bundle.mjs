@@ -38,8 +38,9 @@ export const entryGroups = [
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],
-  // This is embedded in a page.
+  // These are embedded in a page.
   ['harness/report/page/browser.ts'],
+  ['harness/report/page/log-browser.ts'],
 ];
 
 /** This module resolves paths relative to itself, so it gets its own chunk, one level below `dist`. */

@@ -15,6 +15,7 @@ import type {
 import { AdminPorts } from './admin-ports.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './faults/node-fault-injector.ts';
+import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { StartOrder } from './start-order.ts';
 import { withNodeLog } from './with-node-log.ts';
@@ -50,6 +51,7 @@ class NodeCluster implements Cluster {
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
   readonly #members: readonly Node[];
+  readonly #logTimers: readonly LogTimer[];
   readonly #order: StartOrder;
   readonly #adminPorts: AdminPorts;
   readonly #unexpectedExits: UnexpectedExit[] = [];
@@ -78,6 +80,7 @@ class NodeCluster implements Cluster {
     });
     const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
     this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
+    this.#logTimers = drivers.map((driver) => new LogTimer(driver, this.clock));
   }
 
   async start(signal: AbortSignal): Promise<void> {
@@ -133,6 +136,7 @@ class NodeCluster implements Cluster {
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     await Promise.all(this.#members.map((node) => node.close()));
+    for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();
     await this.#parts.driver.remove();
     this.#isRemoved = true;

@@ -4,6 +4,7 @@ import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
 import type { ProxyNetwork } from './links/proxy-network.ts';
 import type { LinkSteering } from './links/steered-link.ts';
+import type { LogMark } from './log-times.ts';
 import type { NodeFiles } from './node-files.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `mishap`: what did not happen as planned. */
@@ -39,6 +40,8 @@ export interface NodeDriver
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */
   saveLog(): Promise<void>;
+  /** The Unix times of the lines that `saveLog` has copied; undefined: the log grows while the node writes. */
+  readonly logStamps?: readonly LogMark[] | undefined;
   /** The content of a file of the node, which may be stopped. */
   readFile(file: NodeFile): Promise<Buffer>;
   /** How far the data of the stopped node has advanced; null: the system has no such measure. */

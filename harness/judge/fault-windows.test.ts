@@ -76,7 +76,7 @@ test('a staged fault is described stage by stage, and the probe applies to its l
     endNs: 5e9,
   });
   expect(windowWith(false)).toMatchObject({ outcome: 'not-effective' });
-  expect(describeFault(fault).targets).toBe('n2<-n1, then n2<-n1 and n3');
+  expect(describeFault(fault).targets).toBe('n2 receives nothing from n1, then n2 receives nothing from n1 and n3');
 });
 
 test('a single probe that misses the fault marks the window as not effective', () => {
@@ -142,6 +142,6 @@ test('clock faults are described with the skew of each node', () => {
 
 test('faults are described briefly, with the nodes or links that they target', () => {
   expect(describeFault(halves).text).toBe('partition halves');
-  expect(describeFault(halves).targets).toBe('n1<-n2 n2<-n1');
+  expect(describeFault(halves).targets).toBe('n1 | n2, bridged by n3');
   expect(describeFault(kill).targets).toBe('n2 n4');
 });

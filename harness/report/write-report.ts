@@ -14,8 +14,10 @@ import { nemesisLines } from '../judge/nemesis-lines.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
+import { logEvents } from './page/log-events.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { pageData } from './page/page-data.ts';
+import { pageLogs } from './page/page-logs.ts';
 import { reportPage } from './page/report-page.ts';
 import { reproduceLine } from './reproduce-line.ts';
 import { summaryText, verdictSentence } from './summary.ts';
@@ -61,11 +63,16 @@ export async function writeReport(
       .map(({ invokeIndex }) => invokeIndex),
   );
   const { ops } = await readHistory(files.history);
-  const leaders = readObservations(files)?.leaders ?? [];
+  const observations = readObservations(files);
+  const leaders = observations?.leaders ?? [];
   const data = pageData(ops, { nodes: judgement.plan.nodes, windows: judgement.facts.windows, blamed, leaders });
+  const logs = pageLogs(nodeFiles(files, judgement.plan.nodes, observations), {
+    events: logEvents(ops, data, leaders),
+    exits: judgement.facts.unexpectedExits,
+  });
   writeFileSync(
     files.report.html,
-    reportPage({ judgement, data, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
+    reportPage({ judgement, data, logs, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
   );
   writeFileSync(files.report.svg, overviewSvg(data));
   const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation });

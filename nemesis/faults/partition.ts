@@ -6,13 +6,13 @@ import {
   deafen,
   grudgeEnds,
   grudgeLinks,
-  grudgeText,
   halves,
   isolate,
   majoritiesRing,
   mute,
   randomHalves,
 } from '../grudge.ts';
+import { partitionText } from '../partition-text.ts';
 import { drawVictims, printTarget } from '../target.ts';
 import type { ClusterShape, FaultEntry, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
@@ -60,7 +60,7 @@ export const partition: FaultType<Partition, OnLeader> = {
     const links = grudgeLinks(grudge).map(({ from, to }) => `${from}→${to}`);
     return {
       text: `partition ${variant}`,
-      targets: grudgeText(grudge),
+      targets: partitionText(grudge),
       lanes: Object.entries(grudge)
         .filter(([, senders]) => senders.length > 0)
         .map(([node, senders]) => ({ nodes: [node], words: `receives nothing from ${senders.join(', ')}` })),

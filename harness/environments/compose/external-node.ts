@@ -1,15 +1,17 @@
 import { mkdir, writeFile } from 'node:fs/promises';
-import { hiddenSecrets, OperatingError, waitUntil } from '#foundation';
+import { OperatingError, waitUntil } from '#foundation';
 import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#ports';
 import { NodeClocks } from '../clock/index.ts';
 import { containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
-import { containerOutput } from '../docker/container-output.ts';
+import { stampedOutput } from '../docker/container-output.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
+import { logText } from '../docker/stamped-lines.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { exitText } from '../exit.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
+import type { LogMark } from '../log-times.ts';
 import { savedLogTail } from '../node.ts';
 import type { NodeFiles } from '../node-files.ts';
 import { FollowingEndpoint } from './following-endpoint.ts';
@@ -37,6 +39,7 @@ export class ExternalNode implements NodeDriver {
   readonly isAttached: boolean;
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
+  logStamps: readonly LogMark[] = [];
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
 
@@ -147,7 +150,9 @@ export class ExternalNode implements NodeDriver {
   /** Writes the container's output since the run began to the node's log. */
   async saveLog(): Promise<void> {
     await mkdir(this.files.directory, { recursive: true });
-    const printed = await containerOutput(this.#network.container, { since: this.#parts.runBeganAtSeconds });
-    await writeFile(this.files.log, hiddenSecrets(printed, this.#parts.system.secrets ?? {}));
+    const printed = await stampedOutput(this.#network.container, this.#parts.runBeganAtSeconds);
+    const marks: LogMark[] = [];
+    await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks));
+    this.logStamps = marks;
   }
 }

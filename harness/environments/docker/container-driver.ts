@@ -167,6 +167,10 @@ export class ContainerDriver implements NodeDriver {
     return progressIn(await readFile(answer, 'utf8'));
   }
 
+  get logStamps(): NodeDriver['logStamps'] {
+    return this.#output?.stamps;
+  }
+
   async saveLog(): Promise<void> {
     await this.#output?.save(this.#container);
   }

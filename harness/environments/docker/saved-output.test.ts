@@ -10,12 +10,17 @@ function part(source: number, content: Buffer | string): Buffer {
 
 test.each([1, 5, 1000])('lines are joined again from parts that arrive in chunks of %i bytes', async (size) => {
   const line = Buffer.from('pässword\nlast');
-  const all = Buffer.concat([part(1, line.subarray(0, 2)), part(2, 'between\n'), part(1, line.subarray(2))]);
+  const stamped = (bytes: Buffer): Buffer => Buffer.concat([Buffer.from('2026-01-02T03:04:05.678000000Z '), bytes]);
+  const all = Buffer.concat([
+    part(1, stamped(line.subarray(0, 2))),
+    part(2, 'between\n'),
+    part(1, stamped(line.subarray(2))),
+  ]);
   const chunks = Array.from({ length: Math.ceil(all.length / size) }, (_, at) =>
     all.subarray(at * size, (at + 1) * size),
   );
   const pieces: string[] = [];
-  for await (const piece of wholeLines(Readable.from(chunks))) pieces.push(piece);
+  for await (const piece of wholeLines(Readable.from(chunks))) pieces.push(...piece.map(({ text }) => text));
   expect(pieces.join('')).toBe('between\npässword\nlast\n');
   expect(pieces.filter((piece) => !piece.endsWith('\n'))).toEqual([]);
 });

@@ -1,8 +1,10 @@
 import { constants, open } from 'node:fs/promises';
 import { StringDecoder } from 'node:string_decoder';
 import type Docker from 'dockerode';
-import { hiddenSecrets, type Secrets } from '#foundation';
+import type { Secrets } from '#foundation';
+import type { LogMark } from '../log-times.ts';
 import { unlessRefused } from './engine.ts';
+import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
 
 const headerBytes = 8;
 const saveTimeoutMs = 600_000;
@@ -11,13 +13,22 @@ const saveTimeoutMs = 600_000;
 export class SavedOutput {
   readonly #path: string;
   readonly #secrets: Secrets;
-  /** Where the output of the latest container begins and ends in the log. */
-  #latest = { id: '', startBytes: 0, endBytes: 0 };
+  /** The latest container, and the marks of the log before its output and with it. */
+  #latest: Readonly<{ id: string; before: readonly LogMark[]; marks: readonly LogMark[] }> = {
+    id: '',
+    before: [],
+    marks: [],
+  };
   #saving: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, secrets: Secrets) {
     this.#path = path;
     this.#secrets = secrets;
+  }
+
+  /** The Unix times of the saved lines. */
+  get stamps(): readonly LogMark[] {
+    return this.#latest.marks;
   }
 
   /** Saves all that `container` has printed, after the output of the containers that it has replaced. A removed one changes nothing. */
@@ -30,16 +41,16 @@ export class SavedOutput {
   /** Writes over the previous copy instead of emptying the file first, because others may be reading it. */
   async #write(container: Docker.Container): Promise<void> {
     const output = await outputStream(container);
-    const { id, startBytes, endBytes } = this.#latest;
-    const latest = { id: container.id, startBytes: id === container.id ? startBytes : endBytes };
+    const before = this.#latest.id === container.id ? this.#latest.before : this.#latest.marks;
+    const marks = [...before];
     const file = await open(this.#path, constants.O_WRONLY | constants.O_CREAT);
     try {
-      let atBytes = latest.startBytes;
+      let atBytes = before.at(-1)?.[0] ?? 0;
       for await (const lines of wholeLines(output)) {
-        atBytes += (await file.write(hiddenSecrets(lines, this.#secrets), atBytes)).bytesWritten;
+        atBytes += (await file.write(logText(lines, this.#secrets, marks), atBytes)).bytesWritten;
       }
       await file.truncate(atBytes);
-      this.#latest = { ...latest, endBytes: atBytes };
+      this.#latest = { id: container.id, before, marks };
     } finally {
       await file.close();
     }
@@ -50,26 +61,28 @@ export class SavedOutput {
  * The text in the engine's stream of a container's output, in pieces that end with a line. The engine splits long lines into parts, and
  * mixes the parts of standard output and standard error. They are joined again, so that no secret is split.
  */
-export async function* wholeLines(output: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  const sources = new Map<number, { decoder: StringDecoder; begun: string }>();
+export async function* wholeLines(output: AsyncIterable<Buffer>): AsyncGenerator<readonly StampedLines[]> {
+  const sources = new Map<number, { decoder: StringDecoder; begun: string; unixMs: number | null }>();
   let unread = Buffer.alloc(0);
   for await (const chunk of output) {
     unread = Buffer.concat([unread, chunk]);
-    let lines = '';
+    const lines: StampedLines[] = [];
     // A header has the source in its first byte, and the length of the part in its last four.
     while (unread.length >= headerBytes && unread.length >= headerBytes + unread.readUInt32BE(4)) {
       const end = headerBytes + unread.readUInt32BE(4);
-      const source = sources.get(unread.readUInt8(0)) ?? { decoder: new StringDecoder(), begun: '' };
+      const source = sources.get(unread.readUInt8(0)) ?? { decoder: new StringDecoder(), begun: '', unixMs: null };
       sources.set(unread.readUInt8(0), source);
-      const text = source.decoder.write(unread.subarray(headerBytes, end));
+      const { bytes, unixMs } = withoutStamp(unread.subarray(headerBytes, end));
+      source.unixMs = unixMs;
+      const text = source.decoder.write(bytes);
       const lineEnd = text.lastIndexOf('\n') + 1;
-      if (lineEnd > 0) lines += `${source.begun}${text.slice(0, lineEnd)}`;
+      if (lineEnd > 0) lines.push({ text: `${source.begun}${text.slice(0, lineEnd)}`, unixMs });
       source.begun = lineEnd > 0 ? text.slice(lineEnd) : `${source.begun}${text}`;
       unread = unread.subarray(end);
     }
-    if (lines !== '') yield lines;
+    if (lines.length > 0) yield lines;
   }
-  for (const { begun } of sources.values()) if (begun !== '') yield `${begun}\n`;
+  for (const { begun, unixMs } of sources.values()) if (begun !== '') yield [{ text: `${begun}\n`, unixMs }];
 }
 
 /** The client library offers a stream only together with following, which does not end while the container runs. */
@@ -80,7 +93,7 @@ function outputStream(container: Docker.Container): Promise<AsyncIterable<Buffer
     isStream: true,
     abortSignal: AbortSignal.timeout(saveTimeoutMs),
     statusCodes: { 200: true },
-    options: { stdout: true, stderr: true },
+    options: { stdout: true, stderr: true, timestamps: true },
   };
   return new Promise((resolve, reject) => {
     (container.modem as Docker['modem']).dial(request, (error, stream) =>

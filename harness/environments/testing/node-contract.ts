@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Environment } from '#ports';
 import { definedSystem, loadDefinition } from '#systems';
+import { LogLines } from '../../report/page/log-lines.ts';
 
 export const contractServer: string = join(import.meta.dirname, 'contract-server.mjs');
 export const secretName = 'BALLOTPROOF_CONTRACT_SECRET';
@@ -67,6 +68,11 @@ export function nodeContract(
       { node: 'n2', exit: { code: 3 }, status: 'exited with status 3', logTail },
     ]);
     expect(cluster.mishaps?.()).toEqual([]);
+    await cluster[Symbol.asyncDispose]();
+    using log = new LogLines(n1?.log ?? '');
+    const times = [0, 1, 2].map((line) => log.atMs(line) ?? Number.NaN);
+    expect(times.filter((atMs) => atMs > -60_000 && atMs <= cluster.clock.nowNs() / 1e6 + 1000)).toHaveLength(3);
+    expect(times[0]).toBeLessThan(times[2] ?? 0);
     const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     expect(files.map((file) => readFileSync(join(file.parentPath, file.name), 'utf8')).join()).not.toContain(secret);
   });

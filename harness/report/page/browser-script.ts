@@ -2,14 +2,17 @@ import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { moduleUrl } from '#foundation';
 
-let script: string | null = null;
+const scripts = new Map<string, string>();
 
-/** The script of the page, as browsers run it. */
-export function browserScript(): string {
-  if (script !== null) return script;
-  const url = moduleUrl('harness/report/page/browser.ts');
+/** A script of the page, as browsers run it. */
+export function browserScript(name: 'chart' | 'logs'): string {
+  const known = scripts.get(name);
+  if (known !== undefined) return known;
+  const url =
+    name === 'chart' ? moduleUrl('harness/report/page/browser.ts') : moduleUrl('harness/report/page/log-browser.ts');
   const source = readFileSync(url, 'utf8');
   // The package ships JavaScript, and runs on Node versions that lack this function.
-  script = url.pathname.endsWith('.ts') ? module.stripTypeScriptTypes(source) : source;
+  const script = url.pathname.endsWith('.ts') ? module.stripTypeScriptTypes(source) : source;
+  scripts.set(name, script);
   return script;
 }

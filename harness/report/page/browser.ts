@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 import type { PageData } from './page-data.ts';
+import type { LogRow } from './page-logs.ts';
 
 // The script of a run's page. It draws the operations, and lets users zoom, filter and inspect them. It imports nothing, because the page
 // is one file.
@@ -25,6 +26,7 @@ const nearPx = 10;
 let fromMs = 0;
 let toMs = endMs;
 let shown: readonly number[] = [];
+let logRows: readonly LogRow[] = [];
 let hovered = -1;
 let dragFromPx: number | null = null;
 let isDrawn = true;
@@ -63,6 +65,10 @@ canvas.addEventListener('pointermove', onPointer);
 canvas.addEventListener('pointerup', onRelease);
 canvas.addEventListener('pointerleave', () => hover(-1));
 canvas.addEventListener('dblclick', () => show(0, endMs));
+document.addEventListener('log-rows', (event) => {
+  logRows = (event as CustomEvent<readonly LogRow[]>).detail;
+  redraw();
+});
 window.addEventListener('resize', redraw);
 window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
   colours.clear();
@@ -103,6 +109,11 @@ function show(from: number, to: number): void {
   fromMs = Math.min(Math.max(0, from), endMs - span);
   toMs = fromMs + span;
   redraw();
+  moveLogs(fromMs, toMs);
+}
+
+function moveLogs(from: number, to: number): void {
+  document.dispatchEvent(new CustomEvent('chart-time', { detail: { fromMs: from, toMs: to } }));
 }
 
 function zoom(factor: number, aroundMs = (fromMs + toMs) / 2): void {
@@ -164,9 +175,10 @@ function onPointer(event: PointerEvent): void {
 function onRelease(event: PointerEvent): void {
   const startedPx = dragFromPx;
   dragFromPx = null;
-  if (startedPx === null || Math.abs(event.offsetX - startedPx) <= 3) return;
+  if (startedPx === null) return;
   const [one, other] = [timeAt(startedPx), timeAt(event.offsetX)];
-  show(Math.min(one, other), Math.max(one, other));
+  if (Math.abs(event.offsetX - startedPx) <= 3) moveLogs(one, one);
+  else show(Math.min(one, other), Math.max(one, other));
 }
 
 function hover(at: number, event?: PointerEvent): void {
@@ -234,6 +246,7 @@ function draw(): void {
   drawLatencies(width);
   drawCounts(width);
   drawLanes();
+  drawLogTicks();
   drawTimes();
 }
 
@@ -300,17 +313,26 @@ function drawLanes(): void {
     pen.fillText(node, leftPx - 6, lanesTop() + place * lanePx + 13);
   }
   pen.textAlign = 'left';
-  for (const { node, startMs, endMs: untilMs, text } of lanes) {
+  for (const { node, startMs, endMs: untilMs, text, isGap } of lanes) {
     const [left, right] = [xOf(Math.max(startMs, fromMs)), xOf(Math.min(untilMs, toMs))];
-    if (right <= left) continue;
+    if (right < left) continue;
     const y = lanesTop() + node * lanePx;
-    pen.fillStyle = colour(node < nodes.length ? '--lane' : '--line');
-    pen.fillRect(left, y + 2, right - left, lanePx - 4);
-    const labels = node < nodes.length ? [text] : [text, text.split(' ')[0] ?? '']; // a leader's label may omit its round
+    pen.fillStyle = colour(node < nodes.length ? '--lane' : isGap ? '--line' : '--leader');
+    pen.fillRect(left, y + 2, Math.max(1, right - left - 1), lanePx - 4);
+    const labels = node < nodes.length ? [text] : [text, text.split(isGap ? ' (' : ' ')[0] ?? '']; // a leader's label may omit details
     const label = labels.find((each) => pen.measureText(each).width + 6 <= right - left);
     if (label === undefined) continue;
     pen.fillStyle = colour('--ink');
     pen.fillText(label, left + 3, y + 13);
+  }
+}
+
+/** A tick below a node's lane for each log line that matches the filter. */
+function drawLogTicks(): void {
+  pen.fillStyle = colour('--ink');
+  for (const [atMs, node] of logRows) {
+    if (atMs !== null && atMs >= fromMs && atMs <= toMs)
+      pen.fillRect(xOf(atMs), lanesTop() + (node + 1) * lanePx - 3, 1, 4);
   }
 }
 

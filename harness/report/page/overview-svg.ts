@@ -17,7 +17,7 @@ const style = `
 @media (prefers-color-scheme:dark){.overview{--ink:#e6e9ed;--faint:#8f99a5;--line:#3a424c;--ok:#7fb4f0;--slow:#3f6a9c;--fail:#8f99a5;--info:#f0a840;--fault:#ff8a80;--paper:#14181d}}
 @media print{.overview{--ink:#000;--faint:#444;--line:#bbb;--ok:#1f5fa8;--slow:#9bbbe0;--fail:#888;--info:#c77700;--fault:#b3261e;--paper:#fff}}
 .overview text{fill:var(--ink)}.overview .faint{fill:var(--faint)}.overview line{stroke:var(--line)}
-.overview .band{fill:var(--fault);opacity:.1}.overview .lane{fill:var(--fault);opacity:.55}
+.overview .gap{fill:var(--line)}.overview .band{fill:var(--fault);opacity:.1}.overview .lane{fill:var(--fault);opacity:.55}
 .overview .p50{fill:none;stroke:var(--ok);stroke-width:1.5}.overview .p99{fill:none;stroke:var(--info);stroke-width:1.5}
 .overview .ok{fill:var(--ok)}.overview .fail{fill:var(--fail)}.overview .info{fill:var(--info)}`;
 
@@ -37,8 +37,8 @@ export function overviewSvg(data: PageData): string {
       `<g><title>${escapedXml(text)}</title><rect class="band" x="${x(startMs)}" y="${topPx}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanesTopPx - topPx - 8}"/><text class="faint" x="${x(startMs) + 2}" y="${topPx - 6}">${number}</text></g>`,
   );
   const laneBars = lanes.map(
-    ({ node, startMs, endMs: untilMs, text }) =>
-      `<rect class="${node < nodes.length ? 'lane' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${escapedXml(`${laneNames[node]}: ${text}`)}</title></rect>`,
+    ({ node, startMs, endMs: untilMs, text, isGap }) =>
+      `<rect class="${node < nodes.length ? 'lane' : isGap ? 'gap' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${escapedXml(`${laneNames[node]}: ${text}`)}</title></rect>`,
   );
   const names = laneNames.map(
     (node, place) =>

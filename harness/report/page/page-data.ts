@@ -6,6 +6,8 @@ import type { WindowFault } from '#ports';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';
+import { faultWords } from './fault-words.ts';
+import { leaderLane } from './leader-lane.ts';
 
 /**
  * The data that the page's script draws. Times are milliseconds since the beginning of the run. Operations are columns of
@@ -42,7 +44,8 @@ export type PageData = Readonly<{
 /** One fault window. */
 export type PageWindow = Readonly<{ number: number; text: string; outcome: string; startMs: number; endMs: number }>;
 
-export type Lane = Readonly<{ node: number; startMs: number; endMs: number; text: string }>;
+/** `isGap`: the leader is not known in this time. */
+export type Lane = Readonly<{ node: number; startMs: number; endMs: number; text: string; isGap?: true }>;
 
 const textMax = 120;
 const outcomes = ['ok', 'fail', 'info'] as const;
@@ -67,8 +70,9 @@ export function pageData(
   const functions = new Names();
   const keys = new Names();
   const column = <T>(of: (operation: Operation) => T): readonly T[] => operations.map(of);
+  const runMs = ms(ops.at(-1)?.timeNs ?? 0);
   return {
-    endMs: ms(ops.at(-1)?.timeNs ?? 0),
+    endMs: runMs,
     nodes,
     operations: {
       startMs: column(({ invokeNs }) => ms(invokeNs)),
@@ -85,9 +89,9 @@ export function pageData(
     },
     functions: functions.all,
     keys: keys.all,
-    windows: windows.map(({ number, text, outcome, startMs, endMs }) => ({
+    windows: windows.map(({ number, text, targets, outcome, startMs, endMs }) => ({
       number,
-      text,
+      text: faultWords({ text, targets }),
       outcome,
       startMs,
       endMs,
@@ -99,7 +103,7 @@ export function pageData(
           ? []
           : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs: ms(startNs), endMs: ms(endNs) })),
       ),
-      ...leaders.map((span) => ({ ...span, node: nodes.length })),
+      ...leaderLane(leaders, runMs).map((span) => ({ ...span, node: nodes.length })),
     ],
   };
 }

@@ -1,4 +1,5 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
@@ -139,6 +140,34 @@ describe.skipIf(isBrowserAbsent)('the page of a run', () => {
     expect(await page.locator('img').count()).toBe(0);
     expect(await page.locator('#rows').innerText()).toContain('<img src=x');
     expect(await page.locator('#command').innerText()).toContain('<img src=x');
+  });
+
+  test('opens the logs at the violation, filters them, and shows their markup as text', async () => {
+    const { judgement, files } = await simulatedRun('register', {
+      reads: 'local',
+      nemesis: 'partition',
+      timeLimit: '20',
+    });
+    const lines = Array.from({ length: 3000 }, (_, at) => `</script><img src=x onerror=alert(1)> line ${1000 + at}\n`);
+    const marks = lines.map((line, at) => [(at + 1) * line.length, at * 10]);
+    writeFileSync(join(files.nodes, 'n1/node.log'), lines.join(''));
+    writeFileSync(join(files.nodes, 'n1/log-times.json'), JSON.stringify({ version: 1, lateMs: 10, marks }));
+    writeFileSync(
+      files.observations,
+      readFileSync(files.observations, 'utf8').replace('"log": null', '"log": "nodes/n1/node.log"'),
+    );
+    await writeReport(readRun(files), judgement, null);
+    await page.goto(`file://${files.report.html}`);
+    const top = async (selector: string): Promise<number> =>
+      (await page.locator(selector).last().boundingBox())?.y ?? Number.NaN;
+    const belowTopPx = (await top('.log-violation')) - (await top('#log'));
+    expect([belowTopPx > 0, belowTopPx < 480]).toEqual([true, true]);
+    expect(await page.locator('img').count()).toBe(0);
+    await page.fill('#log-text', 'LINE 1000|line 3999');
+    expect(await page.locator('.log-line td:last-child').allInnerTexts()).toEqual([
+      lines[0]?.trim(),
+      lines[2999]?.trim(),
+    ]);
   });
 
   test('fits a narrow window', async () => {

@@ -8,11 +8,14 @@ import { browserScript } from './browser-script.ts';
 import { htmlPage } from './html-page.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
+import type { PageLogs } from './page-logs.ts';
 import { violationContext } from './violation-context.ts';
 
 export type ReportPageParts = Readonly<{
   judgement: Judgement;
   data: PageData;
+  /** Null: no node has a log. */
+  logs: PageLogs | null;
   /** The command that repeats the run. */
   reproduce: string;
   /** The explanation of an invalid history; null if the history is valid or undecided. */
@@ -23,8 +26,8 @@ export type ReportPageParts = Readonly<{
 
 type Cell = string | number;
 
-/** A run as one self-contained page. Without scripts it shows everything except individual operations. */
-export function reportPage({ judgement, data, reproduce, explanation, drawing }: ReportPageParts): string {
+/** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
+export function reportPage({ judgement, data, logs, reproduce, explanation, drawing }: ReportPageParts): string {
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const body = [
@@ -32,12 +35,14 @@ export function reportPage({ judgement, data, reproduce, explanation, drawing }:
     `<p class="faint">${escapedXml(where)}${facts.isInterrupted ? ' (interrupted)' : ''}</p></header>`,
     `<p class="command"><code id="command">${escapedXml(reproduce)}</code><button id="copy" type="button">Copy</button></p>`,
     ...(verdict === 'invalid' ? [listSection('In short', violationContext(facts, data.operations))] : []),
+    ...(logs === null ? [] : ['<p><a href="#logs">Logs of the nodes</a></p>']),
+    ...crashSection(logs?.crashes ?? []),
     ...violationSection(explanation),
     ...findingSections(judgement),
     ...systemTable(facts.system.violation),
     ...drawingSection(drawing),
     '<h2>The run over time</h2>',
-    chart(data),
+    chart(data, logs),
     ...tableSection('Fault windows', windowRows(judgement)),
     ...(facts.windows.length === 0 ? [] : systemTable(coverageTable(facts.coverage))),
     listSection('Evidence', evidence),
@@ -47,7 +52,13 @@ export function reportPage({ judgement, data, reproduce, explanation, drawing }:
   return htmlPage(`${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`, [
     ...body,
     `<script id="data" type="application/json">${jsonForHtml(data)}</script>`,
-    `<script type="module">${browserScript()}</script>`,
+    `<script type="module">${browserScript('chart')}</script>`,
+    ...(logs === null
+      ? []
+      : [
+          `<script id="log-data" type="application/json">${jsonForHtml(logs)}</script>`,
+          `<script type="module">${browserScript('logs')}</script>`,
+        ]),
   ]);
 }
 
@@ -79,13 +90,21 @@ function findingSections(judgement: Judgement): readonly string[] {
   );
 }
 
+function crashSection(crashes: readonly string[]): readonly string[] {
+  if (crashes.length === 0) return [];
+  return [
+    listSection('Nodes that ended by themselves', crashes.slice(0, findingsShown)),
+    ...folded(crashes.slice(findingsShown)),
+  ];
+}
+
 function folded(sentences: readonly string[]): readonly string[] {
   return sentences.length === 0
     ? []
     : [`<details><summary>${sentences.length} more</summary>${list(sentences)}</details>`];
 }
 
-function chart(data: PageData): string {
+function chart(data: PageData, logs: PageLogs | null): string {
   const hasBlamed = data.operations.isBlamed.includes(1);
   const choice = (id: string, name: string): string =>
     `<label>${name} <select id="${id}"><option value="-1">all</option></select></label>`;
@@ -96,9 +115,18 @@ function chart(data: PageData): string {
 <div class="tools"><button id="closer" type="button">Zoom in</button><button id="farther" type="button">Zoom out</button><button id="earlier" type="button">Earlier</button><button id="later" type="button">Later</button><button id="all" type="button">Whole run</button>${hasBlamed ? '<button id="blamed" type="button">The violation</button>' : ''}</div>
 <div id="frame"><canvas id="chart" tabindex="0" role="img" aria-label="Latency of each operation, operations over time, and faults of each node. The list below has the same operations."></canvas><div id="tip" hidden></div></div>
 <p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run.</p>
+${logs === null ? '' : `${logSection(logs)}\n<h2>Operations in view</h2>`}
 <p id="count" aria-live="polite"></p>
 <div id="list" class="scroll" tabindex="0"><table><thead><tr><th>Second</th><th>Process</th><th>Node</th><th>Operation</th><th>Key</th><th>Request → response</th><th>Outcome</th><th>ms</th></tr></thead><tbody id="rows"></tbody></table></div>
 </div>`;
+}
+
+function logSection({ notes, openAtMs, events }: PageLogs): string {
+  const opening = events.some(({ kind }) => kind === 'violation') ? 'the violation' : 'the crash';
+  return `<h2 id="logs">Logs of the nodes</h2>
+<div class="tools"><label>Node <select id="log-node"><option value="-1">all</option></select></label><label>Text <input id="log-text" type="search" placeholder="leader|error"></label>${openAtMs === null ? '' : `<button id="log-open" type="button">Go to ${opening}</button>`}<span id="log-count" class="faint" aria-live="polite"></span></div>
+<div id="log" tabindex="0"><button id="log-earlier" type="button">Earlier lines</button><table><thead><tr><th>Second</th><th>Node</th><th>Line</th><th>Text</th></tr></thead><tbody id="log-rows"></tbody></table><button id="log-later" type="button">Later lines</button></div>
+${['Bold rows are from the controller. The ticks in the chart are the matching lines; click the chart to go to a time.', ...notes].map((note) => `<p class="faint">${escapedXml(note)}</p>`).join('\n')}`;
 }
 
 function listSection(heading: string, sentences: readonly string[]): string {

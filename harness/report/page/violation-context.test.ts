@@ -14,5 +14,8 @@ test('an alarm is placed after the last fault, with a note that no operation sho
 
 test('offending operations are placed in the fault windows in which they began', () => {
   const sentences = violationContext(factsOfAGoodRun({ windows }), { startMs: [10, 900, 1500], isBlamed: [0, 1, 1] });
-  expect(sentences.at(-1)).toMatch('between 0.90 s and 1.50 s, during window 1');
+  expect(sentences.at(-1)).toMatch('between 0.90 s and 1.50 s. Active at the time: window 1');
+  expect(sentences.at(-1)).not.toMatch('Healing began');
+  const later = violationContext(factsOfAGoodRun({ windows }), { startMs: [1500, 2500], isBlamed: [1, 1] });
+  expect(later.at(-1)).toMatch('Healing began before the last operation');
 });

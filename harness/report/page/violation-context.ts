@@ -1,4 +1,5 @@
 import type { RunFacts, WindowFacts } from '../../judge/run-facts.ts';
+import { faultWords } from './fault-words.ts';
 import type { PageData } from './page-data.ts';
 
 type Span = Readonly<{ fromMs: number; toMs: number }>;
@@ -40,13 +41,17 @@ function alarmSpan(alarms: RunFacts['alarms']): Span | null {
 function faultSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[]): string {
   const when = fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`;
   const around = windows.filter(({ startMs, endMs }) => startMs <= toMs && endMs >= fromMs);
-  if (around.length > 0) return `Fault: the violation was ${when}, during ${around.map(windowText).join(' and ')}.`;
+  const ended = around.every(({ endMs }) => endMs < toMs)
+    ? ' Healing began before the last operation of the violation.'
+    : '';
+  if (around.length > 0)
+    return `Fault: the violation was ${when}. Active at the time: ${around.map(windowText).join(' and ')}.${ended} One run does not show whether a fault is the cause.`;
   const before = windows.findLast(({ endMs }) => endMs < fromMs);
   return `Fault: the violation was ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
 }
 
-function windowText({ number, text, startMs, endMs }: WindowFacts): string {
-  return `window ${number} (${text}, ${seconds(startMs)} to ${seconds(endMs)})`;
+function windowText(window: WindowFacts): string {
+  return `window ${window.number} (${faultWords(window)}, ${seconds(window.startMs)} to ${seconds(window.endMs)})`;
 }
 
 function seconds(ms: number): string {

@@ -1,0 +1,15 @@
+/** The words with which runtimes end a program, and then the words that programs also log while they keep running. */
+const signs = [
+  /\b(panic(ked)?|fatal|uncaught|unhandled|assert(ion)?|abort(ed)?|segmentation fault|sigsegv)\b/i,
+  /^[\w.$]*(Error|Exception)(:| in thread)/,
+  /error\b|exception\b/i,
+];
+
+/** Stack frames and quoted source code. */
+const context = /^\s|^throw /;
+
+/** The index of the line that most likely starts the report of a crash; -1: no line names an error. */
+export function firstErrorLine(lines: readonly string[]): number {
+  const found = signs.map((sign) => lines.findIndex((line) => sign.test(line) && !context.test(line)));
+  return found.find((at) => at >= 0) ?? -1;
+}
