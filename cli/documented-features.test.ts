@@ -114,8 +114,8 @@ async function canPlan(system: TestedSystem, environment: string, example: strin
 async function takesStoredRun(command: string, system: TestedSystem, environment: string): Promise<boolean> {
   const [planned] = planTests(system, { environment, seed: '1', nemesis: 'none', timeLimit: '100ms' });
   writeFileSync(join(directory, 'plan.json'), JSON.stringify(planned?.plan));
-  const { stderr } = await callBallotproof(command, directory);
-  return !stderr.includes(`is a run of ${system.name};`);
+  const { stderr } = await callBallotproof(command, directory, '--store', directory);
+  return system.name === 'paxos' ? !stderr.includes('is a run of') : stderr.includes('has no verdict yet');
 }
 
 /** The parser names the first unknown option. */

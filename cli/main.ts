@@ -105,14 +105,11 @@ export function commandLine(end: (status: number) => void): Command {
   addWhenNamed(
     program,
     'replay',
-    'repeat a run: a simulated run with a message diagram, a run on real nodes one node at a time',
+    'repeat a run, and say whether it fails again; for the built-in node with a message diagram',
     async (replay) => (await import('./simulation/commands.ts')).addReplay(replay, end),
   );
-  addWhenNamed(
-    program,
-    'shrink',
-    'reduce a failing run to the fewest events that still fail in the simulator',
-    async (shrink) => (await import('./simulation/commands.ts')).addShrink(shrink, end),
+  addWhenNamed(program, 'shrink', 'reduce a failing run to a small one that still fails', async (shrink) =>
+    (await import('./simulation/commands.ts')).addShrink(shrink, end),
   );
   addWhenNamed(program, 'explore', 'try every order of events in a small cluster', async (explore) =>
     (await import('./explore.ts')).addExplore(explore, end),

@@ -3,22 +3,25 @@ import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { showProgress } from './show-progress.ts';
 
-/** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. */
-export function terminalRunner(store: string, options?: InterruptsOptions): TestRunner & Disposable {
+/** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: without progress. */
+export function terminalRunner(
+  store: string,
+  options?: InterruptsOptions & Readonly<{ isQuiet?: boolean }>,
+): TestRunner & Disposable {
   const interrupts = new Interrupts(say, options);
   const { stop } = interrupts;
   return {
     stop,
     say,
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
-      await using view = showProgress();
+      await using view = options?.isQuiet === true ? null : showProgress();
       return await runAndReport(test, {
         store,
         ...rest,
         stop,
         abandon: AbortSignal.any([interrupts.abandon, abandon]),
         observe: (event) => {
-          view.take(event);
+          view?.take(event);
           observe?.(event);
         },
       });

@@ -9,7 +9,7 @@ export {
   kindOfWord,
   namedFaults,
 } from './fault-kinds.ts';
-export { type FaultPlan, plannedNeeds, plannedWords } from './fault-plan.ts';
+export { type FaultPlan, faultOnLeader, kindsIn, plannedKind, plannedNeeds, plannedWords } from './fault-plan.ts';
 export { FaultPlanError } from './fault-plan-error.ts';
 export { type FaultNames, needsOf, parseFaultSpecs, partsOf } from './fault-spec.ts';
 export { clockModeFor } from './faults/clock.ts';

@@ -58,6 +58,7 @@ export { shrunkReport, shrunkSvg, shrunkText, sizeText } from './paxos/shrink/sh
 export { paxosSimulation } from './paxos/simulated/paxos-simulation.ts';
 export { readQuorums } from './quorums-file.ts';
 export { readRun } from './read-run.ts';
+export { repeatableRun } from './repeatable-run.ts';
 export type { FindingReport } from './reproduce-finding.ts';
 export type { CertifyOptions } from './rollout/certify/certify.ts';
 export { certifiedText, certify } from './rollout/certify/certify.ts';

@@ -1,11 +1,13 @@
 import type { Command } from 'commander';
+import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#systems';
+import { findRun, huntDefaults, type ReplayOptions, repeatableRun, replay, rowsDefault, scenarioFlags } from '#systems';
 import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { huntCommand } from './hunt.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
+import { type PlanOptions, planDefaults, replayPlanCommand } from './stored-plan.ts';
 
 /** Adds options and the action to the `hunt` command. */
 export function addHunt(command: Command, end: (status: number) => void): void {
@@ -37,38 +39,54 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
+    .option('--tries <n>', `for a run of a defined system: number of runs (default: ${planDefaults.tries})`)
     .option('--until <event>', 'stop after this event number')
     .option('--around <what>', 'show only events near an instance (3), a time (1200ms) or a node (n1)')
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
     .option('--svg <file>', 'write the diagram as SVG');
   withScenarioOptions(command)
+    .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', replayHelp)
-    .action(async (run: string, options: ReplayOptions & Readonly<{ json?: boolean }>) => {
-      const { verdict, result, text } = await replay(run, options, terminalRunner);
-      printResult(options, result, () => text);
-      end(exitStatus[verdict]);
-    });
+    .action(async (run: string, options: ReplayOptions & PlanOptions) => end(await replayCommand(run, options)));
+}
+
+async function replayCommand(what: string, options: ReplayOptions & PlanOptions): Promise<number> {
+  const asked = findRun(what, options);
+  const run = asked.kind === 'stored' ? repeatableRun(asked.directory, 'replay') : null;
+  if (run !== null) return replayPlanCommand(run, options);
+  if (options.tries !== undefined) {
+    throw new UsageError(
+      '--tries works only for runs of a defined system; the built-in node is replayed exactly, once.',
+    );
+  }
+  const { verdict, result, text } = await replay(what, options, terminalRunner);
+  printResult(options, result, () => text);
+  return exitStatus[verdict];
 }
 
 /** Adds options and the action to the `shrink` command. */
 export function addShrink(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', `${runHelp}; must be a failing run`)
-    .option('--out <file>', 'file for the small scenario (default: STORE/shrunk/TIME/scenario.json)')
+    .option(
+      '--out <file>',
+      'file for the small scenario (default: STORE/shrunk/TIME/scenario.json); for a plan, a copy of the result as JSON',
+    )
     .option(
       '--time-limit <time>',
-      'time limit, in seconds or such as 2m; the smallest scenario found by then is the result',
-      shrinkDefaults.timeLimit,
+      `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit} for a plan, ${shrinkDefaults.timeLimit} for a scenario)`,
     )
     .option(
       '--keep <what>',
-      'harm: the violation that clients see, if any; rule: the first rule that was broken',
-      shrinkDefaults.keep,
+      `harm: the violation that clients see, if any; rule: the first rule that was broken (default: ${shrinkDefaults.keep})`,
     )
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')
-    .option('--tries <n>', 'with --environment: number of attempts', shrinkDefaults.tries)
+    .option(
+      '--tries <n>',
+      `number of runs on real nodes that measure the failure rate (default: ${planDefaults.tries})`,
+    )
     .option('--svg <file>', 'write a diagram of the small scenario as SVG');
   withScenarioOptions(command)
     .option('--store <dir>', storeHelp, storeDefault)
@@ -95,17 +113,22 @@ Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit o
 Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
 
 const replayHelp = `
-A simulated run is repeated and compared byte by byte; with --until up to that event, and without a verdict.
-A run on processes or containers is repeated for each node separately, without a diagram.
+A run of a defined system is run again --tries times, with its plan and the targets that were really hit.
+Exit status: 1 it failed again, 0 it never did, 2 unknown.
 
+The built-in node repeats exactly. A simulated run is repeated and compared byte by byte;
+with --until up to that event, and without a verdict.
+A run on processes or containers is repeated for each node separately, without a diagram.
 Exit status: 0 no violation (processes, containers: every node matched the record), 1 a violation, 2 it differs from the record,
 254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 
 const shrinkHelp = `
-If the broken rule harms clients, the small scenario shows that harm. Every step keeps the fingerprint of the failure.
-Ctrl-C keeps the smallest scenario so far.
+A run of a defined system is shrunk to a smaller plan: fewer faults, less time, fewer clients, keys and nodes. So is a
+simulated run of another workload than register and append. The result says which faults are needed.
+Everything else is shrunk to a scenario of the simulator. If the broken rule harms clients, it shows that harm.
+Every step keeps the fingerprint of the failure. Ctrl-C keeps the smallest failure so far.
 
-Exit status: 1 a small failing scenario was found, 0 the run does not fail, 2 nothing similar to the run fails in the
-simulator, 254 wrong usage, 255 Ballotproof itself failed.
+Exit status: 1 a small failure was found, 0 the scenario does not fail, 2 the failure did not come back,
+254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof shrink testdata/directed/10-no-k2a.json --out small.json`;

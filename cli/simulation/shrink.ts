@@ -6,6 +6,7 @@ import { type ShrinkProgress } from '#simulator';
 import {
   findRun,
   playOnCluster,
+  repeatableRun,
   type ScenarioOptions,
   shrinkRun,
   shrunkReport,
@@ -16,32 +17,35 @@ import {
 } from '#systems';
 import { clearLine, printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { planDefaults, shrinkPlanCommand } from './stored-plan.ts';
 
 /** The options of `shrink` as given by commander. */
 export type ShrinkOptions = ScenarioOptions &
   Readonly<{
     out?: string;
-    timeLimit: string;
-    keep: string;
+    timeLimit?: string;
+    keep?: string;
     environment?: string;
-    tries: string;
+    tries?: string;
     svg?: string;
     store: string;
     json?: boolean;
   }>;
 
-export const shrinkDefaults = { timeLimit: '120', keep: 'harm', tries: '5' } as const;
+export const shrinkDefaults = { timeLimit: '120', keep: 'harm' } as const;
 
 /** Exit status 1: the run was reduced; 0: it does not fail; 2: no similar scenario fails. */
 export async function shrinkCommand(what: string, options: ShrinkOptions): Promise<number> {
-  const { out, svg, store, environment } = options;
   const asked = findRun(what, options);
+  const run = asked.kind === 'stored' ? repeatableRun(asked.directory, 'shrink') : null;
+  if (run !== null) return shrinkPlanCommand(run, options);
+  const { out, svg, store, environment, keep = shrinkDefaults.keep, timeLimit = shrinkDefaults.timeLimit } = options;
   refuseWithoutFolder('--out', out);
   refuseWithoutFolder('--svg', svg);
-  const tries = wholeNumber('--tries', options.tries, 1, 1_000);
+  const tries = wholeNumber('--tries', options.tries ?? planDefaults.tries, 1, 1_000);
   if (environment !== undefined) oneOf('--environment', environment, environmentNames);
-  const keepsHarm = oneOf('--keep', options.keep, ['harm', 'rule'] as const) === 'harm';
-  const timeLimitMs = durationMs('--time-limit', options.timeLimit, { bare: 'seconds' });
+  const keepsHarm = oneOf('--keep', keep, ['harm', 'rule'] as const) === 'harm';
+  const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest scenario so far is the result' });
   const request = { keepsHarm, isForNodes: environment !== undefined, timeLimitMs, out, store };
   const found = await shrinkRun(asked, { ...request, stop: runner.stop, say, observe: showSteps() });

@@ -18,6 +18,8 @@ export type RunPlan = Readonly<
     warmUpMs?: number;
     /** Whether the second client of each node gives up early (default: false). */
     hasImpatientClients?: boolean;
+    /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
+    isEdited?: boolean;
   }
 >;
 

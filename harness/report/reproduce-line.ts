@@ -3,16 +3,18 @@ import type { GivenOption, SystemProfile } from '#ports';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
-/** The command that repeats a run. `commit`: the source commit; null: unknown. */
+/** The command that repeats a run. `commit`: the source commit; null: unknown. `directory`: where the run is stored. */
 export function reproduceLine(
   { plan, profile }: Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>,
   commit: string | null,
+  directory = '.',
 ): string {
   const common = Object.values(runOptions).map(
     ({ flag, print }): GivenOption => [/[\w-]+/.exec(flag.slice(2))?.[0] ?? '', print(plan)],
   );
   const ofRun = { name: ['run', plan.scenario], given: common.toSpliced(1, 0, ...profile.options) };
-  const { name, given } = profile.command ?? ofRun;
+  const { name, given } =
+    plan.isEdited === true ? { name: ['replay', directory], given: [] } : (profile.command ?? ofRun);
   const line = ['npx ballotproof', ...name.map(shellQuoted), ...given.flatMap(optionText)].join(' ');
   return `${line}${commit === null ? '' : `   # at ${commit}`}`;
 }

@@ -43,7 +43,7 @@ export async function writeReport(
 ): Promise<Readonly<{ results: RunResults; summary: string }>> {
   const { files, profile } = run;
   const { directory } = files;
-  const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit);
+  const reproduce = reproduceLine({ plan: judgement.plan, profile }, commit, directory);
   const results = {
     version: 1,
     sentence: verdictSentence(judgement),

@@ -9,4 +9,10 @@ export {
   type ProcessIdentity,
   readProcessStat,
 } from './process-identity.ts';
-export { liveRunDirectories, removeLeftOvers, resumeProcesses, runDirectories } from './remove-left-overs.ts';
+export {
+  liveRunDirectories,
+  removeLeftOvers,
+  resumeProcesses,
+  runDirectories,
+  triesFolder,
+} from './remove-left-overs.ts';

@@ -22,6 +22,9 @@ export type Removal = Readonly<{
   failures: readonly string[];
 }>;
 
+/** The folder of a store that is the store for the runs of `replay` and `shrink`. */
+export const triesFolder = 'tries';
+
 const killTimeoutMs = 5_000;
 
 /**
@@ -135,7 +138,7 @@ function signalProcess(identity: ProcessIdentity, signal: 'SIGKILL' | 'SIGCONT')
 
 /** The directories of all runs in a store. A run is stored in STORE/PRESET/RUN. */
 export function runDirectories(storeDirectory: string): readonly string[] {
-  return subdirectories(storeDirectory).flatMap(subdirectories);
+  return [storeDirectory, join(storeDirectory, triesFolder)].flatMap(subdirectories).flatMap(subdirectories);
 }
 
 function subdirectories(directory: string): readonly string[] {

@@ -43,7 +43,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
     newSeed: () => randomInt(2 ** 31),
     run: (request) => runCommand({ ...request, store, signal }),
     shrink: (record, leftMs) => {
-      say(`shrinking ${record.fingerprint}, for at most a minute`);
+      say(`shrinking ${record.fingerprint}`);
       return shrinkFinding(record, { store, leftMs, signal });
     },
     record: (record) => {

@@ -18,7 +18,7 @@ export type NearRunRequest = Readonly<{
 }>;
 
 /** The workloads that scenarios support. */
-const shrinkable: ReadonlySet<string> = new Set(['register', 'append']);
+export const scenarioWorkloads: ReadonlySet<string> = new Set(['register', 'append']);
 
 /** Findings about the protocol. Others, such as a stall, cannot be reproduced near the run. */
 const convictingRows: ReadonlySet<unknown> = new Set(['a checker objects', 'alarm in a node']);
@@ -38,9 +38,9 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
       `${directory} was played from a scenario; shrink that scenario instead ("messages" in plan.json).`,
     );
   }
-  if (!shrinkable.has(plan.workload)) {
+  if (!scenarioWorkloads.has(plan.workload)) {
     throw new UsageError(
-      `${directory} ran the workload ${plan.workload}; only runs of ${[...shrinkable].join(' and ')} can be shrunk. Use "replay" to repeat it.`,
+      `${directory} ran the workload ${plan.workload}; on real nodes, only runs of ${[...scenarioWorkloads].join(' and ')} can be shrunk. Run it with --environment sim, and shrink that run.`,
     );
   }
   const objections = objectionsIn(readJson(files.results));

@@ -1,0 +1,56 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { shellQuoted } from '#foundation';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+function inNewStore() {
+  const store = mkdtempSync(join(tmpdir(), 'stored-plan-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  return {
+    store,
+    latest: join(store, 'latest'),
+    call: (...args: string[]) => startBallotproof(...args, '--store', store).ended,
+  };
+}
+
+test('a simulated run of bank shrinks to a plan without faults, and the printed command repeats it exactly', async () => {
+  const { latest, call } = inNewStore();
+  const options = '--environment sim --mutant no-rollback --nemesis kill --nemesis-interval 4 --time-limit 4 --seed 1';
+  expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
+  const { status, stdout } = await call('shrink', latest);
+  expect(stdout).toContain('Faults: no fault is needed.\nFailure rate: failed 1 of 1 time, in the same way.');
+  expect(status).toBe(1);
+  const small = /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '';
+  expect(JSON.parse(readFileSync(join(small, 'shrink.json'), 'utf8'))).toMatchObject({ shrunk: { faults: [] } });
+  expect(readFileSync(join(small, 'summary.txt'), 'utf8')).toContain('Reproduce: npx ballotproof replay ');
+  const again = await call('replay', small);
+  expect(again.stdout).toMatch(/As recorded: .* byte for byte; invalid/);
+  expect(again.status).toBe(1);
+});
+
+test('the replay of a defined system fails again, and no longer after a fix', async () => {
+  const { store, latest, call } = inNewStore();
+  const file = join(store, 'small.yaml');
+  const program = [process.execPath, join(import.meta.dirname, '../testing/small-store.mjs')]
+    .map(shellQuoted)
+    .join(' ');
+  const define = (mode: string): void => {
+    const command = JSON.stringify(`exec ${program} {node} {port} {nodes} {data}/log ${mode}`);
+    writeFileSync(
+      file,
+      `process: ${command}\nstartSeconds: 20\nregister: { read: "GET /{key}", write: "PUT /{key} {value}" }\n`,
+    );
+  };
+  define('lazy');
+  expect((await call('run', '--system', file, '--nemesis', 'none', '--time-limit', '3', '--seed', '1')).status).toBe(1);
+  const again = await call('replay', latest, '--tries', '1');
+  expect([again.status, again.stdout]).toEqual([
+    1,
+    expect.stringMatching(/^INVALID: failed 1 of 1 time, in the same way\./),
+  ]);
+  define('');
+  const fixed = await call('replay', latest, '--tries', '1');
+  expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringMatching(/^VALID: failed 0 of 1 time\./)]);
+});

@@ -1,0 +1,64 @@
+import {
+  describeFault,
+  type FaultPlan,
+  type FaultStep,
+  faultOnLeader,
+  kindsIn,
+  type NemesisEvent,
+  namedFaults,
+  plannedKind,
+  plannedWords,
+} from '#nemesis';
+import type { RunPlan } from '../plan/run-plan.ts';
+
+/** The plan with other fault windows. The judge demands every requested fault, so the request changes too. */
+export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
+  const kinds = new Set(schedule.flatMap((step) => kindsIn(step.plan)));
+  // The variants of quorum faults say which tight events are demanded.
+  const entries = namedFaults
+    .filter(({ kind }) => kinds.has(kind))
+    .flatMap(({ kind, word }) =>
+      kind === 'quorum' ? plan.nemesis.split(',').filter((entry) => /^\s*quorum(:|\s*$)/.test(entry)) : [word],
+    );
+  return {
+    ...plan,
+    schedule,
+    nemesis: entries.join(',') || 'none',
+    faultKinds: [...new Set(schedule.map((step) => plannedKind(step.plan)))],
+    clock: kinds.has('clock') ? plan.clock : null,
+  };
+}
+
+/** The plan without one window. All others keep their times. */
+export function withoutWindow(plan: RunPlan, place: number): RunPlan {
+  return withWindows(plan, plan.schedule.toSpliced(place, 1));
+}
+
+/** The plan in which faults on the leader hit the nodes that they hit in `events`. Quorum faults follow the leader as before. */
+export function withHitTargets(plan: RunPlan, events: readonly NemesisEvent[]): RunPlan {
+  const leaders = new Map(events.flatMap((event) => (event.phase === 'inject' ? [[event.window, event.leader]] : [])));
+  const schedule = plan.schedule.map((step, window): FaultStep => {
+    const leader = leaders.get(window);
+    if (leader === undefined || step.plan.on === 'quorums') return step;
+    const hit = (part: SinglePlan): SinglePlan =>
+      part.on === 'leader' ? { on: 'nodes', target: leader, fault: faultOnLeader(part, plan.nodes, leader) } : part;
+    const { plan: fault } = step;
+    return { ...step, plan: fault.on === 'overlap' ? { on: 'overlap', parts: fault.parts.map(hit) } : hit(fault) };
+  });
+  const isSame = schedule.every((step, window) => step === plan.schedule[window]);
+  return isSame ? plan : { ...plan, schedule, isEdited: true };
+}
+
+type SinglePlan = Extract<FaultPlan, { on: 'overlap' }>['parts'][number];
+
+/** A planned fault in a few words. */
+export function faultText(plan: FaultPlan): string {
+  if (plan.on === 'overlap') return plan.parts.map(faultText).join(' + ');
+  if (plan.on === 'quorums') return `quorum ${plan.choice.variant}`;
+  if (plan.on === 'leader') {
+    const name = 'name' in plan ? plan.name : plannedWords(plan).join().replace(':', ' ');
+    return `${name} on the leader`;
+  }
+  const { text, targets } = describeFault(plan.fault);
+  return 'nodes' in plan.fault ? text : `${text} (${targets})`;
+}

@@ -1,0 +1,25 @@
+import type { VerdictKind } from '#checker';
+
+/** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
+export type Search<Case> = Readonly<{
+  /** Null: the run was interrupted, and says nothing. */
+  run(one: Case): Promise<Attempt | null>;
+  /** The boldest changes come first. */
+  smaller(one: Case): Iterable<Smaller<Case>>;
+  /** The number of runs that measure a failure rate; 1 if runs repeat exactly. */
+  tries: number;
+}>;
+
+/** `change`: the difference in words. A change that has lost the failure is not tried again. */
+export type Smaller<Case> = Readonly<{ change: string; one: Case }>;
+
+/** One run of a case. */
+export type Attempt = Readonly<{
+  verdict: VerdictKind;
+  sentence: string;
+  /** Identifies the check that failed; null: none did. */
+  fingerprint: string | null;
+  /** Null: it has left no report. */
+  directory: string | null;
+  tookMs: number;
+}>;

@@ -1,0 +1,131 @@
+import { mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { shellQuoted, UsageError, visibleText } from '#foundation';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { writeJson } from '../run/run-store.ts';
+import { timeStamp } from '../run/time-stamp.ts';
+import { faultText, withoutWindow } from './edit-plan.ts';
+import { planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
+import { shrinkCase } from './shrink-case.ts';
+import { counted, type Tally, tallyText } from './tally.ts';
+import { Trials } from './trials.ts';
+
+/** The content of `shrink.json` in the directory of a shrunk run, and the output of `--json`. */
+export type ShrunkPlan = Readonly<{
+  version: 1;
+  /** The directory of the run that was shrunk. */
+  from: string;
+  /** The sizes of both plans, in words. */
+  before: string;
+  after: string;
+  /** Whether every change was tried. */
+  isComplete: boolean;
+  runs: number;
+  /** How the runs of the smallest plan ended. */
+  tally: Tally;
+  /** A failing run of the smallest plan; null: there was none. */
+  shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+}>;
+
+/** `window`: counted from 1. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
+export type KeptFault = Readonly<{ window: number; text: string; isNeeded: boolean; without: Tally }>;
+
+/** The number of runs without a fault that show that it is needed. */
+const controlsMax = 3;
+
+/** Shrinks the plan of a failing run. `STORE/shrunk/TIME-SEED` always points to the smallest failing run so far. @throws UsageError */
+export async function shrinkPlan(
+  run: RepeatableRun,
+  place: Omit<SearchPlace, 'deadline'> & Readonly<{ timeLimitMs: number }>,
+): Promise<ShrunkPlan> {
+  const { runner, store, timeLimitMs } = place;
+  const fingerprint = storedFingerprint(run.files);
+  if (fingerprint === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
+  const startMs = performance.now();
+  const elapsedMs = (): number => performance.now() - startMs;
+  const say = (line: string): void => runner.say(`${String(Math.round(elapsedMs() / 1000)).padStart(4)} s  ${line}`);
+  const search = planSearch(run, { ...place, deadline: AbortSignal.timeout(Math.ceil(timeLimitMs)) });
+  const trials = new Trials(search, fingerprint, say);
+  const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
+  const command = `npx ballotproof replay ${shellQuoted(link)}`;
+  const keep = (plan: RunPlan): void => {
+    pointTo(trials.failureOf(plan)?.directory ?? null, link);
+    say(`smallest so far: ${sizeText(plan)}; ${command}`);
+  };
+
+  say(`shrinking ${sizeText(run.plan)}`);
+  const first: RunPlan = { ...run.plan, isEdited: true };
+  const leftMs = (): number => timeLimitMs - elapsedMs();
+  const { one, tally, isComplete } = await shrinkCase(first, { search, trials, leftMs, keep });
+  const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
+  pointTo(directory, link);
+  const faults = directory === null ? [] : await keptFaults(one, trials, Math.min(controlsMax, search.tries));
+  const result: ShrunkPlan = {
+    version: 1,
+    from: run.files.directory,
+    before: sizeText(run.plan),
+    after: sizeText(one),
+    isComplete,
+    runs: trials.count,
+    tally,
+    shrunk: directory === null ? null : { directory, sentence, command, faults },
+  };
+  if (directory !== null) writeJson(join(directory, 'shrink.json'), result);
+  return result;
+}
+
+async function keptFaults(plan: RunPlan, trials: Trials<RunPlan>, controls: number): Promise<readonly KeptFault[]> {
+  const faults: KeptFault[] = [];
+  for (const [place, step] of plan.schedule.entries()) {
+    const text = faultText(step.plan);
+    const isEnough = ({ tries, same }: Tally): boolean => same > 0 || tries >= controls;
+    const without = await trials.repeat(withoutWindow(plan, place), `is it needed? Without ${text}`, isEnough);
+    faults.push({ window: place + 1, text, isNeeded: without.same === 0 && without.valid > 0, without });
+  }
+  return faults;
+}
+
+/** The link is relative, so that the store can be moved. */
+function pointTo(directory: string | null, link: string): void {
+  if (directory === null) return;
+  mkdirSync(dirname(link), { recursive: true });
+  symlinkSync(relative(realpathSync(dirname(link)), realpathSync(directory)), `${link}.${process.pid}`);
+  renameSync(`${link}.${process.pid}`, link);
+}
+
+function sizeText(plan: RunPlan): string {
+  const { schedule, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+  return [
+    counted(schedule.length, 'fault window'),
+    `${timeLimitMs / 1000} s`,
+    counted(concurrency / pipeline, 'client'),
+    ...(workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : []),
+    counted(nodes.length, 'node'),
+  ].join(', ');
+}
+
+export function shrunkPlanText({ before, after, isComplete, runs, tally, shrunk }: ShrunkPlan): string {
+  if (shrunk === null) {
+    const advice = isComplete ? `The stored plan ${tallyText(tally)}; raise --tries` : 'Raise --time-limit';
+    return `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.\n`;
+  }
+  const { sentence, faults, directory, command } = shrunk;
+  const lines = [
+    `INVALID: ${sentence}`,
+    '',
+    `Before: ${before}`,
+    `After:  ${after}`,
+    `${counted(runs, 'run')}${isComplete ? '' : '; stopped early, so a smaller plan may fail too'}.`,
+    '',
+    ...(faults.length === 0 ? ['Faults: no fault is needed.'] : ['Faults:', ...faults.map(faultLine)]),
+    `Failure rate: ${tallyText(tally)}.`,
+    `Files: ${directory}`,
+    `Repeat: ${command}`,
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+function faultLine({ text, isNeeded, without }: KeptFault): string {
+  const evidence = without.tries === 0 ? 'no run without it has ended' : `without it, the plan ${tallyText(without)}`;
+  return `  ${text}: ${isNeeded ? 'needed' : 'not shown to be needed'}; ${evidence}.`;
+}

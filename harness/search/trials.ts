@@ -1,0 +1,52 @@
+import type { Attempt, Search } from './search.ts';
+import { attemptText, outcomeOf, type Tally, tallyOf } from './tally.ts';
+
+/** Runs cases, and remembers how each ended. Cases are plain data. */
+export class Trials<Case> {
+  readonly #search: Pick<Search<Case>, 'run'>;
+  readonly #fingerprint: string | null;
+  readonly #say: (line: string) => void;
+  readonly #attempts = new Map<string, readonly Attempt[]>();
+  #isOver = false;
+
+  /** `fingerprint`: the wanted failure; null: none. */
+  constructor(search: Pick<Search<Case>, 'run'>, fingerprint: string | null, say: (line: string) => void) {
+    this.#search = search;
+    this.#fingerprint = fingerprint;
+    this.#say = say;
+  }
+
+  /** Whether a run was interrupted. No other starts then. */
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
+  get count(): number {
+    return [...this.#attempts.values()].flat().length;
+  }
+
+  attemptsOf(one: Case): readonly Attempt[] {
+    return this.#attempts.get(JSON.stringify(one)) ?? [];
+  }
+
+  /** The latest run of `one` that failed in the wanted way. */
+  failureOf(one: Case): Attempt | null {
+    return this.attemptsOf(one).findLast((attempt) => outcomeOf(attempt, this.#fingerprint) === 'same') ?? null;
+  }
+
+  /** Runs `one` until `isEnough`, and returns how these runs and those after the first `skipped` ended. */
+  async repeat(one: Case, label: string, isEnough: (tally: Tally) => boolean, skipped = 0): Promise<Tally> {
+    for (;;) {
+      const attempts = this.attemptsOf(one);
+      const tally = tallyOf(attempts.slice(skipped), this.#fingerprint);
+      if (this.#isOver || isEnough(tally)) return tally;
+      this.#say(`${label}, try ${tally.tries + 1}`);
+      const attempt = await this.#search.run(one);
+      if (attempt === null) this.#isOver = true;
+      else {
+        this.#attempts.set(JSON.stringify(one), [...attempts, attempt]);
+        this.#say(`  ${attemptText(attempt, this.#fingerprint)}`);
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import { realpathSync } from 'node:fs';
+import { UsageError } from '#foundation';
+import type { RunPlan, TestedSystem } from '#harness/plan';
+import { runFiles } from '#harness/run';
+import type { RepeatableRun } from '#harness/search';
+import type { DefinedRunPlan } from './definition/tested-definition.ts';
+import { loadSystem } from './load-system.ts';
+import { paxosTest } from './paxos/paxos.ts';
+import type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';
+import { planPaxos } from './paxos/plan/plan-paxos.ts';
+import { scenarioWorkloads } from './paxos/replay/near-run/scenario-near-run.ts';
+import { readRun } from './read-run.ts';
+
+/**
+ * The stored run in `directory`, if `command` works on its plan. Null: the built-in node has a more exact way.
+ * @throws OperatingError RUN_UNREADABLE
+ */
+export function repeatableRun(directory: string, command: 'replay' | 'shrink'): RepeatableRun | null {
+  const { files, plan } = readRun(runFiles(realpathSync(directory))); // a link such as `latest` may move
+  if ('system' in plan) {
+    let system: Promise<TestedSystem> | undefined;
+    const { source } = (plan as DefinedRunPlan).system;
+    const open = async (one: RunPlan) => {
+      system ??= loadSystem(source);
+      return (await system).open(one);
+    };
+    return { files, plan, open, resize: resizeDefined };
+  }
+  const { environment, workload, messages } = plan as PaxosRunPlan;
+  if (command === 'replay' || environment !== 'sim' || messages !== null || scenarioWorkloads.has(workload))
+    return null;
+  return { files, plan, open: async (one) => paxosTest(one as PaxosRunPlan), resize: resizePaxos };
+}
+
+/** Declared quorums and external containers fix the number of nodes. */
+function resizeDefined(plan: RunPlan, count: number): RunPlan | null {
+  const { quorums, isForeign } = (plan as DefinedRunPlan).system;
+  return quorums !== undefined || isForeign === true ? null : { ...plan, nodes: plan.nodes.slice(0, count) };
+}
+
+/** The smaller cluster gets the usual quorums of its protocol. */
+function resizePaxos(plan: RunPlan, count: number): PaxosRunPlan | null {
+  const before = plan as PaxosRunPlan;
+  if (before.quorums.kind !== 'cardinality' || before.unsafeQuorums) return null;
+  try {
+    const { nodes, own } = planPaxos({ nodes: String(count), protocol: before.protocol });
+    return { ...before, nodes, quorums: own.quorums };
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
