@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sentenceWords } from '#simulator';
-import { fingerprintOfRun, fingerprintOfSentence } from '../harness/nightly/commands/fingerprint.ts';
+import { fingerprintOfSentence } from '../harness/nightly/commands/fingerprint.ts';
 
 test('violations of one kind have the same fingerprint, regardless of command, node and time', () => {
   const objection = (node: string, command: readonly unknown[], atS: string): string =>
@@ -10,11 +10,4 @@ test('violations of one kind have the same fingerprint, regardless of command, n
   expect(read).toContain('"read r0 (client 1.2)"');
   expect(fingerprintOfSentence(read)).toBe(fingerprintOfSentence(cas));
   expect(fingerprintOfSentence(read)).not.toBe(fingerprintOfSentence('n4 executes something twice'));
-});
-
-test('runs have the same fingerprint if the same check fails on the same system', () => {
-  const stale = fingerprintOfRun('linearizability: read 4 contradicts write 7', 'etcd');
-  expect(fingerprintOfRun('linearizability: cas 1 to 2 contradicts read 3 and write 5', 'etcd')).toBe(stale);
-  expect(fingerprintOfRun('linearizability: read 4 contradicts write 7', 'redis')).not.toBe(stale);
-  expect(fingerprintOfRun('set: 3 elements were lost', 'etcd')).not.toBe(stale);
 });

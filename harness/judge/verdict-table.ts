@@ -297,7 +297,7 @@ function isHeldToRecovery({ system, contradictions, notHealed }: RunFacts): bool
 type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
-function isCrash({ exit }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
+export function isCrash({ exit }: UnexpectedExit, { isExitViolation = false }: RunFacts): boolean {
   return isExitViolation && exit !== undefined && ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal));
 }
 

@@ -17,13 +17,11 @@ export function fingerprintOfSentence(sentence: string): string {
 }
 
 /**
- * Identifies the violation of a run by its system and by the check that failed. The details are left out, because one bug
+ * Identifies the violation of a run by its system and by the check that failed (`failedCheck`). The details are left out, because one bug
  * shows in many ways, such as a stale read in one run and a lost write in the next. `system`: null for the built-in node.
  */
-export function fingerprintOfRun(sentence: string, system: string | null): string {
-  const [check = '', reason = ''] = sentence.split(': ');
-  const kind = fingerprintOfSentence(check.includes('raised an alarm') ? `${check} ${reason}` : check);
-  return shortHash(`${system ?? ''} ${kind}`);
+export function fingerprintOfRun(check: string, system: string | null): string {
+  return shortHash(`${system ?? ''} ${fingerprintOfSentence(check)}`);
 }
 
 function shortHash(text: string): string {

@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
 import { strongestOutcome } from '../../../judge/exit-status.ts';
+import { failedCheck } from '../../../judge/failed-check.ts';
 import { commandWords } from '../command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
 import { type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
@@ -90,9 +91,10 @@ export async function resultOfCommand(
 
 function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {
   if (result.kind === 'run') {
-    const { verdict, sentence, directory, reproduce, plan } = result.results;
+    const { verdict, directory, reproduce, plan } = result.results;
     const { system } = plan as Readonly<{ system?: Readonly<{ name: string }> }>;
-    const fingerprint = verdict === 'invalid' ? fingerprintOfRun(sentence, system?.name ?? null) : null;
+    const fingerprint =
+      verdict === 'invalid' ? fingerprintOfRun(failedCheck(result.results), system?.name ?? null) : null;
     return { fingerprint, directory, reproduce };
   }
   const failure = result.kind === 'hunt' ? result.report.failures[0] : undefined;

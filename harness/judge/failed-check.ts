@@ -1,0 +1,22 @@
+import type { RunFacts } from './run-facts.ts';
+import { isCrash, type RuleResult } from './verdict-table.ts';
+
+/**
+ * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so
+ * these words must not follow a change of the report.
+ */
+export function failedCheck({
+  findings,
+  facts,
+}: Readonly<{ findings: readonly RuleResult[]; facts: RunFacts }>): string {
+  const rejecting = facts.verdicts.find(({ verdict }) => verdict.kind === 'invalid');
+  if (rejecting !== undefined) return rejecting.checker;
+  const [alarm] = facts.alarms;
+  if (alarm !== undefined) return `${alarm.node} raised an alarm and stopped ${alarm.message.split(': ')[0]}`;
+  const crash = facts.unexpectedExits.find((exit) => isCrash(exit, facts));
+  if (crash !== undefined) return `${crash.node} ended by itself (${crash.status}); last log line`;
+  const row = findings.find(({ verdict }) => verdict === 'invalid')?.row ?? '';
+  return row === 'stall after the final heal'
+    ? 'no final read succeeded within 20 s although everything was healed and every node answered'
+    : row;
+}
