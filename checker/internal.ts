@@ -39,6 +39,7 @@ export { historyModels } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { ModelError } from './models/model.ts';
+export { anomalySentence } from './naming/anomaly-sentence.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
 export {
   plantLostElement,

@@ -40,7 +40,10 @@ describe('a process-based system', () => {
 
   test('is invalid after a stale read', async () => {
     const { status, stdout } = await run(`${command} lazy`, '--nemesis', 'none', '--time-limit', '3');
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/^INVALID: linearizability: .*is not linearizable/)]);
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(/^INVALID: .+\n.*- linearizability: .*is not linearizable/s),
+    ]);
   });
 
   test('is reported with the tail of its log if it does not start', async () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { checkFile } from '#checker';
 import { readRun } from '#systems';
 import { judgeRun } from '../harness/judge/judge-run.ts';
+import { verdictSentence } from '../harness/report/summary.ts';
 import { transactionRun as run } from './testing/transaction-run.ts';
 
 const never = new AbortController().signal;
@@ -21,6 +22,7 @@ test('nodes that serve read-only transactions from local state are caught by the
 }, async () => {
   const { judgement, files } = await run({ reads: 'local', nemesis: 'partition' });
   expect(judgement.verdict).toBe('invalid');
+  expect(verdictSentence(judgement)).toMatch(/^Stale read on n\d: a transaction missed the append of \d+ to a\d+/);
   const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid');
   expect(convicting.filter(({ sentence }) => !sentence.startsWith('transactions: '))).toEqual([]);
   const sentences = convicting.map(({ sentence }) => sentence).join('\n');

@@ -1,10 +1,10 @@
 import type { Explanation, Op, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
 
-/** The verdict of one checker, under its name in the summary. Some checkers add an explanation. */
+/** The verdict of one checker, under its name in the summary. Some checkers add an explanation, and a sentence that names the anomaly. */
 export type NamedVerdict = Readonly<{
   checker: string;
-  verdict: Verdict & Readonly<{ explanations?: readonly Explanation[] }>;
+  verdict: Verdict & Readonly<{ explanations?: readonly Explanation[]; anomaly?: string }>;
 }>;
 
 /** A system rule that applied to a run, with its description. */

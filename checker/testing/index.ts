@@ -8,3 +8,4 @@ export { modelLaws, type Sample } from './model-laws.ts';
 export { hasOrderWithOthersFree } from './order-with-others-free.ts';
 export { plantableAnomalies } from './planted-anomalies.ts';
 export { randomTransactions, type TransactionShape } from './random-transactions.ts';
+export { sentenceOf } from './sentence-of.ts';

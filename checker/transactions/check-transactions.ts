@@ -65,7 +65,7 @@ export type TransactionsResult = Readonly<{
 }>;
 
 /** Entries that are not anomalies but reasons for the verdict `unknown`. */
-const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph', 'cycle-search-timeout']);
+export const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph', 'cycle-search-timeout']);
 
 /**
  * Checks a history of transactions over lists or registers by Elle's method (Kingsbury & Alvaro, VLDB 2020). Reads show the order

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
+import { verdictSentence } from '../report/summary.ts';
 
 /** The data bugs, and the workloads that notice them. */
 const noticedBy: Readonly<Record<string, readonly string[]>> = {
@@ -23,5 +24,6 @@ test.each(Object.entries(noticedBy).flatMap(([mutant, names]) => names.map((name
     const { judgement } = await simulatedRun(workload, { ...short, mutant });
     const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid').map(({ row }) => row);
     expect(new Set(convicting)).toEqual(new Set(['a checker objects']));
+    expect(verdictSentence(judgement)).toMatch(/^(?!Not linearizable|Isolation anomaly)[A-Z][a-z ]+(?: on n\d)?: /);
   },
 );

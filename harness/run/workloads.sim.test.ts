@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
+import { verdictSentence } from '../report/summary.ts';
 
 test.each([
   [['counter', 'bank', 'queue', 'register', 'single-set']],
@@ -29,4 +30,5 @@ test('with several workloads, only the one that detects a bug is named', async (
   const sentences = judgement.findings.filter(({ verdict }) => verdict === 'invalid').map(({ sentence }) => sentence);
   expect(sentences.length).toBeGreaterThan(0);
   expect(sentences.filter((sentence) => !sentence.startsWith('workloads: counter: '))).toEqual([]);
+  expect(verdictSentence(judgement)).toMatch(/^Duplicate increment on n\d: /);
 });

@@ -37,7 +37,9 @@ test('a lost append is reported, with the list and the operations', () => {
   );
   expect(objection).toMatchObject({
     judge: 'transactions',
-    message: expect.stringMatching(/^transactions show .*\bl1\b/s),
+    message: expect.stringMatching(
+      /^Stale read on n1: a transaction missed the append of 20 to l1, .* transactions show .*\bl1\b/s,
+    ),
   });
 });
 

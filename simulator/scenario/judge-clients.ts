@@ -1,7 +1,9 @@
 import {
+  anomalySentence,
   checkLinearizability,
   checkTransactions,
   type OperationTable,
+  operationOfRow,
   TransactionError,
   toldAnomalies,
 } from '#checker';
@@ -20,7 +22,7 @@ const memoryLimitBytes = 64 * 2 ** 20;
 export function judgeClients({ registers, transactions }: ClientHistories): ClientObjection | null {
   if (registers.size > 0) {
     const verdict = checkLinearizability(registers, 'register', { now: () => 0, memoryLimitBytes });
-    if (verdict.kind === 'invalid') return { judge: 'linearizability', message: verdict.evidence.join(' ') };
+    if (verdict.kind === 'invalid') return { judge: 'linearizability', message: named(registers, verdict) };
   }
   return transactions.size > 0 ? objectionToTransactions(transactions) : null;
 }
@@ -32,10 +34,18 @@ function objectionToTransactions(transactions: OperationTable): ClientObjection 
     const { anomalyTypes } = result;
     const [first = ''] = anomalyTypes;
     const example = toldAnomalies([first], result).join(' ');
-    return { judge: 'transactions', message: `transactions show ${anomalyTypes.join(', ')}. ${example}` };
+    const evidence = [`The transactions show ${anomalyTypes.join(', ')}.`, example];
+    const verdict = { kind: 'invalid', model: 'list-append', evidence, details: result } as const;
+    return { judge: 'transactions', message: named(transactions, verdict) };
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
     // the requests were valid, so the invalid part must be an answer
     return { judge: 'transactions', message: `an answer does not match its request: ${error.message}` };
   }
+}
+
+/** The sentence that names the anomaly, followed by the evidence. */
+function named(history: OperationTable, verdict: Parameters<typeof anomalySentence>[1] & { kind: 'invalid' }): string {
+  const operations = Array.from({ length: history.size }, (_, row) => operationOfRow(history, row));
+  return [anomalySentence(operations, verdict) ?? [], verdict.evidence].flat().join(' ');
 }

@@ -7,7 +7,7 @@ import { verdictSentence } from '../../../harness/report/summary.ts';
 import type { ConvictedRun } from './convicted-runs.ts';
 
 /**
- * Expects that the first sentence of the summary, the page and the minimal history of an invalid run show the same contradiction, and that
+ * Expects that the first violation in the summary, the page and the minimal history of an invalid run show the same contradiction, and that
  * trying every order confirms it.
  */
 export function expectOneExplanation({ name, history, verdict }: ConvictedRun): void {

@@ -1,0 +1,79 @@
+import { isObject } from '#foundation';
+import type { Operation } from '../history/operation.ts';
+import type { Verdict } from '../verdict.ts';
+import { counterAnomaly } from './counter-anomaly.ts';
+import { lockAnomaly } from './lock-anomaly.ts';
+import { bankAnomaly, idsAnomaly, sessionsAnomaly } from './plain-anomalies.ts';
+import { fifoAnomaly, totalQueueAnomaly } from './queue-anomaly.ts';
+import { registerAnomaly } from './register-anomaly.ts';
+import { setAnomaly } from './set-anomaly.ts';
+import { transactionAnomaly } from './transaction-anomaly.ts';
+import { type NamedHistory, objectName, type Suspect } from './words.ts';
+
+/** A verdict of `checkHistory`, `checkLinearizability` or `checkTransactions`. */
+export type VerdictToName = Verdict &
+  Readonly<{
+    model: string;
+    violations?: readonly Readonly<{ key: Operation['key']; operations: readonly Operation[] }>[];
+    explanations?: readonly Readonly<{ kind: string; operations?: readonly Suspect[]; culprit?: number }>[];
+  }>;
+
+/** `functions`: the operations whose meaning `name` knows. It could be wrong about a history with others. */
+type Namer = Readonly<{ functions: readonly string[]; name: (history: NamedHistory) => string | null }>;
+
+const set: Namer = { functions: ['add', 'read'], name: setAnomaly };
+
+const namers: ReadonlyMap<string, Namer> = new Map<string, Namer>([
+  ['register', { functions: ['read', 'write', 'cas'], name: registerAnomaly }],
+  ['counter', { functions: ['add', 'read'], name: counterAnomaly }],
+  ['set-full', set],
+  ['set-linearizable', set],
+  ['fifo-queue', { functions: ['enqueue', 'dequeue'], name: fifoAnomaly }],
+  ['total-queue', { functions: ['enqueue', 'dequeue', 'drain'], name: totalQueueAnomaly }],
+  ['mutex', { functions: ['acquire', 'release'], name: (history) => lockAnomaly(history, { hasTokens: false }) }],
+  [
+    'fenced-lock',
+    { functions: ['acquire', 'release', 'write'], name: (history) => lockAnomaly(history, { hasTokens: true }) },
+  ],
+  ['unique-ids', { functions: ['generate'], name: idsAnomaly }],
+  ['bank', { functions: ['transfer', 'read'], name: bankAnomaly }],
+  ['sessions', { functions: ['increment', 'read'], name: sessionsAnomaly }],
+]);
+
+/**
+ * One sentence that names the anomaly of an invalid history, such as "Stale read on n1: …". It has a name only if the history
+ * proves it, and otherwise begins with "Not linearizable". Null: the verdict is not `invalid`, or its own evidence says more.
+ * `operations`: the whole history that was checked, in invocation order. Pure.
+ */
+export function anomalySentence(operations: readonly Operation[], verdict: VerdictToName): string | null {
+  if (verdict.kind !== 'invalid') return null;
+  const { model, violations: [violation] = [] } = verdict;
+  if (model === 'list-append' || model === 'rw-register') return transactionAnomaly(operations, verdict.details, model);
+  const { key, details } = violation === undefined ? firstFailure(verdict.details) : { ...violation, details: {} };
+  const ofKey = operations.filter((operation) => String(operation.key) === String(key));
+  const namer = namers.get(model);
+  const named =
+    namer !== undefined && ofKey.every(({ f }) => namer.functions.includes(f))
+      ? namer.name({ key, operations: ofKey, suspects: suspectsOf(verdict), details })
+      : null;
+  if (named !== null || violation === undefined) return named;
+  return `Not linearizable: no order of the operations on ${objectName(key, 'object')} explains their results.`;
+}
+
+/** The first key that a plain checker rejects, and its result. */
+function firstFailure(details: unknown): Pick<NamedHistory, 'key' | 'details'> {
+  if (!isObject(details)) return { key: null, details: {} };
+  const { failures, results } = details;
+  if (!Array.isArray(failures) || !isObject(results)) return { key: null, details };
+  const key = String(failures[0]);
+  const result = results[key];
+  return { key, details: isObject(result) ? result : {} };
+}
+
+/** The invocations of the operations that the evidence shows, the culprit first. */
+function suspectsOf({ explanations: [first] = [], violations: [violation] = [] }: VerdictToName): readonly number[] {
+  const shown: readonly Suspect[] = first?.operations ?? violation?.operations ?? [];
+  return [shown[first?.culprit ?? 0] ?? [], shown.filter(({ role }) => role !== 'origin')]
+    .flat()
+    .map(({ invokeIndex }) => invokeIndex);
+}

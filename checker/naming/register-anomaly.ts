@@ -1,0 +1,132 @@
+import type { Operation } from '../history/operation.ts';
+import {
+  earlier,
+  endOf,
+  firstNamed,
+  identity,
+  itemsOf,
+  type NamedHistory,
+  objectName,
+  onNode,
+  precedes,
+  suspectsFirst,
+  unwrittenValue,
+  valueText,
+} from './words.ts';
+
+const initial = identity(null);
+
+/** The operations of a register, and by value those that tried to write it and those that saw it. */
+type Register = NamedHistory &
+  Readonly<{
+    name: string;
+    observers: readonly Operation[];
+    writersOf: (value: string) => readonly Operation[];
+    observersOf: (value: string) => readonly Operation[];
+  }>;
+
+/** Names the anomaly of a register. Values may repeat, and a write with an unknown outcome may take effect at any later time. */
+export function registerAnomaly(history: NamedHistory): string | null {
+  const { key, operations } = history;
+  const observers = operations.filter(({ f, type }) => f !== 'write' && type === 'ok');
+  const byWritten = Map.groupBy(
+    operations.filter(({ f }) => f !== 'read'),
+    (writer) => identity(writtenBy(writer)),
+  );
+  const bySeen = Map.groupBy(observers, (observer) => identity(seenBy(observer)));
+  const register: Register = {
+    ...history,
+    name: objectName(key, 'register'),
+    observers,
+    writersOf: (value) => byWritten.get(value) ?? [],
+    observersOf: (value) => bySeen.get(value) ?? [],
+  };
+  return firstNamed(
+    history,
+    observers,
+    (observer) => unwritten(observer, register) ?? lostUpdate(observer, register) ?? outdated(observer, register),
+  );
+}
+
+function unwritten(observer: Operation, { name, writersOf }: Register): string | null {
+  const value = identity(seenBy(observer));
+  if (value === initial) return null;
+  const writers = writersOf(value).filter((writer) => writer !== observer);
+  return unwrittenValue(observer, writers, { seen: seenText(observer, name), verb: 'write' });
+}
+
+/** Two compare-and-sets replaced a value that the register held only once. */
+function lostUpdate(observer: Operation, { name, writersOf, observersOf }: Register): string | null {
+  const value = identity(seenBy(observer));
+  const replaces = (each: Operation): boolean => each.f === 'cas' && identity(writtenBy(each)) !== value;
+  const timesHeld = writersOf(value).filter(({ type }) => type !== 'fail').length + (value === initial ? 1 : 0);
+  if (!replaces(observer) || timesHeld !== 1) return null;
+  const other = observersOf(value).find((each) => each !== observer && replaces(each));
+  if (other === undefined) return null;
+  const [one, two] = [other, observer].map((each) => `to ${valueText(writtenBy(each))}${onNode(each)}`);
+  return `Lost update: two compare-and-sets changed ${name} from the same ${valueText(seenBy(observer))}, ${one} and ${two}.`;
+}
+
+/** A stale read, which is a lost write if the register never recovers from it. */
+function outdated(observer: Operation, register: Register): string | null {
+  const proof = newerThan(observer, register);
+  if (proof === undefined) return null;
+  const { name, observers } = register;
+  const value = identity(seenBy(observer));
+  const since = observers.filter((each) => each.final || !precedes(each, observer));
+  const staysOld = since.every((each) => identity(seenBy(each)) === value);
+  const last = staysOld ? since.find((each) => each.final && precedes(proof, each)) : undefined;
+  const isLost = last !== undefined && newerThan(last, register) !== undefined;
+  const although = (reader: Operation): string =>
+    proof.f === 'read'
+      ? `a read${onNode(proof)} had returned ${valueText(proof.output)}, a newer value, ${earlier(proof, reader)}`
+      : `the write of ${valueText(writtenBy(proof))} had been acknowledged ${earlier(proof, reader)}`;
+  return isLost
+    ? `Lost write: ${name} was ${valueText(last.output)} in every final read, although ${although(last)}.`
+    : `Stale read${onNode(observer)}: ${seenText(observer, name)}, although ${although(observer)}.`;
+}
+
+/** An operation that ended before `observer` began, and proves that every write of the observed value was overwritten by then. */
+function newerThan(observer: Operation, register: Register): Operation | undefined {
+  const { operations, suspects, writersOf, observersOf } = register;
+  const sourcesOf = (reader: Operation): readonly Operation[] =>
+    writersOf(identity(seenBy(reader))).filter(
+      (writer) => writer !== reader && writer.type !== 'fail' && writer.invokeIndex < endOf(reader),
+    );
+  const value = identity(seenBy(observer));
+  const sources = sourcesOf(observer);
+  const isWrittenOnce = sources.length + (value === initial ? 1 : 0) === 1;
+  const written = sources.reduce((latest, source) => Math.max(latest, endOf(source)), -1);
+  // The only write of a value has taken effect once somebody has seen the value.
+  const settled = isWrittenOnce
+    ? observersOf(value)
+        .filter((each) => endOf(each) > (sources[0]?.invokeIndex ?? -1))
+        .reduce((first, each) => Math.min(first, endOf(each)), written)
+    : written;
+  const isNewerWrite = (each: Operation): boolean =>
+    each.f !== 'read' &&
+    identity(writtenBy(each)) !== value &&
+    (each.invokeIndex > settled || (isWrittenOnce && each.f === 'cas' && identity(seenBy(each)) === value));
+  const isNewerRead = (each: Operation): boolean => {
+    if (each.f !== 'read' || each.invokeIndex < settled || [value, initial].includes(identity(each.output)))
+      return false;
+    const writers = sourcesOf(each);
+    return writers.length > 0 && writers.every(isNewerWrite);
+  };
+  const before = operations.filter((each) => precedes(each, observer));
+  const writes = before.filter(isNewerWrite);
+  return suspectsFirst(writes.length > 0 ? writes : before.filter(isNewerRead), suspects)[0];
+}
+
+function seenText(observer: Operation, name: string): string {
+  const value = valueText(seenBy(observer));
+  return observer.f === 'read' ? `${name} was ${value}` : `a compare-and-set found ${value} in ${name}`;
+}
+
+function seenBy({ f, input, output }: Operation): unknown {
+  return f === 'read' ? output : itemsOf(input)[0];
+}
+
+function writtenBy({ f, input }: Operation): unknown {
+  return f === 'write' ? input : itemsOf(input)[1];
+}
