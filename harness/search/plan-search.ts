@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { errorLine, isObject, OperatingError, shellQuoted, UsageError } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { failedCheck } from '../judge/failed-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { fingerprintOfSentence } from '../nightly/commands/fingerprint.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -64,9 +65,6 @@ export function storedFingerprint({ results, directory }: RunFiles): string | nu
   throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
 }
 
-/** The sentence of a finding begins with its check; an alarm has its reason next. */
-function fingerprintOf({ findings }: Judgement): string | null {
-  const first = findings.find(({ verdict }) => verdict === 'invalid');
-  const parts = first?.row === 'alarm in a node' ? 2 : 1;
-  return first === undefined ? null : fingerprintOfSentence(first.sentence.split(': ', parts).join(' '));
+function fingerprintOf(judgement: Judgement): string | null {
+  return judgement.verdict === 'invalid' ? fingerprintOfSentence(failedCheck(judgement)) : null;
 }
