@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, type TestContext, test, vi } from 'vitest';
 import { findCompose } from '../harness/environments/compose/index.ts';
 import { imageId } from '../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
@@ -32,14 +32,16 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
+// After a kill all client programs start again at once. Beside other clusters, that takes longer than the time to the next fault.
+const withPrograms = definitions.filter(({ text }) => /^client: /m.test(text));
+const others = definitions.filter((definition) => !withPrograms.includes(definition));
+
+describe('the manual, with a client program', () => {
+  test.for(withPrograms)('$place: $file runs as shown', expectAsShown);
+});
+
 describe.concurrent('the manual', () => {
-  test.for(definitions)('$place: $file runs as shown', async ({ text, file, commands }, { skip }) => {
-    skip(isDockerAbsent && !commands.join(' ').includes('--environment process'), 'Docker is unavailable');
-    expect(file, 'a command follows the definition').not.toBeNull();
-    const folder = newProject();
-    writeFileSync(join(folder, file ?? ''), withOwnProjectName(text));
-    for (const command of commands) await expectCommand(withOwnProjectName(command), folder);
-  });
+  test.for(others)('$place: $file runs as shown', expectAsShown);
 
   test.for(['sim', 'process', 'docker'])('the built-in node repeats a run on %s', async (environment, { skip }) => {
     skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
@@ -57,6 +59,17 @@ function newProject(): string {
 /** Somebody who has followed the manual on this machine keeps their containers. */
 function withOwnProjectName(text: string): string {
   return text.replaceAll(/(--project-name |-p |compose\.project=)([\w-]+)/g, `$1$2-test-${process.pid}`);
+}
+
+async function expectAsShown(
+  { text, file, commands }: (typeof definitions)[number],
+  { skip }: TestContext,
+): Promise<void> {
+  skip(isDockerAbsent && !commands.join(' ').includes('--environment process'), 'Docker is unavailable');
+  expect(file, 'a command follows the definition').not.toBeNull();
+  const folder = newProject();
+  writeFileSync(join(folder, file ?? ''), withOwnProjectName(text));
+  for (const command of commands) await expectCommand(withOwnProjectName(command), folder);
 }
 
 async function expectCommand(line: string, folder: string): Promise<void> {
