@@ -31,9 +31,9 @@ export async function observeFast(observation: FastObservation): Promise<readonl
     2 * before + writesMin,
   );
   const { facts } = await profile.audit(await cluster.collect(signal), { ops: [], digests: null, alarms: [] });
-  const chosen = (facts['claims'] as ClaimFacts | undefined)?.fastChoices;
-  if (chosen === undefined) {
-    const sentence = 'only votes show fast rounds; add "claims" to the definition';
+  const { votes = 0, fastChoices: chosen = 0 } = (facts['claims'] as ClaimFacts | undefined) ?? {};
+  if (votes === 0) {
+    const sentence = 'only votes show fast rounds, and none was logged; add or correct "claims" in the definition';
     return [rowOf(observed, predicted, { isSeen: null, sentence })];
   }
   const sentence = `${chosen} values chosen in fast rounds, ${chosen > before ? 'more' : 'no more'} than the ${before} operations before the kill`;

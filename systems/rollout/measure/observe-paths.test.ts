@@ -85,15 +85,16 @@ test('a node that ends by itself spoils the measurement', async () => {
 });
 
 test.each([
-  ['5/3/3/4', true, [true, true]],
-  ['5/3/3/3', true, [true, false]],
-  ['5/3/3/5', true, [false, true]],
-  ['5/3/3/4', false, [null, null]],
-])('the fast path of 5/3/3/4 on nodes that use %s (claims: %s)', async (used, hasClaims, expected) => {
+  ['5/3/3/4', 200, [true, true]],
+  ['5/3/3/3', 200, [true, false]],
+  ['5/3/3/5', 200, [false, true]],
+  ['5/3/3/4', 0, [null, null]],
+  ['5/3/3/4', null, [null, null]],
+])('the fast path of 5/3/3/4 on nodes that use %s (logged votes: %s)', async (used, votes, expected) => {
   const answers = [];
   for (const predicted of ['progress', 'no progress'] as const) {
     const { observed, isFast } = modelOf(used);
-    const facts = () => (hasClaims ? { claims: { fastChoices: isFast() ? 50 : 0 } } : {});
+    const facts = () => (votes === null ? {} : { claims: { votes, fastChoices: isFast() ? votes / 4 : 0 } });
     const profile = { audit: async () => ({ facts: facts() }) as never };
     const parts = { observed, profile, cluster: { collect: async () => [] }, load: { invoked: 5 }, signal };
     const [row] = await observeFast({ system: sized('5/3/3/4'), predicted, ...parts });
