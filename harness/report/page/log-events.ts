@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { describeFault } from '#nemesis';
+import { describeFault, type NemesisEvent } from '#nemesis';
 import { nemesisEvent } from '../../judge/fault-windows.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';
 import { faultWords } from './fault-words.ts';
@@ -10,6 +10,12 @@ export type LogEvent = Readonly<{ kind: 'violation' | 'crash' | 'fault' | 'leade
 
 /** A violation may consist of thousands of operations, such as lost writes. */
 const blamedMax = 20;
+
+const steps: Readonly<Partial<Record<NemesisEvent['phase'], string>>> = {
+  inject: 'is being injected',
+  healing: 'is being healed',
+  heal: 'is healed',
+};
 
 /** The faults, the leaders and the operations of the violation, by time. */
 export function logEvents(ops: readonly Op[], data: PageData, leaders: readonly LeaderSpan[]): readonly LogEvent[] {
@@ -24,8 +30,8 @@ export function logEvents(ops: readonly Op[], data: PageData, leaders: readonly 
 
 function faultEvents(op: Op): readonly LogEvent[] {
   const event = nemesisEvent(op);
-  if (event?.phase !== 'inject' && event?.phase !== 'healing' && event?.phase !== 'heal') return [];
-  const step = { inject: 'begins', healing: 'is being healed', heal: 'is healed' }[event.phase];
+  const step = event === null ? null : stepOf(event);
+  if (event === null || step === null || !('fault' in event)) return [];
   return [
     {
       kind: 'fault',
@@ -33,6 +39,12 @@ function faultEvents(op: Op): readonly LogEvent[] {
       text: `Fault ${event.window + 1} ${step}: ${faultWords(describeFault(event.fault))}`,
     },
   ];
+}
+
+/** The table of faults and the chart begin a window at its first proof, so the log shows that moment too. */
+function stepOf(event: NemesisEvent): string | null {
+  if (event.phase === 'probe') return event.when === 'injected' && event.effective ? 'is proved to be in force' : null;
+  return steps[event.phase] ?? null;
 }
 
 function violationEvents({ operations, functions, keys, nodes }: PageData): readonly LogEvent[] {
