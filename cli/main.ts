@@ -99,7 +99,7 @@ export function commandLine(end: (status: number) => void): Command {
     (await import('./quorum/commands.ts')).addQuorum(quorum, end),
   );
   program.commandsGroup('Find and reproduce bugs:');
-  addWhenNamed(program, 'hunt', 'run random scenarios on simulated clusters until one fails', async (hunt) =>
+  addWhenNamed(program, 'hunt', 'run random scenarios, simulated or on your system, until one fails', async (hunt) =>
     (await import('./simulation/commands.ts')).addHunt(hunt, end),
   );
   addWhenNamed(

@@ -8,6 +8,7 @@ import { type HuntOptions, planHunt } from '#systems';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
+import { isSystemHunt, planSystemHunt, type SystemHuntOptions } from './simulation/hunt-system.ts';
 
 /**
  * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard.
@@ -45,7 +46,8 @@ async function objectionTo(command: string, runsHere: boolean): Promise<string |
 async function plan(command: Command, runsHere: boolean): Promise<void> {
   const [argument] = command.args;
   if (command.name() === 'hunt') {
-    planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
+    if (!isSystemHunt(command, argument)) planHunt(argument, { ...command.opts<HuntOptions>(), seed: '1' });
+    else if (runsHere) await planSystemHunt({ ...command.opts<SystemHuntOptions>(), seed: '1' });
     return;
   }
   const options = command.opts<RunCommandOptions>();

@@ -24,5 +24,6 @@ export { otherQuorums } from './quorum/quorum-change.ts';
 export { cutOff } from './quorum/quorum-cuts.ts';
 export { type TightKinds, tightKinds } from './quorum/tight-kinds.ts';
 export { type FaultStep, planSchedule } from './schedule.ts';
+export { type SurvivedFault, survivedFaults } from './survived-faults.ts';
 export { targetWords } from './target.ts';
 export { zonesOfRun } from './zones.ts';

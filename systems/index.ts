@@ -6,6 +6,7 @@ export { canRunInContainers, definedSystem } from './definition/defined-system.t
 export type { SystemDefinition } from './definition/definition.ts';
 export { loadDefinition } from './definition/load-definition.ts';
 export { checkedDefinition } from './definition/module-definition.ts';
+export { definitionOptions } from './definition/tested-definition.ts';
 export { findingsVerdict, findingText } from './finding-report.ts';
 export { findings, type PublishedBug } from './findings.ts';
 export { knownSystems } from './known-systems.ts';

@@ -6,6 +6,13 @@ import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { huntCommand } from './hunt.ts';
+import {
+  huntSystemCommand,
+  isSystemHunt,
+  type SystemHuntOptions,
+  systemHuntLimit,
+  withSystemOptions,
+} from './hunt-system.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
 import { type PlanOptions, planDefaults, replayPlanCommand } from './stored-plan.ts';
 
@@ -17,7 +24,7 @@ export function addHunt(command: Command, end: (status: number) => void): void {
     .option('--seeds <n>', 'number of seeds (default: as many as the time limit allows)')
     .option(
       '--time-limit <time>',
-      `time limit of the hunt, in seconds or such as 10m (default: ${huntDefaults.timeLimit}; none with --seeds)`,
+      `time limit of the hunt, in seconds or such as 10m (default: ${huntDefaults.timeLimit}; with --system: ${systemHuntLimit}; none with --seeds)`,
     )
     .option(
       '--seed-limit <time>',
@@ -26,12 +33,12 @@ export function addHunt(command: Command, end: (status: number) => void): void {
     )
     .option('--workers <n>', 'number of threads (default: one for each core)')
     .option('--continue', 'continue after a failure');
-  withScenarioOptions(command)
+  withSystemOptions(withScenarioOptions(command))
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', huntHelp)
-    .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1]) =>
-      end(await huntCommand(file, options)),
+    .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) =>
+      end(await (isSystemHunt(command, file) ? huntSystemCommand(options) : huntCommand(file, options))),
     );
 }
 
@@ -105,11 +112,16 @@ function withScenarioOptions(command: Command): Command {
 }
 
 const huntHelp = `
-A failing run is stored in STORE/hunts/TIME/seed-N/. Pass that directory to "replay" or "shrink".
+Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.
+With --system it runs real nodes, one run after the other, and stores a failing run in STORE/tries. It draws only faults
+that the system has to survive, and only settings that its definition offers in "hunt". Other options of "run", such as
+--nodes or --rate, apply to every run; --seeds is the number of runs.
+Pass the directory of a failing run to "replay" or "shrink".
 
 ${unitsHelp}
-Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit or no run finished, 254 wrong usage,
-255 Ballotproof itself failed.
+Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit or no run finished
+(with --system: or most runs ended unknown), 254 wrong usage, 255 Ballotproof itself failed.
+Example: ballotproof hunt --system etcd --workload register --set reads=serializable --time-limit 15m
 Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
 
 const replayHelp = `

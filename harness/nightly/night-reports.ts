@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { escapedXml, visibleText } from '#foundation';
+import { triesFolder } from '../environments/left-overs/index.ts';
 import { htmlPage } from '../report/page/html-page.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 
@@ -63,9 +64,10 @@ function headline(verdict: NightSummary['verdict']): string {
   return `${verdict.toUpperCase()}: ${nightVerdicts[verdict].sentence}.`;
 }
 
-/** Relative to the store. A failure of a hunt has no page. */
+/** Relative to the store. A failure of a hunt on the built-in node has no page. */
 function pageOf({ command, directory }: NightRecord): string | null {
-  return directory === null || command.startsWith('hunt') ? null : `${directory}/report.html`;
+  const isSimulatedHunt = command.startsWith('hunt') && directory?.startsWith(`${triesFolder}/`) !== true;
+  return directory === null || isSimulatedHunt ? null : `${directory}/report.html`;
 }
 
 /** The Markdown summary for a CI job's page. */

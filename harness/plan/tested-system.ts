@@ -18,12 +18,24 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
   options: Readonly<Record<string, OptionHelp>>;
   /** Presets that it adds to the bundled ones. */
   presets: readonly Preset[];
+  /** What it offers to `hunt` (default: nothing). */
+  hunt?: HuntOffer;
   /** Whether it has a way to run in `environment`. */
   runsIn(environment: string): boolean;
   /** Its part of a plan. Starts nothing. @throws UsageError for an invalid option */
   plan(given: RunRequest & Partial<Asked> & Readonly<{ environment: string }>, preset: string): SystemPlan<Own>;
   /** Its nodes and clients for one run. @throws UsageError */
   open(plan: RunPlan & Own): PlannedTest;
+}>;
+
+/** What `hunt` may draw besides its usual choices, and what it must leave out. */
+export type HuntOffer = Readonly<{
+  /** The values to draw for each setting. The system has to keep its promises with each of them. Other settings are never drawn. */
+  settings?: Readonly<Record<string, readonly string[]>>;
+  /** Further faults that the system has to survive, as in `--nemesis`: for example `power`, `disk:slow` or a custom fault. */
+  faults?: readonly string[];
+  /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */
+  without?: readonly string[];
 }>;
 
 /** A plan, and the system that it tests. */

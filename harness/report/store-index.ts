@@ -28,6 +28,11 @@ export function addToIndex(store: string, results: RunResults): void {
     commit,
   };
   appendFileSync(join(store, 'index.jsonl'), `${JSON.stringify(run)}\n`);
+  writeIndex(store);
+}
+
+/** Rewrites the index page of a store that has a list of runs. */
+export function writeIndex(store: string): void {
   const path = join(store, 'index.html');
   writeFileSync(`${path}.${process.pid}`, indexPage(indexedRuns(store)));
   renameSync(`${path}.${process.pid}`, path); // other runs may write it concurrently

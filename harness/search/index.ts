@@ -1,3 +1,6 @@
+export { type FixedOptions, likelyCombinations } from './combinations.ts';
+export { huntedSystemText } from './hunt-report.ts';
+export { type HuntPlace, huntSystem } from './hunt-system.ts';
 export type { RepeatableRun } from './plan-search.ts';
 export { replayedPlanText, replayPlan } from './replay-plan.ts';
 export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';

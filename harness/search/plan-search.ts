@@ -65,6 +65,7 @@ export function storedFingerprint({ results, directory }: RunFiles): string | nu
   throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
 }
 
-function fingerprintOf(judgement: Judgement): string | null {
+/** Identifies the check that failed; null: none did. */
+export function fingerprintOf(judgement: Judgement): string | null {
   return judgement.verdict === 'invalid' ? fingerprintOfSentence(failedCheck(judgement)) : null;
 }

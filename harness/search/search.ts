@@ -23,3 +23,16 @@ export type Attempt = Readonly<{
   directory: string | null;
   tookMs: number;
 }>;
+
+/** Cases that can be drawn and run. `huntCases` knows nothing else about them. */
+export type HuntSearch<Case> = Readonly<{
+  /** The same seed gives the same case. */
+  draw(seed: number): Case;
+  /** A case that differs a little from `one`. */
+  vary(one: Case, seed: number): Case;
+  /** Null: the run was interrupted, and says nothing. */
+  run(one: Case): Promise<HuntAttempt | null>;
+}>;
+
+/** `reached`: the situations that occurred in the run. Equal situations have equal texts. */
+export type HuntAttempt = Attempt & Readonly<{ reached: readonly string[] }>;

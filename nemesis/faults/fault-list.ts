@@ -23,7 +23,7 @@ export type FaultList = Readonly<{
 /** Every kind of fault, by its name in stored files. Each has an injector in `harness/environments/faults/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
-  kill: nodeFault('kill', { effect: 'down', state: 'down' }),
+  kill: nodeFault('kill', { effect: 'down', state: 'down', risk: () => 'memory' }),
   pause: nodeFault('pause', { effect: 'down', state: 'paused', note: () => 'is paused' }),
   // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
   // `swizzle`: they stop in one order and start in another.
@@ -31,22 +31,30 @@ export const faultList: FaultList = {
     variants: ['rolling', 'storm', 'early', 'swizzle'],
     targets: (variant) => (variant === 'rolling' ? ['all'] : ['leader', 'minority', 'majority']),
     isOrdered: true,
+    risk: () => 'memory',
     effect: 'unsteady',
   }),
   // The nodes die, and their disks lose unsynced data.
-  power: nodeFault('power', { needs: ['disks', 'data'], effect: 'down', state: 'down, without power' }),
+  power: nodeFault('power', {
+    needs: ['disks', 'data'],
+    effect: 'down',
+    state: 'down, without power',
+    risk: () => 'damage',
+  }),
   // The disk is full, slow or fails; or the data of a killed node has a flipped bit, a torn last write or a missing end.
   disk: nodeFault('disk', {
     variants: ['full', 'slow', 'failing', 'flipped', 'torn', 'short'],
     onlyByName: ['short'], // even a correct node loses data
     targets: () => ['one', 'leader', 'minority'],
     needs: ['disks', 'data'],
+    risk: () => 'damage',
     effect: 'unsteady',
     note: (variant) => `disk: ${variant}`,
   }),
   // The nodes lack CPU time, or cannot open more files and connections.
   starve: nodeFault('starve', {
     variants: ['cpu', 'files'],
+    risk: (variant) => (variant === 'files' ? 'damage' : null), // many servers stop on purpose if they cannot open a file
     targets: () => ['one', 'leader', 'minority'],
     effect: 'unsteady',
     note: (variant) => `lacks ${variant}`,

@@ -27,11 +27,16 @@ export interface FaultSource<Plan> {
   readonly needs: readonly Capability[];
   /** Decides overlaps. `links`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
   readonly hits: 'links' | 'nodes' | 'cluster';
+  /** What a variant may cost a correct system; `hunt` draws faults by it. Null or absent: nothing. Without variants it gets ''. */
+  risk?(variant: string): FaultRisk | null;
   /** Why the entry is wrong for a cluster of this size; null: it is not. */
   objection?(entry: FaultEntry, nodeCount: number): string | null;
   /** The cards that the schedule deals for an entry. Null: the cluster allows none. @throws FaultPlanError */
   deck(entry: FaultEntry, cluster: ClusterShape, rng: Rng): FaultDeck<Plan> | null;
 }
+
+/** `memory`: nodes lose what is not on disk. `damage`: even a system that stores its data may lose some, or crash. */
+export type FaultRisk = 'memory' | 'damage';
 
 /** One fault of `--nemesis`. `text`: as the user gave it. `name`: its first word. Null: the schedule chooses. */
 export type FaultEntry = Readonly<{

@@ -1,6 +1,6 @@
 import type { Capability } from '#ports';
 import { drawVictims, isWord, printTarget, type Target, type TargetWord, target } from '../target.ts';
-import type { FaultType, OnNodes } from './fault-type.ts';
+import type { FaultRisk, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
 
 /** The type of a kind of fault that hits whole nodes. Its faults are `{ kind, variant, nodes }`, or `{ kind, nodes }` without variants. */
@@ -23,6 +23,8 @@ export type NodeFaultOptions<Variant> = Readonly<{
   /** Whether the nodes are hit in a random order (default: false). */
   isOrdered?: boolean;
   needs?: readonly Capability[];
+  /** As in `FaultSource` (default: none, so `hunt` draws the fault for every system). */
+  risk?: (variant: Variant) => FaultRisk | null;
   /** `down`: the nodes do nothing, and the others must make progress if they are a quorum. `unsteady`: no progress is demanded. */
   effect: 'down' | 'unsteady';
   /** The state of a node on the timeline (default: `KIND: VARIANT`). */
@@ -40,13 +42,14 @@ export function nodeFault(
   kind: string,
   options: NodeFaultOptions<string>,
 ): TypeOn<Readonly<{ kind: string; variant?: string }>> {
-  const { variants = [], onlyByName = [], needs = [], isOrdered = false, effect, state, note } = options;
+  const { variants = [], onlyByName = [], needs = [], isOrdered = false, effect, state, note, risk } = options;
   const { targets = () => ['one', 'minority', 'leader', 'majority', 'all'] } = options;
   const usual = variants.filter((variant) => !onlyByName.includes(variant));
   return {
     variants,
     needs,
     hits: 'nodes',
+    ...(risk !== undefined && { risk }),
     deck: (entry, cluster, rng) => {
       const cards = (variants.length === 0 ? [''] : variantsOf(entry, variants, usual)).flatMap((variant) => {
         const trouble = { kind, ...(variant !== '' && { variant }) };

@@ -1,3 +1,4 @@
+import type { HuntOffer } from '#harness/plan';
 import type { ClusterNode, CustomFault, LocalNode, StartOccasion } from '#ports';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -76,6 +77,8 @@ export type SystemDefinition = Readonly<{
   settings?: Settings;
   /** The values that a setting may have; `number`: whole numbers from 0. A setting that is not named here may have any value. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
+  /** The settings and further faults that `hunt` may draw, and the workloads and faults that it must not. */
+  hunt?: HuntOffer;
   /**
    * Environment variables that are passed on to the nodes, such as `PASSWORD`. Their values are also in `s`. They never appear in the store
    * or in reports.

@@ -6,6 +6,7 @@ import { moduleUrl, suggestion, UsageError } from '#foundation';
 import { changeObjection, checkedQuorums } from './declared-quorums.ts';
 import { claimsObjection } from './defined-claims.ts';
 import type { SystemDefinition } from './definition.ts';
+import { huntObjection } from './hunt-offer.ts';
 import { inFolder } from './in-folder.ts';
 import { portsObjection } from './named-ports.ts';
 import { processNameObjection } from './process-name.ts';
@@ -103,6 +104,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'us
   ports: true,
   settings: true,
   choices: true,
+  hunt: true,
   secrets: true,
   environment: true,
   files: true,
@@ -152,7 +154,7 @@ function objectionTo(definition: unknown): string | null {
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" must have a client for at least one workload, such as "register".';
   }
-  return changeObjection(definition) ?? processesObjection(definition);
+  return changeObjection(definition) ?? processesObjection(definition) ?? huntObjection(definition);
 }
 
 /** Keys that are strings in YAML and functions in a module, each with an example. */

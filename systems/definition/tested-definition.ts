@@ -72,6 +72,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     name,
     options: definitionOptions,
     presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
+    hunt: definition.hunt ?? {},
     runsIn: (environment) =>
       capabilitiesOf(definition, environment).has(environment === 'docker' ? 'container' : 'process'),
     plan: (given) => planned(given, loaded),

@@ -14,6 +14,8 @@ export const etcd: SystemDefinition = defineSystem({
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
   settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '' },
+  // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
+  hunt: { without: ['lock'] },
   command: ({ name, all }, _settings, occasion) =>
     [
       ...(occasion === 'replacement' ? ['rm -rf /var/lib/etcd/data;'] : []),

@@ -4,6 +4,7 @@ import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
 import { changeObjection, checkedQuorums, quorumPlaceholders } from '../definition/declared-quorums.ts';
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
+import { huntKeys, huntObjection } from '../definition/hunt-offer.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
@@ -34,6 +35,7 @@ export const nodeKeys = [
   'files',
   'data',
   'settings',
+  'hunt',
   'secrets',
   'start',
   'startSeconds',
@@ -91,6 +93,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     ...(zones !== undefined && { zones }),
     ...(fields.has('ports') && { ports: namedPortsIn(fields) }),
     settings,
+    ...huntIn(fields, settings),
     secrets,
     environment: (s, at) => fill(environment, at, s),
     files: (at, s) =>
@@ -128,6 +131,21 @@ function changeIn(fields: Fields): Pick<NodePart, 'changeQuorums'> {
   const objection = changeObjection({ ...Object.fromEntries(fields), changeQuorums });
   if (objection !== null) throw value.error(objection);
   return { changeQuorums };
+}
+
+function huntIn(fields: Fields, settings: Settings): Pick<NodePart, 'hunt'> {
+  const value = fields.get('hunt');
+  if (value === undefined) return {};
+  const parts = value.fields(huntKeys);
+  const offered = [...(parts.get('settings')?.entries() ?? [])];
+  const hunt = {
+    settings: Object.fromEntries(offered.map(([name, values]) => [name, values.texts()])),
+    faults: parts.get('faults')?.texts() ?? [],
+    without: parts.get('without')?.texts() ?? [],
+  };
+  const objection = huntObjection({ hunt, settings });
+  if (objection !== null) throw value.error(objection);
+  return { hunt };
 }
 
 type Placeholders = Readonly<Record<string, PlaceholderValue>>;

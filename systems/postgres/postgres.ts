@@ -45,6 +45,7 @@ export const postgres: SystemDefinition = defineSystem({
   nodes: 1,
   settings: { isolation: 'serializable' },
   choices: { isolation: Object.keys(isolationLevels) },
+  hunt: { settings: { isolation: Object.keys(isolationLevels) } }, // each is held to its own promise
   promises: ({ isolation = '' }) => isolationLevels[isolation] ?? 'serializable',
   load: { concurrency: '10', rate: '500', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
   files: () => clientRules,

@@ -5,6 +5,8 @@ import { type RunResults } from '../../../report/write-report.ts';
 export type CommandResult =
   | Readonly<{ kind: 'run'; results: RunResults }>
   | Readonly<{ kind: 'hunt'; report: HuntResult }>
+  /** A hunt on a defined system that found nothing. If it finds a violation, it sends that run. */
+  | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
 
 /** The part of a hunt's report that does not depend on the system. */
@@ -27,6 +29,7 @@ export async function sendResult(result: CommandResult): Promise<void> {
 /** The verdict of a result, and the sentence that explains it. A hunt without failures has no sentence. */
 export function verdictOfResult(result: CommandResult): Readonly<{ verdict: RunOutcome; sentence: string }> {
   if (result.kind === 'error') return { verdict: 'failed', sentence: result.sentence };
+  if (result.kind === 'empty-hunt') return { verdict: result.verdict, sentence: result.sentence };
   if (result.kind === 'run') return { verdict: result.results.verdict, sentence: result.results.sentence };
   return { verdict: result.report.verdict, sentence: result.report.failures[0]?.message ?? '' };
 }

@@ -1,0 +1,112 @@
+import { type Command, Option } from 'commander';
+import { askedSeed, durationMs, UsageError, wholeNumber } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { sendResult } from '#harness/nightly';
+import { runOptions } from '#harness/plan';
+import type { RunResults } from '#harness/report';
+import { readJson, runFiles } from '#harness/run';
+import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
+import { definitionOptions, knownSystems, loadSystem } from '#systems';
+import { printResult } from '../print.ts';
+import { terminalRunner } from '../terminal-runner.ts';
+
+/** The options of `hunt --system`, as unchecked text. It also has the options of `run`. */
+export type SystemHuntOptions = Readonly<{
+  system?: string;
+  seed?: string;
+  seeds?: string;
+  timeLimit?: string;
+  store: string;
+  json?: boolean;
+}>;
+
+export const systemHuntLimit = '10m';
+
+const builtIn = 'paxos';
+const runsMax = 1_000_000_000;
+const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
+/** Both kinds of hunt take these. */
+const common = ['system', 'seed', 'seeds', 'timeLimit', 'store', 'json'];
+const shared = ['nodes', 'quorums', 'unsafeQuorums'];
+
+/** The help shows these options of `run`; the others are hidden. */
+const helps: Readonly<Record<string, string>> = {
+  workload: 'workload of every run (default: drawn from those that the system has)',
+  set: 'a setting of every run; can be given several times (default: drawn if the definition offers it)',
+  nemesis: 'faults of every run, as for "run" (default: drawn from those that the system has to survive)',
+  environment: 'docker or process (default: as for "run")',
+};
+
+/** Adds `--system` and the options of `run` to the `hunt` command. */
+export function withSystemOptions(command: Command): Command {
+  command
+    .optionsGroup('A defined system, on real nodes:')
+    .option(
+      '--system <name or file>',
+      `system to hunt in: ${Object.keys(knownSystems).join(', ')}, or the file of a definition (default: ${builtIn}, the built-in node)`,
+    );
+  for (const [name, { flag, isRepeated }] of Object.entries(ofRun)) {
+    if (shared.includes(name)) continue;
+    const option = new Option(flag, helps[name]).hideHelp(helps[name] === undefined);
+    if (isRepeated === true) option.argParser((given, before?: readonly string[]) => [...(before ?? []), given]);
+    command.addOption(option);
+  }
+  return command.optionsGroup('Options:');
+}
+
+/** Whether the parsed command names a defined system. @throws UsageError for an option of the other kind of hunt */
+export function isSystemHunt(command: Command, file: string | undefined): boolean {
+  const { system = builtIn } = command.opts<SystemHuntOptions>();
+  const isDefined = system !== builtIn;
+  if (isDefined && file !== undefined) {
+    throw new UsageError(`${file} and --system cannot be combined: a scenario file is for the built-in node.`);
+  }
+  for (const option of command.options) {
+    const name = option.attributeName();
+    if (command.getOptionValueSource(name) !== 'cli' || [...common, ...shared].includes(name)) continue;
+    if (Object.hasOwn(ofRun, name) === isDefined) continue;
+    throw new UsageError(
+      isDefined
+        ? `${option.long} works only for the built-in node; leave it out, or leave out --system.`
+        : `${option.long} works only for a defined system; add --system, or leave it out.`,
+    );
+  }
+  return isDefined;
+}
+
+/** Exit status 0: no violation, 1: a violation, 2: no run ended, or most ended `unknown`. */
+export async function huntSystemCommand(options: SystemHuntOptions): Promise<number> {
+  const { store } = options;
+  const limits = limitsOf(options);
+  const system = await loadSystem(options.system);
+  using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
+  const report = await huntSystem(system, fixedOf(options), { ...limits, runner, store });
+  printResult(options, report, () => huntedSystemText(report));
+  const { verdict, sentence, failures } = report;
+  const directory = failures[0]?.directory ?? null;
+  await sendResult(
+    directory === null
+      ? { kind: 'empty-hunt', verdict, sentence }
+      : { kind: 'run', results: readJson(runFiles(directory).results) as RunResults },
+  );
+  return exitStatus[verdict];
+}
+
+/** Checks the options and the definition. Starts nothing. @throws UsageError */
+export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
+  limitsOf(options);
+  likelyCombinations(await loadSystem(options.system), fixedOf(options));
+}
+
+function limitsOf({ seed, seeds, timeLimit: given }: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store'> {
+  const timeLimit = given ?? (seeds === undefined ? systemHuntLimit : undefined);
+  return {
+    firstSeed: askedSeed(seed, Number.MAX_SAFE_INTEGER - runsMax),
+    runsMax: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, runsMax),
+    timeLimitMs: timeLimit === undefined ? null : durationMs('--time-limit', timeLimit, { bare: 'seconds' }),
+  };
+}
+
+function fixedOf(options: SystemHuntOptions): FixedOptions {
+  return Object.fromEntries(Object.entries(options).filter(([name]) => Object.hasOwn(ofRun, name)));
+}

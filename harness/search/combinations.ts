@@ -1,0 +1,169 @@
+import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
+import { namedFaults, type SurvivedFault, survivedFaults } from '#nemesis';
+import type { Rng } from '#ports';
+import { prepareRun } from '../plan/prepare-run.ts';
+import type { RunRequest } from '../plan/run-options.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import type { HuntSearch } from './search.ts';
+
+/** The options of `run` that the user has given. `set`: `key=value` each. */
+export type FixedOptions = Omit<RunRequest, 'seed' | 'timeLimit'> & Readonly<{ set?: readonly string[] }>;
+
+/** The drawn part of a run. `faults`: entries of `--nemesis`. The seed decides the nodes that they hit, and their severity. */
+export type Combination = Readonly<{
+  workload: string;
+  set: readonly string[];
+  faults: readonly string[];
+  intervalS: number;
+  seed: number;
+}>;
+
+/** Lengths of a fault window. Some systems need ten seconds to replace a leader. */
+const intervalsS = [8, 10, 10, 14, 24];
+/** A run has as many windows as fit into this time, but at least one for each fault. */
+const runS = 32;
+const faultsPerDraw = 2;
+const faultsMax = 3;
+
+/** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
+export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
+  readonly workloads: readonly string[];
+  /** The values to draw from, as `key=value`, for each setting that the user has not fixed. */
+  readonly settings: readonly (readonly string[])[];
+  readonly #system: TestedSystem;
+  readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
+
+  /** @throws UsageError if the options or the offer of the definition are wrong */
+  constructor(system: TestedSystem, fixed: FixedOptions & Readonly<{ environment: string }>) {
+    this.#system = system;
+    this.#fixed = fixed;
+    const { settings = {}, without = [] } = system.hunt ?? {};
+    this.settings = Object.entries(settings)
+      .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
+      .map(([key, values]) => values.map((value) => `${key}=${value}`));
+    const { workloads, customFaults = {} } = system.plan(fixed, 'register');
+    refuseUnknownNames(system, workloads, Object.keys(customFaults));
+    const wanted =
+      fixed.workload === undefined ? workloads.filter((name) => !without.includes(name)) : [fixed.workload];
+    const [first] = wanted;
+    if (first === undefined)
+      throw new UsageError(`"hunt.without" of ${system.name} leaves no workload; give --workload.`);
+    const plain = { set: [], faults: [], intervalS: 10, seed: 0 };
+    this.workloads = wanted.filter((workload) => this.#refusal({ ...plain, workload }) === null);
+    if (this.workloads.length === 0) this.plan({ ...plain, workload: first }); // throws the reason
+  }
+
+  /** Consecutive seeds take the kinds of faults in turn, so a short hunt meets all of them. */
+  draw(seed: number): Combination {
+    const rng = seededRng(seed).fork('combination');
+    const workload = rng.pick(this.workloads);
+    const set = this.settings.map((values) => rng.pick(values));
+    const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), seed };
+    const kinds = this.faults(base);
+    const inTurn = (kind: number): number =>
+      (kind + kinds.length - (((seed % kinds.length) * faultsPerDraw) % kinds.length)) % kinds.length;
+    const chosen = kinds.filter((_kind, place) => inTurn(place) < faultsPerDraw);
+    return chosen.reduce<Combination>((one, kind) => this.#withFault(one, kind, rng), base);
+  }
+
+  /** Keeps the workload and one fault at least. It changes the seed, and the timing, a setting or the other faults. */
+  vary(one: Combination, seed: number): Combination {
+    const rng = seededRng(seed).fork('variation');
+    const same = { ...one, seed };
+    const kinds = this.faults(one);
+    const changes = [(): Combination => ({ ...same, intervalS: rng.pick(intervalsS) })];
+    const withOther = (kept: number) => (): Combination =>
+      this.#withFault({ ...same, faults: rng.shuffled(one.faults).slice(0, kept) }, rng.pick(kinds), rng);
+    if (kinds.length > 0) changes.push(withOther(1), withOther(faultsMax - 1));
+    if (this.settings.length > 0) {
+      const place = rng.int(0, this.settings.length - 1);
+      const other = { ...same, set: one.set.with(place, rng.pick(this.settings[place] ?? [])) };
+      // With another setting, the system may not have to survive the same faults.
+      if (JSON.stringify(this.faults(other)) === JSON.stringify(kinds)) changes.push(() => other);
+    }
+    const varied = rng.pick(changes)();
+    return this.#refusal(varied) === null ? varied : same;
+  }
+
+  /** The kinds of faults that can be drawn with this workload and these settings; none if the user has fixed the faults. */
+  faults({ workload, set }: Pick<Combination, 'workload' | 'set'>): readonly SurvivedFault[] {
+    if (this.#fixed.nemesis !== undefined) return [];
+    const { faults = [], without = [] } = this.#system.hunt ?? {};
+    const one = { workload, set, faults: [], intervalS: 10, seed: 0 };
+    const { can } = this.#system.plan(this.#request(one), 'register');
+    const isPossible = (entry: string): boolean => this.#refusal({ ...one, faults: [entry] }) === null;
+    return [...survivedFaults(can, without), ...faults.map((whole) => ({ whole, variants: [] }))]
+      .map(({ whole, variants }) => ({
+        whole: whole !== null && isPossible(whole) ? whole : null,
+        variants: variants.filter(isPossible),
+      }))
+      .filter(({ whole, variants }) => whole !== null || variants.length > 0);
+  }
+
+  /** @throws UsageError */
+  plan(one: Combination): RunPlan {
+    return prepareRun(undefined, this.#request(one), this.#system);
+  }
+
+  /** The options of `run` that were drawn. */
+  text(one: Combination): string {
+    const { workload, nemesis, nemesisInterval, timeLimit, seed } = this.#request(one);
+    const set = one.set.flatMap((setting) => ['--set', setting]);
+    const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
+    return ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, '--seed', seed].map(shellQuoted).join(' ');
+  }
+
+  /** Adds an entry of `kind`, if it can be planned with the others. */
+  #withFault(one: Combination, { whole, variants }: SurvivedFault, rng: Rng): Combination {
+    const entry = whole !== null && (variants.length === 0 || rng.fraction() < 0.5) ? whole : rng.pick(variants);
+    const aimed = rng.fraction() < 1 / 3 ? [`${entry}@leader`, entry] : [entry];
+    const larger = aimed.map((fault) => ({ ...one, faults: [...new Set([...one.faults, fault])] }));
+    return larger.find((candidate) => this.#refusal(candidate) === null) ?? one;
+  }
+
+  #request({ workload, set, faults, intervalS, seed }: Combination) {
+    const { nemesis = faults.join(',') || 'none', nemesisInterval = String(intervalS) } = this.#fixed;
+    const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
+    const windows = Math.max(nemesis.split(',').length, Math.floor((runS * 1000) / intervalMs));
+    return {
+      ...this.#fixed,
+      workload,
+      set: [...set, ...(this.#fixed.set ?? [])],
+      nemesis,
+      nemesisInterval,
+      timeLimit: String((windows * Math.round(intervalMs)) / 1000),
+      seed: String(seed),
+    };
+  }
+
+  #refusal(one: Combination): UsageError | null {
+    try {
+      this.plan(one);
+      return null;
+    } catch (error) {
+      if (error instanceof UsageError) return error;
+      throw error;
+    }
+  }
+}
+
+/** The combinations in the given environment, or else in the one that `run` prefers. Asks no Docker engine. @throws UsageError */
+export function likelyCombinations(system: TestedSystem, fixed: FixedOptions): Combinations {
+  return new Combinations(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...fixed });
+}
+
+/** A misspelt name would silently change what is tested. @throws UsageError */
+function refuseUnknownNames(system: TestedSystem, workloads: readonly string[], custom: readonly string[]): void {
+  const { faults = [], without = [] } = system.hunt ?? {};
+  const bundled = namedFaults.flatMap(({ word, variants }) => [word, ...variants.map((one) => `${word}:${one}`)]);
+  const lists = [
+    ['faults', faults, [...bundled, ...custom]],
+    ['without', without, [...workloads, ...bundled]],
+  ] as const;
+  for (const [key, names, known] of lists) {
+    const unknown = names.find((name) => !known.includes(name));
+    if (unknown === undefined) continue;
+    throw new UsageError(`"hunt.${key}" of ${system.name}: "${unknown}" is unknown; ${suggestion(unknown, known)}`);
+  }
+}
