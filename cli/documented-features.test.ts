@@ -118,13 +118,13 @@ async function takesStoredRun(command: string, system: TestedSystem, environment
   return system.name === 'paxos' ? !stderr.includes('is a run of') : stderr.includes('has no verdict yet');
 }
 
-/** The parser names the first unknown option. */
+/** The parser names the first unknown option. `hunt` knows the options of all systems, and reads `--seeds` only if they fit. */
 async function takesOptions(command: string, { environment, nodes }: Setup): Promise<boolean> {
   const { stderr } = await callBallotproof(
     command,
     ...(nodes === null ? [] : ['--system', 'store.mjs']),
     ...(environment === 'sim' ? [] : ['--environment', environment]),
-    '--last',
+    ...(command === 'hunt' ? ['--seeds', '0'] : ['--last']),
   );
-  return stderr.includes("unknown option '--last'");
+  return stderr.includes(command === 'hunt' ? '--seeds' : "unknown option '--last'");
 }

@@ -1,5 +1,5 @@
 import type { FaultNames } from '#nemesis';
-import type { Capability, QuorumFamily, QuorumSystem, System, SystemProfile } from '#ports';
+import type { Capability, HuntOffer, QuorumFamily, QuorumSystem, System, SystemProfile } from '#ports';
 import type { AppendOptions } from '#workloads';
 import type { Preset } from './presets.ts';
 import type { RunRequest } from './run-options.ts';
@@ -26,16 +26,6 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
   plan(given: RunRequest & Partial<Asked> & Readonly<{ environment: string }>, preset: string): SystemPlan<Own>;
   /** Its nodes and clients for one run. @throws UsageError */
   open(plan: RunPlan & Own): PlannedTest;
-}>;
-
-/** What `hunt` may draw besides its usual choices, and what it must leave out. */
-export type HuntOffer = Readonly<{
-  /** The values to draw for each setting. The system has to keep its promises with each of them. Other settings are never drawn. */
-  settings?: Readonly<Record<string, readonly string[]>>;
-  /** Further faults that the system has to survive, as in `--nemesis`: for example `power`, `disk:slow` or a custom fault. */
-  faults?: readonly string[];
-  /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */
-  without?: readonly string[];
 }>;
 
 /** A plan, and the system that it tests. */

@@ -21,8 +21,9 @@ export type Combination = Readonly<{
 
 /** Lengths of a fault window. Some systems need ten seconds to replace a leader. */
 const intervalsS = [8, 10, 10, 14, 24];
-/** A run has as many windows as fit into this time, but at least one for each fault. */
+/** A run has as many windows as fit into this time, up to `windowsMax`, but at least one for each fault. */
 const runS = 32;
+const windowsMax = 4;
 const faultsPerDraw = 2;
 const faultsMax = 3;
 
@@ -125,7 +126,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   #request({ workload, set, faults, intervalS, seed }: Combination) {
     const { nemesis = faults.join(',') || 'none', nemesisInterval = String(intervalS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
-    const windows = Math.max(nemesis.split(',').length, Math.floor((runS * 1000) / intervalMs));
+    const windows = Math.max(nemesis.split(',').length, Math.min(windowsMax, Math.floor((runS * 1000) / intervalMs)));
     return {
       ...this.#fixed,
       workload,

@@ -1,5 +1,4 @@
-import type { HuntOffer } from '#harness/plan';
-import type { ClusterNode, CustomFault, LocalNode, StartOccasion } from '#ports';
+import type { ClusterNode, CustomFault, HuntOffer, LocalNode, StartOccasion } from '#ports';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 

@@ -1,0 +1,9 @@
+/** What `hunt` may draw besides its usual choices, and what it must leave out. */
+export type HuntOffer = Readonly<{
+  /** The values to draw for each setting. The system has to keep its promises with each of them. Other settings are never drawn. */
+  settings?: Readonly<Record<string, readonly string[]>>;
+  /** Further faults that the system has to survive, as in `--nemesis`: for example `power`, `disk:slow` or a custom fault. */
+  faults?: readonly string[];
+  /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */
+  without?: readonly string[];
+}>;
