@@ -24,6 +24,9 @@ const intervalsS = [8, 10, 10, 14, 24];
 /** A run has as many windows as fit into this time, up to `windowsMax`, but at least one for each fault. */
 const runS = 32;
 const windowsMax = 4;
+/** A short hunt shortens its runs, so that this many fit into it. Its windows are at least `intervalMinS` long. */
+const runsMin = 4;
+const intervalMinS = 4;
 const faultsPerDraw = 2;
 const faultsMax = 3;
 
@@ -34,9 +37,11 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly settings: readonly (readonly string[])[];
   readonly #system: TestedSystem;
   readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
+  readonly #runMaxS: number;
 
-  /** @throws UsageError if the options or the offer of the definition are wrong */
-  constructor(system: TestedSystem, fixed: FixedOptions & Readonly<{ environment: string }>) {
+  /** `huntMs`: the time limit of the hunt; null: none. @throws UsageError if the options or the offer of the definition are wrong */
+  constructor(system: TestedSystem, fixed: FixedOptions & Readonly<{ environment: string }>, huntMs: number | null) {
+    this.#runMaxS = (huntMs ?? Number.POSITIVE_INFINITY) / 1000 / runsMin;
     this.#system = system;
     this.#fixed = fixed;
     const { settings = {}, without = [] } = system.hunt ?? {};
@@ -62,9 +67,12 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const set = this.settings.map((values) => rng.pick(values));
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), seed };
     const kinds = this.faults(base);
-    const inTurn = (kind: number): number =>
-      (kind + kinds.length - (((seed % kinds.length) * faultsPerDraw) % kinds.length)) % kinds.length;
-    const chosen = kinds.filter((_kind, place) => inTurn(place) < faultsPerDraw);
+    const chosen = Array.from({ length: Math.min(faultsPerDraw, kinds.length) }, (_kind, place) => {
+      const turn = (seed % 2 ** 32) * faultsPerDraw + place;
+      // Each pass has another order, so that all pairs of kinds meet.
+      const pass = seededRng(Math.floor(turn / kinds.length)).shuffled(kinds);
+      return pass[turn % kinds.length] ?? [];
+    }).flat();
     return chosen.reduce<Combination>((one, kind) => this.#withFault(one, kind, rng), base);
   }
 
@@ -124,9 +132,13 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   }
 
   #request({ workload, set, faults, intervalS, seed }: Combination) {
-    const { nemesis = faults.join(',') || 'none', nemesisInterval = String(intervalS) } = this.#fixed;
+    const fittingS = Math.min(intervalS, Math.max(intervalMinS, Math.floor(this.#runMaxS / faultsPerDraw)));
+    const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
-    const windows = Math.max(nemesis.split(',').length, Math.min(windowsMax, Math.floor((runS * 1000) / intervalMs)));
+    const windows = Math.max(
+      nemesis.split(',').length,
+      Math.min(windowsMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
+    );
     return {
       ...this.#fixed,
       workload,
@@ -150,8 +162,12 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
 }
 
 /** The combinations in the given environment, or else in the one that `run` prefers. Asks no Docker engine. @throws UsageError */
-export function likelyCombinations(system: TestedSystem, fixed: FixedOptions): Combinations {
-  return new Combinations(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...fixed });
+export function likelyCombinations(
+  system: TestedSystem,
+  fixed: FixedOptions,
+  huntMs: number | null = null,
+): Combinations {
+  return new Combinations(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...fixed }, huntMs);
 }
 
 /** A misspelt name would silently change what is tested. @throws UsageError */

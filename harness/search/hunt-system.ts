@@ -40,7 +40,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       ? new AbortController().signal
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const environment = await environmentOf(system, fixed, place);
-  const combinations = new Combinations(system, { ...fixed, environment });
+  const combinations = new Combinations(system, { ...fixed, environment }, timeLimitMs);
   const first = combinations.draw(firstSeed);
   const kinds = combinations.faults(first).flatMap(({ whole, variants }) => whole ?? variants);
   say(`hunting ${system.name} on ${environment} from seed ${firstSeed}`);

@@ -20,9 +20,9 @@ const base: SystemDefinition = {
 };
 
 /** The plans of drawn combinations, and of two generations of their variations. */
-function drawn(added: Partial<SystemDefinition>, fixed: FixedOptions = {}, seeds = 8) {
+function drawn(added: Partial<SystemDefinition>, fixed: FixedOptions = {}, seeds = 8, huntMs: number | null = null) {
   const system = testedDefinition({ name: 'store', source: 'store.mjs', definition: { ...base, ...added } });
-  const combinations = likelyCombinations(system, fixed);
+  const combinations = likelyCombinations(system, fixed, huntMs);
   const all = Array.from({ length: seeds }, (_one, seed) => combinations.draw(seed)).flatMap((one, seed) => {
     const varied = combinations.vary(one, seed);
     return [one, varied, combinations.vary(varied, 100 + seed)];
@@ -68,6 +68,13 @@ test('given options stay fixed, and the same seed draws the same plan', () => {
   expect(parts).toMatchObject({ entries: ['kill@n1'], workloads: ['bank'], set: ['{"batch":"2"}'] });
   for (const plan of plans) expect(plan).toMatchObject({ nemesisIntervalMs: 60_000, ratePerSecond: 7 });
   expect(drawn(offer, {}, 2).plans).toEqual(drawn(offer, {}, 2).plans);
+});
+
+test('a short hunt has short runs', () => {
+  const longestMs = (huntMs: number | null): number =>
+    Math.max(...drawn({}, { nemesis: 'pause' }, 4, huntMs).plans.map(({ timeLimitMs }) => timeLimitMs));
+  expect(longestMs(null)).toBeGreaterThan(20_000);
+  expect(longestMs(60_000)).toBeLessThanOrEqual(15_000);
 });
 
 test.each<[Partial<SystemDefinition>, FixedOptions, string]>([
