@@ -41,7 +41,7 @@ for (const [environment, keys] of Object.entries(nodes)) {
       const { status, stdout, stderr } = await callBallotproof('run', 'register', '--system', path, ...options);
       expect([status, stdout], stderr).toEqual([
         1,
-        expect.stringContaining('last log line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
+        expect.stringContaining('first error line: fatal: [SHOP_TOKEN] [SHOP_TOKEN]'),
       ]);
       const files = globSync(`${folder}/**/*`).filter((file) => statSync(file).isFile());
       expect(files.filter((file) => file.endsWith('node.log')).length).toBeGreaterThan(0);

@@ -26,9 +26,8 @@ export function repeatableRun(directory: string, command: 'replay' | 'shrink'): 
     };
     return { files, plan, open, resize: resizeDefined };
   }
-  const { environment, workload, messages } = plan as PaxosRunPlan;
-  if (command === 'replay' || environment !== 'sim' || messages !== null || scenarioWorkloads.has(workload))
-    return null;
+  const { workload, messages } = plan as PaxosRunPlan;
+  if (command === 'replay' || messages !== null || scenarioWorkloads.has(workload)) return null;
   return { files, plan, open: async (one) => paxosTest(one as PaxosRunPlan), resize: resizePaxos };
 }
 

@@ -137,7 +137,7 @@ Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 
 const shrinkHelp = `
 A run of a defined system is shrunk to a smaller plan: fewer faults, less time, fewer clients, keys and nodes. So is a
-simulated run of another workload than register and append. The result says which faults are needed.
+run of the built-in node with another workload than register and append. The result says which faults are needed.
 Everything else is shrunk to a scenario of the simulator. If the broken rule harms clients, it shows that harm.
 Every step keeps the fingerprint of the failure. Ctrl-C keeps the smallest failure so far.
 

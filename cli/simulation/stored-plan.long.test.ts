@@ -25,6 +25,12 @@ test('a simulated run of bank shrinks to a plan without faults, and the printed 
   const small = /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '';
   expect(JSON.parse(readFileSync(join(small, 'shrink.json'), 'utf8'))).toMatchObject({ shrunk: { faults: [] } });
   expect(readFileSync(join(small, 'summary.txt'), 'utf8')).toContain('Reproduce: npx ballotproof replay ');
+  const reports = (): readonly string[] =>
+    ['summary.txt', 'report.html'].map((name) => readFileSync(join(small, name), 'utf8'));
+  const withoutFaults = [expect.stringContaining('no fault is needed'), expect.stringContaining('no fault is needed')];
+  expect(reports()).toEqual(withoutFaults);
+  expect((await startBallotproof('check', small).ended).status).toBe(1);
+  expect(reports()).toEqual(withoutFaults);
   const again = await call('replay', small);
   expect(again.stdout).toMatch(/As recorded: .* byte for byte; invalid/);
   expect(again.status).toBe(1);

@@ -29,11 +29,18 @@ const cases: readonly Case[] = [
     'crash of a node',
     {
       isExitViolation: true,
-      unexpectedExits: [{ node: 'n3', exit: { code: 2 }, status: 'exited with status 2', logTail: 'panic\n' }],
+      unexpectedExits: [
+        {
+          node: 'n3',
+          exit: { code: 2 },
+          status: 'exited with status 2',
+          logTail: 'ready\npanic: lost entry\nclosing files\n',
+        },
+      ],
     },
     'invalid',
     1,
-    'n3 ended by itself (exited with status 2); last log line: panic',
+    'n3 ended by itself (exited with status 2); first error line: panic: lost entry',
   ],
   [
     'unexpected exit of a node',

@@ -1,6 +1,7 @@
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { exitStatus } from './exit-status.ts';
 import { faultKindText } from './fault-kind-text.ts';
+import { firstErrorLine } from './first-error-line.ts';
 import type { RunFacts, Successes, WindowFacts } from './run-facts.ts';
 
 /**
@@ -302,7 +303,10 @@ export function isCrash({ exit }: UnexpectedExit, { isExitViolation = false }: R
 }
 
 function exitSentence({ node, status, logTail }: UnexpectedExit): string {
-  return `${node} ended by itself (${status}); last log line: ${lastLine(logTail)}`;
+  const lines = logTail.split('\n');
+  const error = lines[firstErrorLine(lines)];
+  const quoted = error === undefined ? `last log line: ${lastLine(logTail)}` : `first error line: ${error}`;
+  return `${node} ended by itself (${status}); ${quoted}`;
 }
 
 function few(count: number): string {

@@ -14,11 +14,13 @@ import { nemesisLines } from '../judge/nemesis-lines.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
+import { neededWindows } from './needed-windows.ts';
 import { logEvents } from './page/log-events.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { pageData } from './page/page-data.ts';
 import { pageLogs } from './page/page-logs.ts';
 import { reportPage } from './page/report-page.ts';
+import { faultContext } from './page/violation-context.ts';
 import { reproduceLine } from './reproduce-line.ts';
 import { summaryText, verdictSentence } from './summary.ts';
 
@@ -70,12 +72,14 @@ export async function writeReport(
     events: logEvents(ops, data, leaders),
     exits: judgement.facts.unexpectedExits,
   });
+  const faults =
+    judgement.verdict === 'invalid' ? faultContext(judgement.facts, data.operations, neededWindows(files)) : [];
   writeFileSync(
     files.report.html,
-    reportPage({ judgement, data, logs, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
+    reportPage({ judgement, data, logs, faults, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
   );
   writeFileSync(files.report.svg, overviewSvg(data));
-  const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation });
+  const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation, faults });
   writeJson(files.results, results);
   writeFileSync(files.summary, summary);
   return { results, summary };

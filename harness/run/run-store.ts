@@ -11,6 +11,8 @@ export type RunFiles = Readonly<{
   observations: string;
   results: string;
   summary: string;
+  /** Only in the result of `shrink`: which faults are needed. */
+  shrink: string;
   /** The run as a page, and as a picture. */
   report: Readonly<{ html: string; svg: string }>;
   /** The explanation of an invalid history: a page, a picture and a minimal history. */
@@ -31,6 +33,7 @@ export function runFiles(directory: string): RunFiles {
     observations: inside('observations.json'),
     results: inside('results.json'),
     summary: inside('summary.txt'),
+    shrink: inside('shrink.json'),
     report: { html: inside('report.html'), svg: inside('report.svg') },
     violation: {
       html: inside('violation.html'),

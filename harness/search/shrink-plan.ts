@@ -2,7 +2,8 @@ import { mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { writeJson } from '../run/run-store.ts';
+import { type RunResults, writeReport } from '../report/write-report.ts';
+import { readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
 import { planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
@@ -70,7 +71,12 @@ export async function shrinkPlan(
     tally,
     shrunk: directory === null ? null : { directory, sentence, command, faults },
   };
-  if (directory !== null) writeJson(join(directory, 'shrink.json'), result);
+  if (directory === null) return result;
+  const files = runFiles(directory);
+  writeJson(files.shrink, result);
+  // The page and the summary say which faults are needed.
+  const judged = readJson(files.results) as RunResults;
+  await writeReport({ files, profile: (await run.open(one)).profile }, judged, judged.commit);
   return result;
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { LogTimer } from '../../environments/log-times.ts';
 import { NodeFiles } from '../../environments/node-files.ts';
-import { firstErrorLine } from './first-error-line.ts';
+import { firstErrorLine } from '../../judge/first-error-line.ts';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 

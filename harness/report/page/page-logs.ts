@@ -1,5 +1,5 @@
 import type { CollectedNode, UnexpectedExit } from '#ports';
-import { firstErrorLine } from './first-error-line.ts';
+import { firstErrorLine } from '../../judge/first-error-line.ts';
 import { type Focus, keptLines } from './kept-lines.ts';
 import type { LogEvent } from './log-events.ts';
 import { LogLines } from './log-lines.ts';

@@ -16,6 +16,8 @@ export type ReportPageParts = Readonly<{
   data: PageData;
   /** Null: no node has a log. */
   logs: PageLogs | null;
+  /** The sentences about the faults of an invalid run. */
+  faults: readonly string[];
   /** The command that repeats the run. */
   reproduce: string;
   /** The explanation of an invalid history; null if the history is valid or undecided. */
@@ -27,14 +29,22 @@ export type ReportPageParts = Readonly<{
 type Cell = string | number;
 
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
-export function reportPage({ judgement, data, logs, reproduce, explanation, drawing }: ReportPageParts): string {
+export function reportPage({
+  judgement,
+  data,
+  logs,
+  faults,
+  reproduce,
+  explanation,
+  drawing,
+}: ReportPageParts): string {
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const body = [
     `<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${escapedXml(verdictSentence(judgement))}</h1>`,
     `<p class="faint">${escapedXml(where)}${facts.isInterrupted ? ' (interrupted)' : ''}</p></header>`,
     `<p class="command"><code id="command">${escapedXml(reproduce)}</code><button id="copy" type="button">Copy</button></p>`,
-    ...(verdict === 'invalid' ? [listSection('In short', violationContext(facts, data.operations))] : []),
+    ...(verdict === 'invalid' ? [listSection('In short', [...violationContext(facts), ...faults])] : []),
     ...(logs === null ? [] : ['<p><a href="#logs">Logs of the nodes</a></p>']),
     ...crashSection(logs?.crashes ?? []),
     ...violationSection(explanation),

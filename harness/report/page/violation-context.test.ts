@@ -1,21 +1,32 @@
 import { expect, test } from 'vitest';
 import { factsOfAGoodRun, goodWindow } from '../../judge/facts-of-a-good-run.ts';
-import { violationContext } from './violation-context.ts';
+import { faultContext, violationContext } from './violation-context.ts';
 
 const windows = [goodWindow({ number: 1, text: 'kill n2', startMs: 1000, endMs: 2000 })];
 
 test('an alarm is placed after the last fault, with a note that no operation shows a violation', () => {
   const facts = factsOfAGoodRun({ windows, alarms: [{ node: 'n2', message: 'forgot a vote (at 2.50 s)' }] });
-  expect(violationContext(facts, { startMs: [], isBlamed: [] })).toEqual([
+  expect([...violationContext(facts), ...faultContext(facts, { startMs: [], isBlamed: [] }, null)]).toEqual([
     expect.stringContaining('no operation shows a violation'),
-    'Fault: the violation was at 2.50 s, after window 1 (kill n2, 1.00 s to 2.00 s).',
+    'The violation was at 2.50 s, after window 1 (kill n2, 1.00 s to 2.00 s).',
   ]);
 });
 
 test('offending operations are placed in the fault windows in which they began', () => {
-  const sentences = violationContext(factsOfAGoodRun({ windows }), { startMs: [10, 900, 1500], isBlamed: [0, 1, 1] });
+  const sentences = faultContext(factsOfAGoodRun({ windows }), { startMs: [10, 900, 1500], isBlamed: [0, 1, 1] }, null);
   expect(sentences.at(-1)).toMatch('between 0.90 s and 1.50 s. Active at the time: window 1');
   expect(sentences.at(-1)).not.toMatch('Healing began');
-  const later = violationContext(factsOfAGoodRun({ windows }), { startMs: [1500, 2500], isBlamed: [1, 1] });
+  const later = faultContext(factsOfAGoodRun({ windows }), { startMs: [1500, 2500], isBlamed: [1, 1] }, null);
   expect(later.at(-1)).toMatch('Healing began before the last operation');
+});
+
+test('a fault is needed only if shrinking has shown it', () => {
+  const both = [...windows, goodWindow({ number: 2, text: 'pause n2', startMs: 3000, endMs: 4000 })];
+  const textOf = (facts: Parameters<typeof factsOfAGoodRun>[0], needed: readonly number[] | null): string =>
+    faultContext(factsOfAGoodRun(facts), { startMs: [1500, 3500], isBlamed: [1, 1] }, needed).join(' ');
+  expect(textOf({ windows: both }, [1])).toMatch(/^Needed: window 1 .* Active at the time: window 2 /);
+  expect(textOf({ windows: both }, [1, 2])).not.toMatch('Active at the time');
+  expect(textOf({ windows: both }, [])).not.toMatch(/needed/i);
+  expect(textOf({ windows: [] }, [])).toMatch('no fault is needed');
+  expect(textOf({ windows: [] }, null)).toBe('The run had no faults.');
 });

@@ -4,19 +4,35 @@ import type { PageData } from './page-data.ts';
 
 type Span = Readonly<{ fromMs: number; toMs: number }>;
 
-/** Summarizes an invalid run: whether clients were harmed, the instance at fault, and the faults at that time. */
-export function violationContext(
-  { verdicts, alarms, windows, system }: RunFacts,
-  operations: Pick<PageData['operations'], 'startMs' | 'isBlamed'>,
-): readonly string[] {
-  const span = blamedSpan(operations) ?? alarmSpan(alarms);
+/** Summarizes an invalid run: whether clients were harmed, and the instance at fault. */
+export function violationContext({ verdicts, system }: RunFacts): readonly string[] {
   const [history] = verdicts;
   return [
     clientSentences[history?.verdict.kind ?? 'unknown'],
     ...(system.violation === null
       ? []
       : [`Protocol: the first violation is in instance ${system.violation.instance}. Its votes are below.`]),
-    ...(span === null ? [] : [faultSentence(span, windows)]),
+  ];
+}
+
+/**
+ * The faults of an invalid run: those that are needed, and others that were active at the time of the violation. `needed`: the windows
+ * that `shrink` has shown to be needed; null: the run is not a result of `shrink`.
+ */
+export function faultContext(
+  { alarms, windows }: RunFacts,
+  operations: Pick<PageData['operations'], 'startMs' | 'isBlamed'>,
+  needed: readonly number[] | null,
+): readonly string[] {
+  if (windows.length === 0)
+    return [needed === null ? 'The run had no faults.' : 'Shrinking has shown that no fault is needed.'];
+  const span = blamedSpan(operations) ?? alarmSpan(alarms);
+  const shown = windows.filter(({ number }) => needed?.includes(number));
+  return [
+    ...shown.map(
+      (window) => `Needed: ${windowText(window)}. Without it, the violation did not come back during shrinking.`,
+    ),
+    ...(span === null ? [] : [timeSentence(span, windows, shown)]),
   ];
 }
 
@@ -38,16 +54,19 @@ function alarmSpan(alarms: RunFacts['alarms']): Span | null {
   return times.length === 0 ? null : { fromMs: atMs, toMs: atMs };
 }
 
-function faultSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[]): string {
+function timeSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[], needed: readonly WindowFacts[]): string {
   const when = fromMs === toMs ? `at ${seconds(fromMs)}` : `between ${seconds(fromMs)} and ${seconds(toMs)}`;
   const around = windows.filter(({ startMs, endMs }) => startMs <= toMs && endMs >= fromMs);
+  if (around.length === 0) {
+    const before = windows.findLast(({ endMs }) => endMs < fromMs);
+    return `The violation was ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
+  }
   const ended = around.every(({ endMs }) => endMs < toMs)
     ? ' Healing began before the last operation of the violation.'
     : '';
-  if (around.length > 0)
-    return `Fault: the violation was ${when}. Active at the time: ${around.map(windowText).join(' and ')}.${ended} One run does not show whether a fault is the cause.`;
-  const before = windows.findLast(({ endMs }) => endMs < fromMs);
-  return `Fault: the violation was ${when}, ${before === undefined ? 'before the first window' : `after ${windowText(before)}`}.`;
+  const others = around.filter((window) => !needed.includes(window));
+  if (others.length === 0) return `The violation was ${when}.${ended}`;
+  return `The violation was ${when}. Active at the time: ${others.map(windowText).join(' and ')}.${ended} One run does not show whether a fault is the cause.`;
 }
 
 function windowText(window: WindowFacts): string {

@@ -38,11 +38,6 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
       `${directory} was played from a scenario; shrink that scenario instead ("messages" in plan.json).`,
     );
   }
-  if (!scenarioWorkloads.has(plan.workload)) {
-    throw new UsageError(
-      `${directory} ran the workload ${plan.workload}; on real nodes, only runs of ${[...scenarioWorkloads].join(' and ')} can be shrunk. Run it with --environment sim, and shrink that run.`,
-    );
-  }
   const objections = objectionsIn(readJson(files.results));
   if (objections.length === 0) {
     throw new UsageError(
