@@ -23,6 +23,7 @@ import { modelFor, modelOrNull } from './model-for.ts';
 import { checkedModel } from './models/checked-model.ts';
 import { type AnyModel, ModelError } from './models/model.ts';
 import { type MultiRegisterState, multiRegisterModel } from './models/multi-register.ts';
+import { tableAnomaly } from './naming/table-anomaly.ts';
 import { type NilReads, nilReadHint, withoutNilAnswers } from './nil-reads.ts';
 import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
@@ -68,6 +69,8 @@ export type HistoryVerdict = Verdict &
     model: string;
     /** Why the history is invalid. Present only if `explain` was set and an explanation was found. */
     explanations?: readonly Explanation[];
+    /** One sentence that names the violation, such as `Stale read …`. Present only if `explain` was set and a name was found. */
+    anomaly?: string;
   }>;
 
 /**
@@ -151,7 +154,10 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
       `in transactions a read of null is a read of the initial state; nil-reads does not apply to ${name}`,
     );
   if (isTransactional)
-    return checkAsTransactions(check, { workload: model, consistency, unwrittenReads, hasRealTime, ...assumptions });
+    return named(
+      check,
+      checkAsTransactions(check, { workload: model, consistency, unwrittenReads, hasRealTime, ...assumptions }),
+    );
   if (consistency !== undefined)
     throw new ModelError(`a consistency model applies to transactions only, and the model is ${name}`);
   if (Object.values(assumptions).includes(true))
@@ -160,9 +166,17 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     throw new ModelError(`this history has no real-time order, and ${name} cannot be checked without it`);
   const plainChecker = isNamed ? plainCheckerNamed(model) : undefined;
   if (isNamed && plainChecker)
-    return checkPlainly(check, { model, plainChecker, initial, isAsked: asked !== undefined });
+    return named(check, checkPlainly(check, { model, plainChecker, initial, isAsked: asked !== undefined }));
   const isAdapted = model === 'multi-register' && (initial !== undefined || nilReads === 'unknown');
-  return checkAsObject(check, isAdapted ? multiRegisterModel(initial, nilReads) : model);
+  const verdict = checkAsObject(check, isAdapted ? multiRegisterModel(initial, nilReads) : model);
+  // A custom model may have the name of a bundled one, and another meaning.
+  return isNamed ? named(check, verdict) : verdict;
+}
+
+function named({ table, explain, limits }: Check, verdict: HistoryVerdict): HistoryVerdict {
+  if (!explain || verdict.kind !== 'invalid') return verdict;
+  const anomaly = tableAnomaly(table, verdict, limits.memoryLimitBytes ?? defaultMemoryBytes());
+  return anomaly === null ? verdict : { ...verdict, anomaly };
 }
 
 type Check = Readonly<{

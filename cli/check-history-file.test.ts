@@ -33,8 +33,9 @@ const transactions = (...values: readonly unknown[]): string =>
 
 describe('a standalone history file', () => {
   test.each([
-    ['stale-read.jsonl', 1, 'INVALID as register\n'],
-    ['write-skew.edn', 1, 'INVALID as list-append\n  - G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
+    ['stale-read.jsonl', 1, 'INVALID as register\n  Stale read'],
+    ['write-skew.edn', 1, 'INVALID as list-append\n  Write skew: '],
+    ['write-skew.edn', 1, '\n  - G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
     ['bank.edn', 1, 'INVALID as bank\n'],
     ['sessions.txt', 1, 'break causal-cerone and serializable. Satisfied: read-committed, read-atomic.\n'],
     ['queues-by-key.json', 0, 'VALID as fifo-queue\n  - 3 operations in 2 parts'],

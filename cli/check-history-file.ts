@@ -61,8 +61,8 @@ export async function checkHistoryFile(
   const checked = async (file: string): Promise<FileCheck> =>
     (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
   const check = await (isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path));
-  const { kind, explanations = [] } = check.verdict;
-  const forms = explanations.length === 0 ? null : explanationForms(explanations);
+  const { kind, explanations = [], anomaly } = check.verdict;
+  const forms = explanations.length === 0 ? null : explanationForms(explanations, anomaly);
   // The verdict is printed first, so that a full disk cannot hide it.
   printResult({ json: isJson }, { version: 2, path, ...check }, () => fileCheckText(check, forms));
   const written = writeExplanation(forms, kind, options).map((line) => `${line}\n`);

@@ -51,6 +51,14 @@ describe('a violation', () => {
     expect(existsSync(minimal)).toBe(false);
   });
 
+  test.each([
+    ['stale-read.jsonl', 'Stale read'],
+    ['write-skew.edn', 'Write skew'],
+  ])('in %s is named in the heading of its page', async (name, anomaly) => {
+    await check(join(examples, name), '--html', inside('named.html'));
+    expect(readFileSync(inside('named.html'), 'utf8')).toContain(`<h1>${anomaly}`);
+  });
+
   test('is drawn as a standalone image if the file ends in .svg', async () => {
     const svg = inside('picture.svg');
     await check(join(examples, 'stale-read.jsonl'), '--html', svg);

@@ -25,7 +25,7 @@ import { transactionsHeadline } from './transactions-headline.ts';
  * if (explanation) await writeFile('anomaly.html', anomalyPage(explanation));
  * ```
  */
-export function anomalyPage(explanation: TransactionsExplanation): string {
+export function anomalyPage(explanation: TransactionsExplanation, heading?: string): string {
   const { anomaly, model, transactions, transactionCount, sentences, cycle } = explanation;
   const lead =
     cycle.length > 0
@@ -40,7 +40,7 @@ export function anomalyPage(explanation: TransactionsExplanation): string {
     `${anomaly} in ${model}`,
     '',
     [
-      `<h1>${escapedXml(`${anomaly} (${model})`)}</h1>`,
+      `<h1>${escapedXml(heading ?? `${anomaly} (${model})`)}</h1>`,
       `<p class="lead">${escapedXml(transactionsHeadline(explanation))}</p>`,
       `<p>${lead}</p>`,
       `<div class="scroll">${cycleSvg(explanation)}</div>`,

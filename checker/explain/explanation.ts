@@ -25,7 +25,8 @@ export type ExplanationForms = Readonly<{
 }>;
 
 /**
- * Renders the explanations of one history in every format. Returns null if there are none.
+ * Renders the explanations of one history in every format. Returns null if there are none. `anomaly`: the heading of the page,
+ * from the verdict.
  *
  * ```ts
  * import { writeFileSync } from 'node:fs';
@@ -36,7 +37,7 @@ export type ExplanationForms = Readonly<{
  * if (forms) writeFileSync('violation.html', forms.html);
  * ```
  */
-export function explanationForms(explanations: readonly Explanation[]): ExplanationForms | null {
+export function explanationForms(explanations: readonly Explanation[], anomaly?: string): ExplanationForms | null {
   const [first] = explanations;
   if (first === undefined) return null;
   if (first.kind === 'transactions') {
@@ -45,7 +46,7 @@ export function explanationForms(explanations: readonly Explanation[]): Explanat
     const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly; the page shows ${those}.`;
     return {
       words: { sentences: [size], operations: [] },
-      html: anomalyPage(first),
+      html: anomalyPage(first, anomaly),
       svg: cycleSvg(first),
       minimal: first.hasRealTime ? minimalHistory(transactions) : minimalSessions(transactions),
     };
@@ -55,7 +56,7 @@ export function explanationForms(explanations: readonly Explanation[]): Explanat
     const size = `${operations.length} of ${operationCount} operations are enough to show the violation${isMinimal ? '' : '; there was no time to shrink the set'}.`;
     return {
       words: { sentences: [size, ...sentences], operations: [] },
-      html: plainPage(first),
+      html: plainPage(first, anomaly),
       svg: null,
       minimal: minimalHistory(operations),
     };
@@ -64,7 +65,7 @@ export function explanationForms(explanations: readonly Explanation[]): Explanat
   const operations: readonly Operation[] = first.operations;
   return {
     words: explanationSentences(first),
-    html: violationPage(others),
+    html: violationPage(others, anomaly),
     svg: timelineSvg(first),
     minimal: minimalHistory(operations),
   };

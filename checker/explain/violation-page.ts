@@ -23,8 +23,10 @@ import { timelineStyle, timelineWithOrders } from './timeline-svg.ts';
  * }
  * ```
  */
-export function violationPage(explanations: readonly LinearizabilityExplanation[]): string {
-  const sections = explanations.map((explanation, number) => section(explanation, `part-${number}`));
+export function violationPage(explanations: readonly LinearizabilityExplanation[], heading?: string): string {
+  const sections = explanations.map((explanation, number) =>
+    section(explanation, `part-${number}`, number === 0 ? heading : undefined),
+  );
   const rules = explanations.flatMap(({ orders }, part) =>
     orders.map((_, number) => {
       const chosen = `#part-${part}:has(#part-${part}-${number}:checked) .order-${number}`;
@@ -35,7 +37,7 @@ export function violationPage(explanations: readonly LinearizabilityExplanation[
   return htmlPage('Not linearizable', style, sections.join('\n'));
 }
 
-function section(explanation: LinearizabilityExplanation, id: string): string {
+function section(explanation: LinearizabilityExplanation, id: string, heading: string | undefined): string {
   const { model, orders } = explanation;
   const [why, size] = explanationSentences(explanation).sentences;
   const choices = orders.map((order, number) => {
@@ -44,7 +46,7 @@ function section(explanation: LinearizabilityExplanation, id: string): string {
   });
   return [
     `<section id="${id}">`,
-    `<h1>${escapedXml(`Not linearizable as ${model}`)}</h1>`,
+    `<h1>${escapedXml(heading ?? `Not linearizable as ${model}`)}</h1>`,
     `<p class="lead">${escapedXml(headline(explanation))}</p>`,
     `<p>${escapedXml(why ?? '')}</p>`,
     choices.length > 1

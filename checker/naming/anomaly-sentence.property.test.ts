@@ -28,7 +28,7 @@ test.each([
     const extent = { clients: 3, operations: 12, crashPercent: 15, wrongPercent: 10, swapPercent: 10 };
     const operations = pairOps(randomObjectHistory(shape, extent, randomNumbers(seed)));
     const { kind } = checkHistory(randomObjectHistory(shape, extent, randomNumbers(seed)), { model });
-    const violations = [{ key: operations[0]?.key ?? null, operations: [] }];
+    const violations = [{ key: operations[0]?.key ?? null, operations }];
     const sentence = anomalySentence(operations, { kind: 'invalid', evidence: [], model, violations });
     if (kind !== 'unknown' && sentence?.startsWith('Not linearizable') === false) named[kind] += 1;
   }

@@ -48,11 +48,11 @@ test.each([
     '2 ok read 7; 1 ok write 7',
     'Value from nowhere on n2: x was 7, although no client had yet tried to write it.',
   ],
-  // Either write may be the newer one, so neither read is known to be stale.
+  // Either write may be the newer one, so either read may be the stale one.
   [
     'register',
-    '1 ok write 1 & 2 ok write 2; 3 ok read 1; 3 ok read 2',
-    'Not linearizable: no order of the operations on x explains their results.',
+    '1 ok write 1 & 2 ok write 2; 3 ok read 1; 1 ok read 2',
+    'Stale read on n3 or on n1: x was 1 in one read and 2 in another, although each read began after the other value had been written.',
   ],
   ['stack', '1 ok push 1; 1 ok pop 2', /^Not linearizable: /],
   [

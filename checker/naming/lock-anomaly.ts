@@ -18,7 +18,9 @@ export function lockAnomaly(history: NamedHistory, { hasTokens }: Readonly<{ has
       ({ process, invokeIndex }) => process !== acquire.process && (lastRelease.get(process) ?? -1) < invokeIndex,
     );
     if (holder === undefined) return null;
-    const when = precedes(holder, acquire) ? earlier(holder, acquire) : 'at the same time';
+    // A client that waits for the lock has asked before the holder got it.
+    const answered = { ...acquire, invokeNs: acquire.completeNs ?? acquire.invokeNs };
+    const when = earlier(holder, precedes(holder, acquire) ? acquire : answered);
     return `Two lock holders: a client${onNode(acquire)} acquired ${name}, although another${onNode(holder)} had acquired it ${when} and had not released it.`;
   };
   const wrongToken = (acquire: Operation): string | null => {

@@ -15,6 +15,8 @@ import {
 } from './words.ts';
 
 const initial = identity(null);
+/** Limits a search among pairs. */
+const pairedSuspectsMax = 20;
 
 /** The operations of a register, and by value those that tried to write it and those that saw it. */
 type Register = NamedHistory &
@@ -41,10 +43,12 @@ export function registerAnomaly(history: NamedHistory): string | null {
     writersOf: (value) => byWritten.get(value) ?? [],
     observersOf: (value) => bySeen.get(value) ?? [],
   };
-  return firstNamed(
-    history,
-    observers,
-    (observer) => unwritten(observer, register) ?? lostUpdate(observer, register) ?? outdated(observer, register),
+  return (
+    firstNamed(
+      history,
+      observers,
+      (observer) => unwritten(observer, register) ?? lostUpdate(observer, register) ?? outdated(observer, register),
+    ) ?? oneOfTwoIsStale(register)
   );
 }
 
@@ -88,21 +92,9 @@ function outdated(observer: Operation, register: Register): string | null {
 
 /** An operation that ended before `observer` began, and proves that every write of the observed value was overwritten by then. */
 function newerThan(observer: Operation, register: Register): Operation | undefined {
-  const { operations, suspects, writersOf, observersOf } = register;
-  const sourcesOf = (reader: Operation): readonly Operation[] =>
-    writersOf(identity(seenBy(reader))).filter(
-      (writer) => writer !== reader && writer.type !== 'fail' && writer.invokeIndex < endOf(reader),
-    );
+  const { operations, suspects } = register;
   const value = identity(seenBy(observer));
-  const sources = sourcesOf(observer);
-  const isWrittenOnce = sources.length + (value === initial ? 1 : 0) === 1;
-  const written = sources.reduce((latest, source) => Math.max(latest, endOf(source)), -1);
-  // The only write of a value has taken effect once somebody has seen the value.
-  const settled = isWrittenOnce
-    ? observersOf(value)
-        .filter((each) => endOf(each) > (sources[0]?.invokeIndex ?? -1))
-        .reduce((first, each) => Math.min(first, endOf(each)), written)
-    : written;
+  const { settled, isWrittenOnce } = originOf(observer, register);
   const isNewerWrite = (each: Operation): boolean =>
     each.f !== 'read' &&
     identity(writtenBy(each)) !== value &&
@@ -110,12 +102,50 @@ function newerThan(observer: Operation, register: Register): Operation | undefin
   const isNewerRead = (each: Operation): boolean => {
     if (each.f !== 'read' || each.invokeIndex < settled || [value, initial].includes(identity(each.output)))
       return false;
-    const writers = sourcesOf(each);
+    const writers = sourcesOf(each, register);
     return writers.length > 0 && writers.every(isNewerWrite);
   };
   const before = operations.filter((each) => precedes(each, observer));
   const writes = before.filter(isNewerWrite);
   return suspectsFirst(writes.length > 0 ? writes : before.filter(isNewerRead), suspects)[0];
+}
+
+/** Two reads disagree about the order of concurrent writes. One of them is stale in either order, but the history does not show which. */
+function oneOfTwoIsStale(register: Register): string | null {
+  const { name, observers, suspects } = register;
+  const paired = new Set(suspects.slice(0, pairedSuspectsMax));
+  const reads = observers.filter(({ f, invokeIndex }) => f === 'read' && paired.has(invokeIndex));
+  const missed = (read: Operation, other: Operation): boolean =>
+    identity(read.output) !== identity(other.output) && originOf(other, register).settled < read.invokeIndex;
+  for (const one of reads) {
+    const other = reads.find((each) => missed(one, each) && missed(each, one));
+    if (other === undefined) continue;
+    const nodes = [...new Set([one, other].map(onNode))].join(' or');
+    return `Stale read${nodes}: ${name} was ${valueText(one.output)} in one read and ${valueText(other.output)} in another, although each read began after the other value had been written.`;
+  }
+  return null;
+}
+
+/** `settled`: the position by which every write that `observer` can have seen has taken effect. */
+function originOf(observer: Operation, register: Register): Readonly<{ settled: number; isWrittenOnce: boolean }> {
+  const value = identity(seenBy(observer));
+  const sources = sourcesOf(observer, register);
+  const isWrittenOnce = sources.length + (value === initial ? 1 : 0) === 1;
+  const written = sources.reduce((latest, source) => Math.max(latest, endOf(source)), -1);
+  // The only write of a value has taken effect once somebody has seen the value.
+  const settled = isWrittenOnce
+    ? register
+        .observersOf(value)
+        .filter((each) => endOf(each) > (sources[0]?.invokeIndex ?? -1))
+        .reduce((first, each) => Math.min(first, endOf(each)), written)
+    : written;
+  return { settled, isWrittenOnce };
+}
+
+function sourcesOf(reader: Operation, { writersOf }: Register): readonly Operation[] {
+  return writersOf(identity(seenBy(reader))).filter(
+    (writer) => writer !== reader && writer.type !== 'fail' && writer.invokeIndex < endOf(reader),
+  );
 }
 
 function seenText(observer: Operation, name: string): string {

@@ -1,8 +1,8 @@
-import { type OperationSummary, readHistory, type VerdictKind } from '#checker';
+import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
 import type { SystemProfile } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type ClientsVerdict, judgeHistory } from '../run/judge-history.ts';
+import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -86,7 +86,7 @@ function kindsOfWorkloads(plan: RunPlan, { parts }: RunWorkload): readonly strin
 }
 
 /** The cost varies between checks, but judgements must be reproducible. */
-function withoutCost(verdict: ClientsVerdict & Readonly<{ cost?: unknown }>): ClientsVerdict {
+function withoutCost(verdict: HistoryVerdict & Readonly<{ cost?: unknown }>): HistoryVerdict {
   const { cost: _, ...judged } = verdict;
   return judged;
 }

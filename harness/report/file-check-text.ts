@@ -2,10 +2,11 @@ import type { ExplanationForms, FileCheck } from '#checker';
 
 /** The verdict on a history file as text, with the explanation of a violation. */
 export function fileCheckText({ verdict, file }: FileCheck, forms: ExplanationForms | null): string {
-  const { kind, model } = verdict;
+  const { kind, model, anomaly } = verdict;
   const sentences = kind === 'unknown' ? verdict.reasons : verdict.evidence;
   const lines = [
     `${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}`,
+    ...(anomaly === undefined ? [] : [`  ${anomaly}`]),
     ...sentences.map((sentence) => `  - ${sentence}`),
   ];
   if (forms !== null) {

@@ -55,7 +55,8 @@ export async function writeReport(
     ...judgement,
   } as const;
   const explanations = judgement.facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
-  const explanation = explanationForms(explanations);
+  const explained = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
+  const explanation = explanationForms(explanations, explained?.verdict.anomaly);
   const violation = writeViolation(files, explanation);
   // the page explains the first one, and zooms to it
   const blamed = new Set(

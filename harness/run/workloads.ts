@@ -1,4 +1,4 @@
-import { anomaliesForbiddenBy, type Op, strongestVerdict } from '#checker';
+import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#ports';
 import {
@@ -11,7 +11,7 @@ import {
   type Workload,
 } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type ClientsVerdict, judgeHistory } from './judge-history.ts';
+import { judgeHistory } from './judge-history.ts';
 
 /** The workloads of a run. The clients are divided among them, and each is judged by its own check on the operations of its clients. */
 export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings'> &
@@ -76,7 +76,7 @@ export function workloadOf(
     check:
       only?.check ??
       (async (ops, limits) => {
-        const verdicts: [name: string, verdict: ClientsVerdict][] = [];
+        const verdicts: [name: string, verdict: HistoryVerdict][] = [];
         for (const [place, part] of parts.entries()) {
           verdicts.push([names[place] ?? '', await verdictOf(part, opsOf(ops, part), limits)]);
         }
@@ -138,13 +138,13 @@ function keysToRead({ name }: Workload, all: readonly string[], nodes: readonly 
   return keys.filter((_, place) => (keys.length - 1 - place) % step === 0);
 }
 
-async function verdictOf(part: Workload, ops: readonly Op[], limits: HistoryLimits): Promise<ClientsVerdict> {
+async function verdictOf(part: Workload, ops: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {
   if (ops.length === 0) return { kind: 'unknown', model: '', reasons: ['its clients performed no operations'] };
   return judgeHistory(ops, part, limits);
 }
 
 /** The strongest verdict, with the sentences of the workloads that have it. */
-function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: ClientsVerdict])[]): ClientsVerdict {
+function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: HistoryVerdict])[]): HistoryVerdict {
   const kind = strongestVerdict(verdicts.map(([, verdict]) => verdict.kind));
   const having = verdicts.filter(([, verdict]) => verdict.kind === kind);
   const sentences = having.flatMap(([name, verdict]) =>
