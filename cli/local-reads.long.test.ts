@@ -18,7 +18,7 @@ async function expectConviction(environment: string): Promise<void> {
   const times = ['--time-limit', '15', '--nemesis-interval', '5'];
   const place = ['--environment', environment, '--store', store];
   const { status, stdout } = await startBallotproof('run', ...place, ...asked, ...times).ended;
-  expect(stdout).toMatch(/^INVALID: (?:Stale read on n\d|Not linearizable): .*r\d+/);
+  expect(stdout).toMatch(/^INVALID: (?:Stale read on n\d(?: or on n\d)?|Not linearizable): .*r\d+/);
   expect(stdout).toMatch(/- linearizability: Key "r\d+" is not linearizable: .+ by process \d+ on n\d/);
   // the sentence may begin with a cas that contradicts the stale read
   expect(stdout).toMatch(/is not linearizable: .*\bread \S+ by process \d+ on n\d/);

@@ -24,6 +24,8 @@ test.each(Object.entries(noticedBy).flatMap(([mutant, names]) => names.map((name
     const { judgement } = await simulatedRun(workload, { ...short, mutant });
     const convicting = judgement.findings.filter(({ verdict }) => verdict === 'invalid').map(({ row }) => row);
     expect(new Set(convicting)).toEqual(new Set(['a checker objects']));
-    expect(verdictSentence(judgement)).toMatch(/^(?!Not linearizable|Isolation anomaly)[A-Z][a-z ]+(?: on n\d)?: /);
+    expect(verdictSentence(judgement)).toMatch(
+      /^(?!Not linearizable|Isolation anomaly)[A-Z][a-z ]+(?: on n\d(?: or on n\d)?)?: /,
+    );
   },
 );
