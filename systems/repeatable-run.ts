@@ -26,8 +26,10 @@ export function repeatableRun(directory: string, command: 'replay' | 'shrink'): 
     };
     return { files, plan, open, resize: resizeDefined };
   }
-  const { workload, messages } = plan as PaxosRunPlan;
-  if (command === 'replay' || messages !== null || scenarioWorkloads.has(workload)) return null;
+  const { environment, workload, messages, isEdited } = plan as PaxosRunPlan;
+  // No command line repeats a shrunk plan, so `replay` runs it again on real nodes.
+  const isExact = command === 'replay' && (environment === 'sim' || isEdited !== true);
+  if (isExact || messages !== null || scenarioWorkloads.has(workload)) return null;
   return { files, plan, open: async (one) => paxosTest(one as PaxosRunPlan), resize: resizePaxos };
 }
 

@@ -126,6 +126,7 @@ Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
 
 const replayHelp = `
 A run of a defined system is run again --tries times, with its plan and the targets that were really hit.
+So is a shrunk plan of the built-in node on real nodes.
 Exit status: 1 it failed again, 0 it never did, 2 unknown.
 
 The built-in node repeats exactly. A simulated run is repeated and compared byte by byte;

@@ -36,6 +36,17 @@ test('a simulated run of bank shrinks to a plan without faults, and the printed 
   expect(again.status).toBe(1);
 });
 
+test('a run of bank on processes is shrunk as a plan, and the printed command runs it again', async () => {
+  const { latest, call } = inNewStore();
+  const options =
+    '--environment process --mutant no-rollback --nodes 1 --concurrency 1 --nemesis none --time-limit 1 --seed 1';
+  expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
+  const { status, stdout } = await call('shrink', latest, '--tries', '1');
+  expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
+  const again = await call('replay', /^Repeat: npx ballotproof replay (.+)$/m.exec(stdout)?.[1] ?? '', '--tries', '1');
+  expect([again.status, again.stdout]).toEqual([1, expect.stringContaining('failed 1 of 1 time, in the same way')]);
+});
+
 test('the replay of a defined system fails again, and no longer after a fix', async () => {
   const { store, latest, call } = inNewStore();
   const file = join(store, 'small.yaml');
