@@ -1,8 +1,12 @@
+import { engineWithVirtualRuns } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { findLeftOvers, removeAllLeftOvers } from '#harness/runner';
+import { inController } from './in-controller.ts';
 
 /** Cleans up after killed runs. Live runs are not touched. Returns 255 if something could not be removed. */
 export async function cleanCommand({ store }: Readonly<{ store: string }>): Promise<number> {
+  const engine = await engineWithVirtualRuns();
+  if (engine !== null) return inController(engine, ['clean', '--store', store]);
   const tell = (line: string): void => void process.stdout.write(`${line}\n`);
   const { removed, failures } = await removeAllLeftOvers({ store, say: tell });
   if (removed > 0) tell(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
-import { errorLine, packageRoot } from '#foundation';
+import { errorLine, NoRoute, packageRoot } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { addWhenNamed } from './add-when-named.ts';
@@ -19,7 +19,12 @@ export async function main(argv: readonly string[]): Promise<number> {
     status = ended;
   });
   try {
-    await program.parseAsync(withHelpLast(argv), { from: 'user' });
+    await program.parseAsync(withHelpLast(argv), { from: 'user' }).catch(async (error: unknown) => {
+      if (!(error instanceof NoRoute)) throw error;
+      say(`${error.fact}, so the command starts again in a container`);
+      const { inController } = await import('./in-controller.ts');
+      status = await inController(await (await import('#harness/environments')).engineOrThrow(), argv);
+    });
     return status;
   } catch (error) {
     const isUsage = error instanceof CommanderError;

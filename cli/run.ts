@@ -1,4 +1,4 @@
-import { errorLine, UsageError } from '#foundation';
+import { errorLine, NoRoute, UsageError } from '#foundation';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
@@ -47,7 +47,7 @@ async function runOnce(test: PlannedTest, runner: TestRunner, isJson: boolean): 
     if (isJson) for (const line of briefLines(results, files)) say(line);
     return judgement.verdict;
   } catch (error) {
-    if (error instanceof UsageError) throw error;
+    if (error instanceof UsageError || error instanceof NoRoute) throw error;
     say(errorLine(error));
     await sendResult({ kind: 'error', sentence: errorLine(error) });
     return 'failed';

@@ -18,3 +18,19 @@ export class UsageError extends OperatingError {
     super('USAGE', message, options);
   }
 }
+
+/**
+ * This machine has no route to containers. It is no `OperatingError`, so that it ends the whole command and not one run. The command
+ * then starts again in a container.
+ */
+export class NoRoute extends Error {
+  override readonly name = 'NoRoute';
+  readonly code = 'CONTAINERS_NOT_REACHABLE';
+  /** The message without the remedy. */
+  readonly fact: string;
+
+  constructor(fact: string) {
+    super(`${fact}. Use the command "ballotproof", or run this program in a container of the same engine.`);
+    this.fact = fact;
+  }
+}

@@ -35,6 +35,8 @@ export type RunPlace = Readonly<{
 export interface Environment {
   readonly name: string;
   capabilities(): Promise<Capabilities>;
+  /** Checks that clients could reach the nodes of `system`. `start` does so too. @throws NoRoute, OperatingError */
+  reach?(system: System, signal: AbortSignal): Promise<void>;
   /** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError */
   start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster>;
 }

@@ -41,8 +41,9 @@ export async function checkSystemCommand(
   if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
   const { plan, profile } = test;
   const environment = await environmentNamed(plan.environment, ['kill']);
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
+  await environment.reach?.(test.system, interrupts.stop);
+  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
   process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
   let problems = 0;
   const tell = ({ kind, text }: CheckFinding): void => {

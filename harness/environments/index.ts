@@ -2,7 +2,10 @@ export { adminPortsOf } from './admin-ports.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks } from './clock/index.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
+export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';
+export { runInController } from './docker/controller/run-in-controller.ts';
 export { DockerEnvironment } from './docker/docker-environment.ts';
+export { engineOrThrow } from './docker/engine.ts';
 export type { Engine } from './docker/index.ts';
 export {
   ensureNodeImage,

@@ -1,4 +1,4 @@
-import { OperatingError, UsageError } from '#foundation';
+import { NoRoute, OperatingError, UsageError } from '#foundation';
 import { plannedNeeds } from '#nemesis';
 import type { Cluster, Environment } from '#ports';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
@@ -53,6 +53,7 @@ const timeouts = {
 export async function executeRun(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
   const [{ plan, profile }, { store, stop, abandon, observe = () => undefined }] = [test, options];
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
+  await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
   const execution = { ...test, environment, stop, abandon, observe };
   const run = openRun({ storeDirectory: store, plan, source: profile.source, startedAt: timeStamp(new Date()) });
   const { files } = run;
@@ -64,7 +65,7 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
     return { files, judgement: await judgeRun({ files, plan, profile }, limits) };
   } catch (error) {
-    if (error instanceof UsageError) throw error;
+    if (error instanceof UsageError || error instanceof NoRoute) throw error;
     throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {
       cause: error,
     });

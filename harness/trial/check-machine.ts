@@ -1,5 +1,5 @@
 import { execa } from 'execa';
-import { errorLine, isCheckout } from '#foundation';
+import { errorLine, isCheckout, NoRoute } from '#foundation';
 import { namedFaults } from '#nemesis';
 import { type Environment } from '#ports';
 import {
@@ -85,6 +85,8 @@ async function checkAddress({ docker }: Engine, image: string): Promise<Requirem
     await reachContainers(docker, { image });
     return { what, state: 'ok', detail: 'this machine reaches containers at their addresses, as --system needs' };
   } catch (error) {
+    if (error instanceof NoRoute)
+      return { what, state: 'ok', detail: `${error.fact}, so commands with --system move into a container` };
     return { what, state: 'absent', detail: errorLine(error) };
   }
 }

@@ -3,6 +3,7 @@ import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes } from '#ports';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
+import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { clusterLabel } from '../docker/labels.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
@@ -22,6 +23,7 @@ export type ExternalClusterParts = EngineClusterParts &
 /** Externally defined nodes, from a Compose file that is started here, or in containers that are already running. */
 export class ExternalCluster implements ClusterDriver {
   readonly #parts: ExternalClusterParts;
+  readonly #joined: Membership[] = [];
 
   constructor(parts: ExternalClusterParts) {
     this.#parts = parts;
@@ -59,6 +61,12 @@ export class ExternalCluster implements ClusterDriver {
     );
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.
     await Promise.all(networks.map((network) => network.locate()));
+    for (const { container } of networks) {
+      for (const network of Object.keys((await container.inspect()).NetworkSettings.Networks)) {
+        const joined = await joinNetwork(docker, network);
+        if (joined !== null) this.#joined.push(joined);
+      }
+    }
     try {
       await allOrFirstFailure(drivers.map((driver) => driver.settle(drivers, readyTimeoutMs, signal)));
     } catch (error) {
@@ -71,7 +79,9 @@ export class ExternalCluster implements ClusterDriver {
   }
 
   remove(): Promise<void> {
-    return removeCluster(this.#parts.engine.docker, this.#parts.name);
+    return removeCluster(this.#parts.engine.docker, this.#parts.name, async () => {
+      for (const joined of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();
+    });
   }
 
   /** The id of each node's container. */

@@ -8,6 +8,7 @@ import { ExternalCluster } from '../compose/external-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import type { ClusterDriver } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
+import { controllerVariable } from './controller/own-container.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
 import { engineOrThrow, findEngine, isEngine } from './engine.ts';
 import type { HeldImage } from './held-image.ts';
@@ -16,7 +17,7 @@ import { ensureNodeImage } from './node-image.ts';
 import { workingPacketFilter } from './packet-filter.ts';
 import { reachContainers, reachLabelled } from './reach-containers.ts';
 import { missingTunnels, needsRelay, tunnelPackages } from './relay/relayed-links.ts';
-import { addressPoolError } from './run-network.ts';
+import { addressPool, addressPoolError } from './run-network.ts';
 import { systemImage } from './system-image.ts';
 
 export type DockerEnvironmentOptions = Readonly<{
@@ -31,6 +32,8 @@ export class DockerEnvironment implements Environment {
   readonly name = 'docker';
   readonly #readyTimeoutMs: number;
   readonly #announce: (line: string) => void;
+  /** Address ranges, and labels of running containers. */
+  readonly #reached = new Set<string>();
 
   constructor({ readyTimeoutMs = 20_000, announce = () => {} }: DockerEnvironmentOptions = {}) {
     this.#readyTimeoutMs = readyTimeoutMs;
@@ -43,12 +46,16 @@ export class DockerEnvironment implements Environment {
     const poolError = addressPoolError();
     if (poolError !== null) return { available: false, remedies: [poolError], ...noFaults };
     const needsRoot = 'changing the limits of a process in a container requires root: use sudo';
+    const ofUser = process.getuid?.() === 0 ? null : needsRoot;
+    const isMoved = process.env[controllerVariable] !== undefined;
     return {
       available: true,
       remedies: [],
       ...supportedFaults({
         lacks: { disks: missingDisks() },
-        refuses: { 'starve:files': process.getuid?.() === 0 ? null : needsRoot },
+        refuses: {
+          'starve:files': isMoved ? 'a controller in a container cannot change the limits of a node' : ofUser,
+        },
       }),
     };
   }
@@ -64,6 +71,18 @@ export class DockerEnvironment implements Environment {
     return { engine, holderImage, packetFilter: await workingPacketFilter(engine.docker, holderImage) };
   }
 
+  /** Checks that clients can reach the nodes of `system`. A route that worked is not tried again. @throws NoRoute, OperatingError */
+  async reach({ container: setup }: System, signal: AbortSignal): Promise<void> {
+    if (setup === undefined || setup.ports !== undefined) return;
+    const label = 'containers' in setup.image ? setup.image.containers : null;
+    const route = label ?? addressPool();
+    if (this.#reached.has(route)) return;
+    const { engine, holderImage: image } = await this.prepare(signal);
+    if (label === null) await reachContainers(engine.docker, { image }, signal);
+    else await reachLabelled(engine.docker, { image, label }, signal);
+    this.#reached.add(route);
+  }
+
   async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
     const prepared = await this.prepare(signal);
     const directory = resolve(place.directory);
@@ -77,9 +96,7 @@ export class DockerEnvironment implements Environment {
       startCluster({ driver, system, runDirectory: directory, readyTimeoutMs }, signal);
     const { engine, holderImage } = prepared;
     const { image: source } = setup;
-    if ('containers' in source)
-      await reachLabelled(engine.docker, { image: holderImage, label: source.containers }, signal);
-    else if (setup.ports === undefined) await reachContainers(engine.docker, { image: holderImage }, signal);
+    await this.reach(system, signal);
     if ('compose' in source || 'containers' in source) {
       return start(new ExternalCluster({ ...parts, source, readyTimeoutMs, announce: this.#announce }));
     }

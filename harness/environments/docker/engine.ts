@@ -19,6 +19,8 @@ export type Engine = Readonly<{
   architecture: string;
   /** Whether root in a container maps to the user who runs the engine, for host files. */
   isRootTheUser: boolean;
+  /** Whether it has another operating system than this process, as with Docker Desktop. */
+  isInVirtualMachine: boolean;
 }>;
 
 const answerTimeoutMs = 5_000;
@@ -46,6 +48,7 @@ export async function findEngine(): Promise<Engine | NoEngine> {
       kernel: offered.KernelVersion ?? 'unknown',
       architecture: offered.Arch === 'amd64' ? 'x64' : offered.Arch,
       isRootTheUser: isRootTheUser(info as EngineInfo),
+      isInVirtualMachine: process.platform !== 'linux' || (info as EngineInfo).OperatingSystem === 'Docker Desktop',
     };
   } catch (error) {
     const message = errorMessage(error);

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import type { Address, NodePorts } from '#ports';
+import { forwardPort } from './controller/forward-port.ts';
 import { agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
 import type { PacketFilter } from './holder/protocol.ts';
 import type { FilteredNetwork } from './link-filter.ts';
@@ -18,6 +19,8 @@ export type HolderParts = Readonly<{
   hosts: Readonly<Record<string, string>>;
   /** The client and the administration port are published on 127.0.0.1. Null: the node is reached at its own address and name. */
   ports: NodePorts | null;
+  /** Whether the controller is in a container on `network`, where it cannot reach published ports. */
+  hasControllerJoined?: boolean;
 }>;
 
 /** Ports on 127.0.0.1 for the node's client and administration ports. */
@@ -42,9 +45,15 @@ export class Holder extends FilterAgent implements FilteredNetwork {
   /** Starts a holder. Its node can be started afterwards. */
   static async start(parts: HolderParts): Promise<Holder> {
     const container = await parts.docker.createContainer(holderOptions(parts));
-    const holder = new Holder(parts, container.id, await agentStream(container));
+    const stream = await agentStream(container);
+    const holder = new Holder(parts, container.id, stream);
     await container.start();
-    if (parts.ports !== null) {
+    if (parts.ports !== null && parts.hasControllerJoined === true) {
+      const ended = new AbortController();
+      stream.on('close', () => ended.abort());
+      const forward = (port: number): Promise<number> => forwardPort({ host: parts.address, port }, ended.signal);
+      holder.#ports = { client: await forward(parts.ports.client), admin: await forward(parts.ports.admin) };
+    } else if (parts.ports !== null) {
       const { NetworkSettings } = await container.inspect();
       const published = (port: number): number => Number(NetworkSettings.Ports[`${port}/tcp`]?.[0]?.HostPort);
       holder.#ports = { client: published(parts.ports.client), admin: published(parts.ports.admin) };

@@ -13,7 +13,8 @@ export const clusterLabel = 'ballotproof.cluster';
 /** The directory of the run on the controller's host. */
 export const directoryLabel = 'ballotproof.directory';
 
-const hostLabel = 'ballotproof.host';
+/** The name of the controller's host. */
+export const hostLabel = 'ballotproof.host';
 const controllerLabel = 'ballotproof.controller';
 
 export type LabelRequest = Readonly<{ runId: string; runDirectory: string; cluster: string }>;

@@ -1,7 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { callBallotproof } from '../../../cli/testing/call-ballotproof.ts';
 import { engineOrThrow } from './engine.ts';
@@ -32,21 +30,7 @@ describe.skipIf(isDockerAbsent || process.getuid?.() !== 0)('without a route to 
     useOwnSubnet();
     closeRoute();
     const { stdout } = await callBallotproof('doctor');
-    expect(stdout).toMatch(/container addresses +absent +this machine cannot reach a container/);
-    expect(stdout).toMatch(/environment docker +absent +only the built-in node works/);
-  });
-
-  test('a run says so, and does not blame the definition', async () => {
-    const store = mkdtempSync(join(tmpdir(), 'reach-'));
-    onTestFinished(() => rmSync(store, { recursive: true, force: true }));
-    const system = join(store, 'kv.yaml');
-    const image = await ensureNodeImage(await engineOrThrow());
-    writeFileSync(system, `image: ${image}\nport: 80\nregister:\n  read: GET /{key}\n  write: PUT /{key} {value}\n`);
-    useOwnSubnet();
-    closeRoute();
-    const options = ['--environment', 'docker', '--nemesis', 'none', '--store', store];
-    const { status, stderr } = await callBallotproof('run', 'register', '--system', system, ...options);
-    expect([status, stderr]).toEqual([255, expect.stringMatching(/cannot reach a container.*--environment process/)]);
+    expect(stdout).toMatch(/container addresses +ok +this machine cannot reach a container.*move into a container/);
   });
 
   test('running containers are tried in their own network', async () => {

@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
-import { OperatingError, waitUntil } from '#foundation';
+import { NoRoute, OperatingError, waitUntil } from '#foundation';
 import { containerOutput } from './container-output.ts';
+import { whyNoController } from './controller/controller-place.ts';
+import { joinNetwork } from './controller/own-container.ts';
 import { refusalStatus } from './engine.ts';
 import { clusterLabel, labelsOf } from './labels.ts';
 import { installedInImage } from './node-image.ts';
@@ -28,7 +30,7 @@ const server = `require('net')
 
 /**
  * Checks that this machine reaches a container at the container's own address, as the clients of a defined system have to.
- * @throws OperatingError CONTAINERS_NOT_REACHABLE
+ * @throws NoRoute if a controller in a container would help, otherwise OperatingError CONTAINERS_NOT_REACHABLE
  */
 export async function reachContainers(
   docker: Docker,
@@ -52,19 +54,22 @@ export async function reachContainers(
       throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
     }
     const host = Object.values((await container.inspect()).NetworkSettings.Networks)[0]?.IPAddress ?? '';
+    await using _ = host === '' ? null : await joinNetwork(docker, network ?? name);
     let problem: string | null = 'it has no address';
     const answers = async (): Promise<boolean> => {
       problem = await dialProblem(host, name);
       return problem === null;
     };
     if (host !== '' && (await waitUntil(answers, { timeoutMs: reachTimeoutMs, everyMs: 200, signal }))) return;
+    const fact = `this machine cannot reach a container at its address ${host} (${problem})`;
+    const obstacle = await whyNoController(docker);
+    if (obstacle === null) throw new NoRoute(fact);
     const range =
       network === undefined ? ', or choose another range, for example BALLOTPROOF_SUBNETS=10.42.0.0/16' : '';
     throw new OperatingError(
       'CONTAINERS_NOT_REACHABLE',
-      `this machine cannot reach a container at its address ${host} (${problem}), which the clients of --system need. ` +
-        'Docker Desktop, rootless engines and remote engines do not route such addresses: use a Docker Engine that runs as root on this ' +
-        `machine, or --environment process. If a firewall or a VPN blocks the address, let it pass${range}.`,
+      `${fact}, which the clients of --system need. The command cannot move into a container, because ${obstacle}. ` +
+        `Run it on the machine of the engine, or use --environment process. If a firewall or a VPN blocks the address, let it pass${range}.`,
     );
   } finally {
     await removeLabelled(docker, `${clusterLabel}=${name}`);
@@ -84,13 +89,13 @@ export async function reachLabelled(
   const listed = await docker.listContainers({ filters: { label: [label] } });
   const endpoints = listed.flatMap(({ NetworkSettings }) => Object.values(NetworkSettings.Networks));
   const networks = new Set(endpoints.filter(({ IPAddress }) => IPAddress !== '').map(({ NetworkID }) => NetworkID));
-  let failure: OperatingError | null = null;
+  let failure: Error | null = null;
   for (const network of networks) {
     try {
       return await reachContainers(docker, { image, network }, signal);
     } catch (error) {
       if (refusalStatus(error) !== null) return;
-      if (!(error instanceof OperatingError)) throw error;
+      if (!(error instanceof OperatingError || error instanceof NoRoute)) throw error;
       failure = error;
     }
   }

@@ -29,6 +29,14 @@ export async function removeDockerLeftOvers({
   const found = hasProc() ? await findEngine() : null;
   if (found === null || !isEngine(found)) return { removed: [], failures: [] };
   const docker = found.withTimeout(timeoutMs);
+  const first = await removeDead(docker);
+  if (first.removed.length === 0 || first.failures.length > 0) return first;
+  // The run of a controller in a container is alive until that container has been removed.
+  const second = await removeDead(docker);
+  return { removed: [...first.removed, ...second.removed], failures: second.failures };
+}
+
+async function removeDead(docker: Docker): Promise<DockerRemoval> {
   const clusters = (await clustersInEngine(docker)).filter(({ isDead }) => isDead);
   const results = await Promise.all(
     clusters.map(async (cluster) => ({

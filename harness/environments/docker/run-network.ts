@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
+import { leaveNetwork } from './controller/own-container.ts';
 import { refusalStatus, unlessRefused } from './engine.ts';
 import { defaultPool, freeSubnets, gatewayAddress, isPool } from './subnet.ts';
 
@@ -56,6 +57,7 @@ export async function createRunNetwork(
 
 /** Removes a network. A missing network is not an error. */
 export async function removeNetwork(docker: Docker, name: string): Promise<void> {
+  await leaveNetwork(docker, name);
   await unlessRefused([404], () => docker.getNetwork(name).remove());
 }
 

@@ -31,7 +31,9 @@ export class DefinitionRuns {
   static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
     const { environment, store, say } = request;
     await removeAllLeftOvers({ store, environment, say });
-    return new DefinitionRuns(target, request, await environmentNamed(environment));
+    const place = await environmentNamed(environment);
+    await place.reach?.(planOf(target, request.candidate, { nemesis: 'none' }).system, request.signal);
+    return new DefinitionRuns(target, request, place);
   }
 
   private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {

@@ -81,6 +81,7 @@ async function onNewCluster(
   directories: string[],
 ): Promise<readonly ObservedRow[]> {
   const workload = await workloadOfRun(plan, profile);
+  await environment.reach?.(system, new AbortController().signal); // before the run has a directory
   const run = openRun({ storeDirectory, plan: { ...plan, scenario: 'availability' }, startedAt });
   const { directory } = run.files;
   directories.push(directory);

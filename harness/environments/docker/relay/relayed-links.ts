@@ -25,7 +25,7 @@ export type TunnelParts = Readonly<{
   gateway: string;
 }>;
 
-const tunDevice = '/dev/net/tun';
+export const tunDevice = '/dev/net/tun';
 const openTimeoutMs = 20_000;
 
 /** Arguments: the relay, the address of the node, and those of its peers. The MTU leaves room for the headers of the tunnel. */
