@@ -1,0 +1,72 @@
+/** The vDSO: the small ELF image with the clock functions, which the kernel maps into every process. This file needs no FFI. */
+import { closeSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
+
+export type Vdso = Readonly<{
+  address: number;
+  image: Buffer;
+  /** The offsets of its functions, such as `__vdso_clock_gettime`. */
+  functions: ReadonlyMap<string, number>;
+  /** The offset after the ELF file. The rest of the image is unused, and can take new code. */
+  freeFrom: number;
+}>;
+
+const SHT_DYNSYM = 11;
+const SECTION_BYTES = 64;
+const SYMBOL_BYTES = 24;
+
+/** @throws if the process has ended, has no vDSO, or belongs to somebody else */
+export function readVdso(pid: number): Vdso {
+  const range = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(readFileSync(`/proc/${pid}/maps`, 'latin1'));
+  if (range === null) throw new Error(`process ${pid} has no vDSO`);
+  const address = Number(`0x${range[1]}`);
+  const image = Buffer.alloc(Number(`0x${range[2]}`) - address);
+  withMemory(pid, 'r', (file) => readSync(file, image, 0, image.length, address));
+  const sectionsAt = Number(image.readBigUInt64LE(40));
+  const sections = image.readUInt16LE(60);
+  const freeFrom = Math.ceil((sectionsAt + SECTION_BYTES * sections) / 16) * 16;
+  return { address, image, functions: dynamicSymbols(image, sectionsAt, sections), freeFrom };
+}
+
+/** Writes to pages that are read-only, which only procfs allows. The process gets a private copy of them. */
+export function patchCode(pid: number, address: number, code: Uint8Array): void {
+  const written = withMemory(pid, 'r+', (file) => writeSync(file, code, 0, code.length, address));
+  if (written !== code.length) throw new Error(`the patch of process ${pid} was cut short`);
+}
+
+/** The instruction at `from` that jumps to `to`. */
+export function jumpInstruction(from: number, to: number): Buffer {
+  const code = Buffer.from([0xe9, 0, 0, 0, 0]);
+  code.writeInt32LE(to - from - code.length, 1);
+  return code;
+}
+
+function withMemory<T>(pid: number, flags: 'r' | 'r+', act: (file: number) => T): T {
+  const file = openSync(`/proc/${pid}/mem`, flags);
+  try {
+    return act(file);
+  } finally {
+    closeSync(file);
+  }
+}
+
+function dynamicSymbols(elf: Buffer, sectionsAt: number, count: number): ReadonlyMap<string, number> {
+  const word = (at: number): number => Number(elf.readBigUInt64LE(at));
+  const sections = Array.from({ length: count }, (_, index) => {
+    const at = sectionsAt + SECTION_BYTES * index;
+    return {
+      type: elf.readUInt32LE(at + 4),
+      start: word(at + 24),
+      size: word(at + 32),
+      link: elf.readUInt32LE(at + 40),
+    };
+  });
+  const table = sections.find(({ type }) => type === SHT_DYNSYM);
+  const names = table && sections[table.link];
+  if (table === undefined || names === undefined) throw new Error('the vDSO has no symbols');
+  const offsets = new Map<string, number>();
+  for (let at = table.start; at < table.start + table.size; at += SYMBOL_BYTES) {
+    const name = names.start + elf.readUInt32LE(at);
+    offsets.set(elf.toString('latin1', name, elf.indexOf(0, name)), word(at + 8));
+  }
+  return offsets;
+}
