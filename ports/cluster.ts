@@ -35,6 +35,8 @@ export type CollectedNode = Readonly<{
   log: string | null;
   /** The claims that the system has collected from the node's output; absent: it collects none. */
   claims?: string | null;
+  /** Names the version in the node's image, such as `etcd 3.4.16 from conda-forge`; absent: it is not known. */
+  version?: string | null;
 }>;
 
 /** A running cluster. Disposing it removes all its processes, proxies and containers; disposing it again does nothing. */

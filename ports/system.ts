@@ -182,8 +182,12 @@ export type StartOccasion = 'first' | 'join' | 'restart' | 'after-all-died' | 'r
 /** The source of a system's image. `packages`: Debian packages; `folder`: a directory with a Dockerfile. */
 export type ImageSource =
   | Readonly<{ packages: readonly string[] }>
+  | VersionSource
   | Readonly<{ folder: string }>
   | Readonly<{ name: string }>;
+
+/** Packages of conda-forge, or else of a release of Debian. The first package of a list has the version. */
+export type VersionSource = Readonly<{ version: string; conda?: readonly string[]; debian?: readonly string[] }>;
 
 /**
  * Nodes that are defined or started externally. `compose`: the absolute paths of Compose files, with the `profiles` to enable;

@@ -8,8 +8,9 @@ import { knownSystems } from './known-systems.ts';
 const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
 
 /** The expected table row of a finding. The page adds how often it was seen, and after how many seconds. */
-function row({ name, sentence, published, kind, version }: PublishedBug): string {
-  return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${kind}, ${version} |`;
+function row({ name, sentence, published, kind, version, fixed }: PublishedBug): string {
+  const versions = fixed === undefined ? `${kind}, ${version}` : `${version} | ${fixed}`;
+  return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${versions} |`;
 }
 
 function command(finding: PublishedBug, isControl: boolean): string {

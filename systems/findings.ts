@@ -9,12 +9,14 @@ export type PublishedBug = Readonly<{
   /** The original publication. */
   published: Readonly<{ title: string; url: string }>;
   /**
-   * `same version`: as in the report; `same mechanism`: the same problem in another version; `documented`: the vendor's documentation
-   * admits it.
+   * `real bug`: a later release fixed it, and is the control; `same version`: as in the report; `same mechanism`: the same problem in
+   * another version; `documented`: the vendor's documentation admits it.
    */
-  kind: 'same version' | 'same mechanism' | 'documented';
-  /** The version in Debian 12, which the images have. */
+  kind: 'real bug' | 'same version' | 'same mechanism' | 'documented';
+  /** The program and the version that shows the problem. */
   version: string;
+  /** For a real bug, the version of the control. */
+  fixed?: string;
   workload: string;
   options: FindingOptions;
   /** The options that differ in the control (the configuration that must stay valid), and why it is correct. */
@@ -27,8 +29,25 @@ const jepsen = (title: string, page: string): PublishedBug['published'] => ({
   url: `https://jepsen.io/analyses/${page}`,
 });
 
-/** All findings, in the order of `ballotproof findings`. */
-export const findings: readonly PublishedBug[] = [
+/** A bug that a later release fixed. `published` is the upstream report. Both versions run with the same `options`. */
+type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'published' | 'workload' | 'options'> &
+  Readonly<{ program: string; broken: string; fixed: string }>;
+
+const realBugs: readonly RealBug[] = [
+  {
+    name: 'postgres-serializable',
+    sentence: 'Serializable transactions each miss a row that the other one inserts (G2-item).',
+    published: jepsen('PostgreSQL 12.3', 'postgresql-12.3'),
+    program: 'PostgreSQL',
+    broken: '12.3',
+    fixed: '13.2',
+    workload: 'append',
+    options: { system: 'postgres', nemesis: 'none', 'time-limit': '60' },
+  },
+];
+
+/** Behaviour that comes with a weak setting or with the design. These run on the default versions. */
+const weaknesses: readonly PublishedBug[] = [
   {
     name: 'etcd-stale-reads',
     sentence: 'A node that is cut off answers serializable reads with stale data.',
@@ -222,6 +241,28 @@ export const findings: readonly PublishedBug[] = [
     controlSentence: 'A quorum queue keeps all confirmed messages.',
   },
 ];
+
+/** All findings, in the order of `ballotproof findings`. */
+export const findings: readonly PublishedBug[] = [...realBugs.map(findingOf), ...weaknesses];
+
+function findingOf({
+  program,
+  broken,
+  fixed,
+  options: { system = '', set = [], ...others },
+  ...bug
+}: RealBug): PublishedBug {
+  const withVersion = (version: string): readonly string[] => [`version=${version}`, ...[set].flat()];
+  return {
+    ...bug,
+    kind: 'real bug',
+    version: `${program} ${broken}`,
+    fixed,
+    options: { system, set: withVersion(broken), ...others },
+    control: { set: withVersion(fixed) },
+    controlSentence: `${program} ${fixed} has the fix.`,
+  };
+}
 
 /** The options that reproduce a finding, or those of its control. */
 export function findingOptions({ options, control }: PublishedBug, isControl: boolean): FindingOptions {

@@ -7,11 +7,13 @@ export class NodeFiles {
   readonly directory: string;
   readonly data: string;
   readonly log: string;
+  readonly version: string;
 
   constructor(directory: string) {
     this.directory = directory;
     this.data = join(directory, 'data');
     this.log = join(directory, 'node.log');
+    this.version = join(directory, 'version.txt');
   }
 
   get forStart(): Pick<NodeStart, 'directory' | 'dataDirectory' | 'logFile'> {
@@ -22,7 +24,13 @@ export class NodeFiles {
   collected(node: string, records: System['records']): CollectedNode {
     const recorded = (name?: string): string | null =>
       name === undefined ? null : pathIfThere(join(this.directory, name));
-    return { node, journal: recorded(records?.journal), trace: recorded(records?.trace), log: pathIfThere(this.log) };
+    return {
+      node,
+      journal: recorded(records?.journal),
+      trace: recorded(records?.trace),
+      log: pathIfThere(this.log),
+      ...(existsSync(this.version) && { version: this.version }),
+    };
   }
 }
 

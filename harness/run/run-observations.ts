@@ -64,11 +64,12 @@ export function nodeFiles(
 
 function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => string | null): readonly CollectedNode[] {
   const changed = (path: string | null): string | null => (path === null ? null : change(path));
-  return nodes.map(({ node, journal, trace, log, claims }) => ({
+  return nodes.map(({ node, journal, trace, log, claims, version }) => ({
     node,
     journal: changed(journal),
     trace: changed(trace),
     log: changed(log),
+    ...(version !== undefined && { version: changed(version) }),
     ...(claims !== undefined && { claims: changed(claims) }),
   }));
 }

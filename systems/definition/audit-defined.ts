@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import type { RunPlan } from '#harness/plan';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
@@ -30,6 +31,7 @@ export async function auditDefined(plan: AuditedPlan, files: readonly CollectedN
   const claims = await auditDefinedClaims(plan, files, null);
   return {
     ...claims,
+    evidence: [...(await versionEvidence(files)), ...claims.evidence],
     title: definedTitle(system, nodes.length),
     quorums: declared === null ? neededQuorums(nodes.length, needs ?? undefined) : quorumFamily(declared),
     quorumText: declared === null ? neededText(nodes.length, needs ?? undefined) : systemText(declared),
@@ -103,6 +105,14 @@ export function definedTitle(system: PlannedDefinition, nodes: number): string {
   const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
   if (quorums !== '') return [name, ...settings, quorums].join(', ');
   return [name, ...settings, nodes === 1 ? 'one node' : `${nodes} nodes`].join(', ');
+}
+
+/** Names the version in the nodes' image, if it is known. */
+async function versionEvidence(files: readonly CollectedNode[]): Promise<readonly string[]> {
+  const paths = files.flatMap(({ version }) => version ?? []);
+  const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  const versions = new Set(texts.map((text) => text.trim()).filter((text) => text !== ''));
+  return [...versions].map((version) => `The nodes started with ${version}.`);
 }
 
 /** The distinct log lines that contain one of `patterns`. */

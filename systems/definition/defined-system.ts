@@ -1,9 +1,8 @@
-import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { hiddenSecrets, invariant, type Secrets, UsageError } from '#foundation';
 import type {
   ClusterNode,
   ContainerSetup,
   ExternalNodes,
-  ImageSource,
   LocalNode,
   NodeAddress,
   ProcessSetup,
@@ -23,6 +22,7 @@ import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
+import { imageSource } from './versions.ts';
 import { type WitnessedSession, witnessed } from './witnessed-session.ts';
 
 export type DefinedSystemParts = Readonly<{
@@ -156,8 +156,10 @@ function containerSetup(
   const { data = [], processes = {} } = definition;
   const called = caller(name, secrets);
   const at = (node: ClusterNode): ClusterNode => inContainer(node, definition.ports);
+  const source = externalNodes(definition) ?? imageSource(definition, parts.settings, image);
+  invariant(source !== null, 'a definition that runs in containers has an image', { name });
   return {
-    image: externalNodes(definition) ?? imageSource(name, definition, image),
+    image: source,
     startsFirstAlone: start === 'first-alone',
     environment: (node) =>
       called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings(node), at(node)) })),
@@ -245,8 +247,8 @@ async function prepareAt(
 
 /** Whether a definition specifies the source of its image or its containers. */
 export function canRunInContainers(definition: SystemDefinition): boolean {
-  const { packages, image, dockerfile, compose, containers } = definition;
-  return [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined);
+  const { packages, versions, image, dockerfile, compose, containers } = definition;
+  return [packages, versions, image, dockerfile, compose, containers].some((origin) => origin !== undefined);
 }
 
 /** The externally defined nodes of a definition; null if it provides an image. */
@@ -260,16 +262,4 @@ export function externalNodes({ compose, containers, profiles, services }: Syste
       ...selected,
     };
   return containers === undefined ? null : { containers, ...selected };
-}
-
-function imageSource(
-  name: string,
-  { packages, image, dockerfile }: SystemDefinition,
-  asked: string | null,
-): ImageSource {
-  if (asked !== null) return { name: asked };
-  if (image !== undefined) return { name: image };
-  if (dockerfile !== undefined) return { folder: dockerfile };
-  if (packages !== undefined) return { packages };
-  throw new Error(`${name} has no image: specify packages, an image or the folder of a Dockerfile`);
 }

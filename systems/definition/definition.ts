@@ -40,8 +40,14 @@ export type Load = Readonly<{
 export type SystemDefinition = Readonly<{
   /** Debian packages of the image, or `image`: the name of an image, or `dockerfile`: the folder of a Dockerfile. */
   packages?: readonly string[];
+  /** It may contain settings: `postgres:{tag}`. */
   image?: string;
   dockerfile?: string;
+  /**
+   * The packages that provide other versions, on conda-forge and in Debian. They add the setting `version`, which applies to the first
+   * package of a list. If `settings` has a default for it, the definition needs no other image.
+   */
+  versions?: Readonly<{ conda?: readonly string[]; debian?: readonly string[] }>;
   /** Alternatively, externally defined nodes: one or more Compose files, or the label of running containers, as `name=value`. */
   compose?: string | readonly string[];
   containers?: string;

@@ -11,6 +11,7 @@ import { inFolder } from './in-folder.ts';
 import { portsObjection } from './named-ports.ts';
 import { processNameObjection } from './process-name.ts';
 import { textOf } from './session-endpoint.ts';
+import { versionsObjection } from './versions.ts';
 
 /** A definition may import these, even if the package is not installed beside it. */
 const ownModules: ReadonlyMap<string, `${string}.ts`> = new Map([
@@ -90,6 +91,7 @@ const checkTimeoutMs = 10_000;
 /** All keys of a definition. The compiler reports a missing one. */
 const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'usedQuorumPlaceholders'>, true>> = {
   packages: true,
+  versions: true,
   image: true,
   dockerfile: true,
   compose: true,
@@ -139,11 +141,11 @@ function objectionTo(definition: unknown): string | null {
   }
   const [wrongKey] = Object.entries(definition).flatMap(([key, value]) => keyObjection(key, value) ?? []);
   if (wrongKey !== undefined) return wrongKey;
-  const { packages, image, dockerfile, compose, containers, process, nodes, quorums, ready, workloads } =
+  const { packages, versions, image, dockerfile, compose, containers, process, nodes, quorums, ready, workloads } =
     definition as Partial<SystemDefinition>;
   const isExternal = compose !== undefined || containers !== undefined;
   const origins = [packages, image, dockerfile, compose, containers].filter((origin) => origin !== undefined);
-  if (origins.length === 0 && process === undefined) {
+  if (origins.length === 0 && versions === undefined && process === undefined) {
     return 'it specifies no image; add "packages", "image", "dockerfile", "compose" or "containers", or "process" to run without containers.';
   }
   if (isExternal && origins.length > 1)
@@ -154,7 +156,12 @@ function objectionTo(definition: unknown): string | null {
   if (typeof workloads !== 'object' || Object.keys(workloads).length === 0) {
     return '"workloads" must have a client for at least one workload, such as "register".';
   }
-  return changeObjection(definition) ?? processesObjection(definition) ?? huntObjection(definition);
+  return (
+    changeObjection(definition) ??
+    processesObjection(definition) ??
+    huntObjection(definition) ??
+    versionsObjection(definition)
+  );
 }
 
 /** Keys that are strings in YAML and functions in a module, each with an example. */

@@ -25,6 +25,7 @@ import { neededQuorums } from './needed-nodes.ts';
 import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
 import { planRollingChange } from './plan-rolling-change.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
+import { defaultSettings, refuseVersion } from './versions.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
@@ -78,7 +79,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     plan: (given) => planned(given, loaded),
     open: (plan) => {
       const { system, nodes, workload } = plan;
-      const settings = { ...definition.settings, ...system.set };
+      const settings = { ...defaultSettings(definition), ...system.set };
       return {
         plan,
         system: definedSystem({
@@ -130,7 +131,8 @@ function planned(
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
-  const settings = { ...definition.settings, ...set };
+  refuseVersion(definition, set, given);
+  const settings = { ...defaultSettings(definition), ...set };
   const can = capabilitiesOf(definition, given.environment, settings);
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
   const nodes = nodesOfRun(given, definition, quorums, external);
@@ -225,10 +227,11 @@ function asDefined(nodes: readonly string[], given: Given): readonly string[] {
 
 function chosenSettings(
   given: readonly string[],
-  { settings = {}, choices = {} }: LoadedDefinition['definition'],
+  definition: SystemDefinition,
   system: string,
 ): Readonly<Record<string, string>> {
-  const known = Object.keys(settings);
+  const { choices = {} } = definition;
+  const known = Object.keys(defaultSettings(definition));
   return Object.fromEntries(
     given.map((text) => {
       const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];

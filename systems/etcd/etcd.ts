@@ -10,6 +10,7 @@ type Status = Readonly<{ leader?: string; header: Readonly<{ member_id: string }
 /** https://etcd.io */
 export const etcd: SystemDefinition = defineSystem({
   packages: ['etcd-server'],
+  versions: { conda: ['etcd'], debian: ['etcd-server'] },
   nodes: 3,
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.

@@ -8,6 +8,7 @@ import { huntKeys, huntObjection } from '../definition/hunt-offer.ts';
 import { inFolder } from '../definition/in-folder.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
+import { versionKeys, versionsObjection } from '../definition/versions.ts';
 import { claimsField } from './claims-field.ts';
 import { fileText } from './file-text.ts';
 import { namedPortsIn, type Places, placeValues, portPlaceholders } from './port-placeholders.ts';
@@ -18,6 +19,7 @@ export const nodeKeys = [
   'packages',
   'image',
   'dockerfile',
+  'versions',
   'compose',
   'containers',
   'profiles',
@@ -85,8 +87,10 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     Object.fromEntries(
       Object.entries(templates).map(([name, text]) => [name, filled(text, valuesOf(at, port, s, 'first'))]),
     );
+  const origin = originIn(file, fields, folder);
   return {
-    ...originIn(file, fields, folder),
+    ...origin,
+    ...versionsIn(fields, { ...origin, settings }),
     ...(!isExternal && { nodes }),
     ...(declared !== undefined && { quorums: declared.quorums, usedQuorumPlaceholders: quorumPlaceholdersIn(fields) }),
     ...changeIn(fields),
@@ -122,6 +126,15 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     data: fields.get('data')?.texts() ?? [],
     alarms: fields.get('alarms')?.texts() ?? [],
   };
+}
+
+function versionsIn(fields: Fields, definition: Partial<NodePart>): Pick<NodePart, 'versions'> {
+  const value = fields.get('versions');
+  if (value === undefined) return {};
+  const versions = Object.fromEntries([...value.fields(versionKeys)].map(([key, names]) => [key, names.texts()]));
+  const objection = versionsObjection({ ...definition, versions });
+  if (objection !== null) throw value.error(objection);
+  return { versions };
 }
 
 function changeIn(fields: Fields): Pick<NodePart, 'changeQuorums'> {
@@ -192,6 +205,7 @@ function processesIn(
 export function namesIn(fields: Fields): readonly string[] {
   return [
     ...Object.keys(settingsIn(fields)),
+    ...(fields.has('versions') ? ['version'] : []),
     ...secretsIn(fields),
     ...(fields.has('quorums') ? quorumPlaceholders : []),
   ];
@@ -307,7 +321,7 @@ function isAboutExternalNodes(fields: Fields): boolean {
 }
 
 function runsAsProcessOnly(fields: Fields): boolean {
-  return fields.has('process') && !origins.some((key) => fields.has(key));
+  return fields.has('process') && !fields.has('versions') && !origins.some((key) => fields.has(key));
 }
 
 /** Reports keys that have an effect only on containers, in a definition that has none. @throws UsageError if the nodes would lack something */
@@ -353,7 +367,7 @@ function originIn(
 ): Pick<SystemDefinition, (typeof origins)[number] | 'services' | 'profiles'> {
   const given = origins.filter((key) => fields.has(key));
   const [origin] = given;
-  if (runsAsProcessOnly(fields)) return {};
+  if (runsAsProcessOnly(fields) || (origin === undefined && fields.has('versions'))) return {};
   if (origin === undefined || given.length > 1) {
     throw file.error(
       `${given.length === 0 ? 'the image is missing' : `${given.join(' and ')} cannot be combined`}; write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.`,

@@ -1,30 +1,29 @@
 import type { ClusterNode } from '#ports';
-import { defineSystem, type Session, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, NotConnected, type Session, type SystemDefinition } from '../definition/definition.ts';
 import type { Micro } from '../definition/sql-transactions.ts';
+import { type WitnessedSession, witnessed } from '../definition/witnessed-session.ts';
 import {
-  asPostgres,
   clientRules,
+  createData,
   dataDirectory,
   isolationLevels,
-  postgresPackages,
+  postgresImages,
+  preamble,
   serverCommand,
+  volume,
 } from '../postgres/postgres.ts';
 import { appendSession, createLists, readSession, withConnection } from '../postgres/postgres-client.ts';
-
-/** On this port each node forwards its clients to the primary. */
-const primaryPort = 5433;
 
 const isPrimary = ({ index }: ClusterNode): boolean => index === 0;
 
 /** Copies the primary's data to this node, which then follows the primary. */
 function copyPrimary({ all: [primary] }: ClusterNode): string {
-  const copy = `/usr/lib/postgresql/15/bin/pg_basebackup -h ${primary} -D ${dataDirectory} -R -X stream -c fast`;
-  return `rm -rf ${dataDirectory}/* && ${asPostgres(copy)}`;
+  return `$as pg_basebackup -h ${primary} -U postgres -D ${dataDirectory} -R -X stream -c fast || exit`;
 }
 
 /** A primary, and standbys that have each commit on disk before it is acknowledged. https://www.postgresql.org */
 export const postgresReplicated: SystemDefinition = defineSystem({
-  packages: [...postgresPackages, 'socat'],
+  ...postgresImages,
   nodes: 2,
   settings: { isolation: 'serializable', reads: 'standby' },
   choices: { isolation: Object.keys(isolationLevels), reads: ['primary', 'standby'] },
@@ -42,11 +41,12 @@ export const postgresReplicated: SystemDefinition = defineSystem({
   files: () => clientRules,
   command: (at, _settings, occasion) =>
     [
-      `socat TCP4-LISTEN:${primaryPort},fork,reuseaddr TCP4:${at.all[0]}:5432 &`,
-      ...(occasion === 'join' ? [`${copyPrimary(at)} || exit`] : []),
+      preamble,
+      ...(occasion === 'first' ? [createData] : []),
+      ...(occasion === 'join' ? [copyPrimary(at)] : []),
       serverCommand(['synchronous_standby_names=*']),
     ].join('\n'),
-  data: [dataDirectory],
+  data: [volume],
   start: 'first-alone',
   ready: (at) =>
     withConnection(at, async (client) => {
@@ -58,10 +58,12 @@ export const postgresReplicated: SystemDefinition = defineSystem({
   needs: 2,
   workloads: {
     append: async (at, { isolation = '', reads }) => {
-      const primary = await appendSession(at, `isolation level ${isolation}`, primaryPort);
+      const first = at.cluster?.find(isPrimary);
+      if (first === undefined) throw new NotConnected('the primary has no address');
+      const primary = servedBy(first, await appendSession(first, `isolation level ${isolation}`));
       if (reads === 'primary') return primary;
       try {
-        return readingFrom(await readSession(at), primary);
+        return readingFrom(servedBy(at, await readSession(at)), primary);
       } catch (error) {
         primary.close?.();
         throw error;
@@ -70,11 +72,23 @@ export const postgresReplicated: SystemDefinition = defineSystem({
   },
 });
 
+/** Notes which node answers, so that an answer of the primary is not taken for one of a standby that is down. */
+function servedBy({ address }: ClusterNode, session: Session): WitnessedSession {
+  return witnessed(session, { host: address, port: null });
+}
+
 /** Sends transactions that only read to `reader`, and the others to `primary`. */
-function readingFrom(reader: Session, primary: Session): Session {
+function readingFrom(reader: WitnessedSession, primary: WitnessedSession): WitnessedSession {
+  let latest = primary;
   return {
-    perform: (f, micros: readonly Micro[]) =>
-      (micros.every(([kind]) => kind === 'r') ? reader : primary).perform(f, micros),
+    isWitnessed: true,
+    get exchange() {
+      return latest.exchange;
+    },
+    perform: (f, micros: readonly Micro[]) => {
+      latest = micros.every(([kind]) => kind === 'r') ? reader : primary;
+      return latest.perform(f, micros);
+    },
     close: () => Promise.all([reader.close?.(), primary.close?.()]),
   };
 }

@@ -8,13 +8,13 @@ const pg = await loadDriver<typeof import('pg')>('pg');
 
 /** Many clients connect simultaneously, and each needs a server process. */
 const connectTimeoutMs = 5000;
-const defaultPort = 5432;
+const port = 5432;
 
 /** Serialization failure, and deadlock. The transaction is rolled back. */
 const undone: readonly unknown[] = ['40001', '40P01'];
 
 /** Connects a client. If an idle connection breaks, its next statement fails. */
-export async function connect({ address: host }: ClusterNode, port: number = defaultPort): Promise<Client> {
+export async function connect({ address: host }: ClusterNode): Promise<Client> {
   const client = new pg.Client({
     host,
     port,
@@ -43,8 +43,8 @@ export function createLists(at: ClusterNode): Promise<unknown> {
 }
 
 /** A client of `append`, with transactions in `mode`, such as `isolation level serializable`. */
-export async function appendSession(at: ClusterNode, mode: string, port?: number): Promise<Session> {
-  const client = await connect(at, port);
+export async function appendSession(at: ClusterNode, mode: string): Promise<Session> {
+  const client = await connect(at);
   return sqlTransactions({
     begin: `start transaction ${mode}`,
     run: (statement) => client.query(statement),

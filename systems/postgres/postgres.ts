@@ -8,30 +8,43 @@ export const isolationLevels: Readonly<Record<string, string>> = {
   serializable: 'serializable',
 };
 
-const version = '/usr/lib/postgresql/15';
+/** The default image, and the packages of other versions. */
+export const postgresImages: Pick<SystemDefinition, 'packages' | 'versions'> = {
+  packages: ['postgresql-15'],
+  versions: { conda: ['postgresql'] },
+};
 
-/** The packages of the image. */
-export const postgresPackages: readonly string[] = ['postgresql-15'];
+/** The volume that holds the data directory. */
+export const volume = '/data';
+export const dataDirectory = '/data/postgres';
 
-/** The data directory of Debian's package. */
-export const dataDirectory = '/var/lib/postgresql/15/main';
+/**
+ * Shell lines that put the programs on the PATH, and define `$as`: the prefix that runs a program as the server's user, which must not
+ * be root. Images differ in their users, and in the tool that changes the user.
+ */
+export const preamble: string = [
+  'command -v postgres >/dev/null || PATH=$(pg_config --bindir):$PATH',
+  'user=$(id -un postgres 2>/dev/null || echo nobody)',
+  'if [ "$(id -u)" != 0 ]; then as= user=$(id -u)',
+  'elif as=$(command -v gosu || command -v su-exec); then as="$as $user"',
+  'else as="setpriv --reuid=$user --regid=$(id -g $user) --clear-groups"; fi',
+  `mkdir -p ${volume} && chown $user ${volume} && cd ${volume} || exit`,
+].join('\n');
+
+/** A shell command that creates the data directory of a new cluster. */
+export const createData: string = `$as initdb -D ${dataDirectory} -U postgres -E UTF8 --no-locale -A trust || exit`;
 
 /** A shell command that starts a server. `options` are settings of the server, such as `fsync=off`. */
 export function serverCommand(options: readonly string[] = []): string {
   const settings = [
-    'config_file=/etc/postgresql/15/main/postgresql.conf',
     'hba_file=/etc/postgresql/clients.conf',
     'listen_addresses=*',
+    'unix_socket_directories=',
     // The clients share few lists, so the default of one second leaves most of them deadlocked most of the time.
     'deadlock_timeout=10ms',
     ...options,
   ];
-  return `exec ${asPostgres(`${version}/bin/postgres -D ${dataDirectory} ${settings.map((each) => `-c "${each}"`).join(' ')}`)}`;
-}
-
-/** Runs a command as the user of the server, which refuses to run as root. */
-export function asPostgres(command: string): string {
-  return `setpriv --reuid=postgres --regid=postgres --init-groups ${command}`;
+  return `exec $as postgres -D ${dataDirectory} ${settings.map((each) => `-c "${each}"`).join(' ')}`;
 }
 
 /** Accepts every client in the run's network. */
@@ -41,7 +54,7 @@ export const clientRules: Readonly<Record<string, string>> = {
 
 /** https://www.postgresql.org */
 export const postgres: SystemDefinition = defineSystem({
-  packages: postgresPackages,
+  ...postgresImages,
   nodes: 1,
   settings: { isolation: 'serializable' },
   choices: { isolation: Object.keys(isolationLevels) },
@@ -49,8 +62,9 @@ export const postgres: SystemDefinition = defineSystem({
   promises: ({ isolation = '' }) => isolationLevels[isolation] ?? 'serializable',
   load: { concurrency: '10', rate: '500', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
   files: () => clientRules,
-  command: () => serverCommand(),
-  data: [dataDirectory],
+  command: (_at, _settings, occasion) =>
+    [preamble, ...(occasion === 'first' ? [createData] : []), serverCommand()].join('\n'),
+  data: [volume],
   ready: (at) => withConnection(at, async () => true),
   prepare: createLists,
   workloads: { append: (at, { isolation = '' }) => appendSession(at, `isolation level ${isolation}`) },

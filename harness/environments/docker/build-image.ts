@@ -1,12 +1,18 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
-import { pack } from 'tar-stream';
+import { type Pack, pack } from 'tar-stream';
 import { refusalStatus } from './engine.ts';
 import { failureLines } from './failure-lines.ts';
 
 /** A file of an image's context. */
-export type ContextFile = Readonly<{ name: string; content: Buffer; mode?: number }>;
+export type ContextFile = Readonly<{
+  name: string;
+  content: Buffer;
+  mode?: number;
+  type?: 'symlink' | 'directory';
+  linkname?: string;
+}>;
 
 /** Why a build failed: the engine's error, and the last lines that the failed step printed. */
 export type BuildComplaint = Readonly<{ error: string; output: readonly string[] }>;
@@ -17,17 +23,28 @@ export type BuildComplaint = Readonly<{ error: string; output: readonly string[]
  */
 export async function buildImage(
   docker: Docker,
-  files: readonly ContextFile[],
+  files: Iterable<ContextFile> | AsyncIterable<ContextFile>,
   options: Docker.ImageBuildOptions,
 ): Promise<BuildComplaint | null> {
   const context = pack();
-  const mtime = new Date(0);
-  for (const { content, ...entry } of files) context.entry({ ...entry, mtime }, content);
-  context.finalize();
+  const packed = packFiles(context, files);
   try {
-    return await complaintIn(await docker.buildImage(Readable.from(context), { ...options, rm: true, forcerm: true }));
+    const built = docker.buildImage(Readable.from(context), { ...options, rm: true, forcerm: true }).then(complaintIn);
+    return await Promise.race([built, packed.then(() => built)]);
   } finally {
     options.abortSignal?.throwIfAborted();
+  }
+}
+
+/** Adds each file when the previous one has been read, so that a large context is never in memory. */
+async function packFiles(context: Pack, files: Iterable<ContextFile> | AsyncIterable<ContextFile>): Promise<void> {
+  const mtime = new Date(0);
+  try {
+    for await (const { content, ...entry } of files) {
+      await new Promise((resolve) => context.entry({ ...entry, mtime }, content, resolve));
+    }
+  } finally {
+    context.finalize();
   }
 }
 

@@ -1,5 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { NodeDriver } from '../drivers.ts';
+import { versionFile } from './versions/version-build.ts';
 
 type ImagedNode = Readonly<{ node: string; image(): Promise<string> }>;
 
@@ -7,4 +9,15 @@ type ImagedNode = Readonly<{ node: string; image(): Promise<string> }>;
 export async function recordImages(runDirectory: string, nodes: readonly ImagedNode[]): Promise<void> {
   const images = await Promise.all(nodes.map(async (each) => [each.node, await each.image()] as const));
   await writeFile(join(runDirectory, 'images.json'), `${JSON.stringify(Object.fromEntries(images), null, 2)}\n`);
+}
+
+/** Copies the version file of each node's image to the node's directory. Only images of packages have one. */
+export async function recordVersions(
+  nodes: readonly Required<Pick<NodeDriver, 'files' | 'readFile'>>[],
+): Promise<void> {
+  const record = async (node: (typeof nodes)[number]): Promise<void> => {
+    const version = await node.readFile({ inData: '', inContainer: versionFile });
+    await writeFile(node.files.version, version);
+  };
+  await Promise.all(nodes.map(record));
 }

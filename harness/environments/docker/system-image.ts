@@ -8,6 +8,8 @@ import { dockerCommand, noDockerCommand } from './docker-command.ts';
 import type { Engine } from './engine.ts';
 import { type HeldImage, heldImage } from './held-image.ts';
 import { baseImages } from './node-image.ts';
+import { debianPreamble, recordDebianVersion } from './versions/debian-build.ts';
+import { versionImage } from './versions/version-image.ts';
 
 export type SystemImageRequest = Readonly<{
   system: string;
@@ -23,7 +25,7 @@ const installRemedy = 'Install it (https://docs.docker.com/engine/install).';
 
 /**
  * The image of a system. It is built for every run, because only the builder knows all its inputs; the builder's cache makes that fast.
- * A named image is pulled unless the engine has it.
+ * That of a version is built once. A named image is pulled unless the engine has it.
  * @throws UsageError when it cannot be built or pulled
  */
 export async function systemImage(
@@ -34,6 +36,11 @@ export async function systemImage(
   const { source, announce } = request;
   if ('folder' in source) return imageOfFolder(engine, { ...request, folder: resolve(source.folder) }, signal);
   if ('packages' in source) return imageOfPackages(engine, { ...request, packages: source.packages }, signal);
+  if ('version' in source) {
+    const base = await baseImage(engine);
+    const [tag, labels] = [tagOf(JSON.stringify([base, source])), { [label.name]: label.value }];
+    return versionImage(engine, { ...request, source, base, tag, labels }, signal);
+  }
   return { id: await pulledImage(engine, source.name, { announce, signal }), [Symbol.asyncDispose]: async () => {} };
 }
 
@@ -101,7 +108,7 @@ async function runsInContext(folder: string, store: string): Promise<string | nu
   return ignored.includes(first) || /^\*+\s*$/m.test(ignored) ? null : path;
 }
 
-/** Installs Debian packages. Without the policy, some of them would try to start their service. */
+/** Installs Debian packages. */
 async function imageOfPackages(
   engine: Engine,
   { system, packages, announce }: SystemImageRequest & Readonly<{ packages: readonly string[] }>,
@@ -109,10 +116,9 @@ async function imageOfPackages(
 ): Promise<HeldImage> {
   const install = `apt-get update && apt-get install -y --no-install-recommends ${packages.join(' ')}`;
   const dockerfile = [
-    `FROM ${await baseImage(engine)}`,
-    'ENV DEBIAN_FRONTEND=noninteractive',
-    "RUN printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d",
-    `RUN ${install} && rm -rf /var/lib/apt/lists/*\n`,
+    ...debianPreamble(await baseImage(engine)),
+    `RUN ${install} && rm -rf /var/lib/apt/lists/*`,
+    `RUN ${recordDebianVersion(packages[0]?.split(/[=/\s]/)[0] ?? '')} || true\n`, // a virtual package has no version
   ].join('\n');
   const [repository, tag] = ['ballotproof-system', tagOf(dockerfile)];
   if ((await imageId(engine.docker, `${repository}:${tag}`)) === null) {

@@ -1,0 +1,70 @@
+import { UsageError } from '#foundation';
+import type { ImageSource } from '#ports';
+import type { Settings, SystemDefinition } from './definition.ts';
+
+/** The keys of `versions`. */
+export const versionKeys = ['conda', 'debian'] as const;
+
+const versionNumber = /^\d+(\.\d+)*$/;
+const packageName = /^\w[\w.+-]*$/;
+
+/** The settings of a definition with their defaults. `versions` adds the setting `version`. */
+export function defaultSettings({
+  versions,
+  settings = {},
+}: Pick<SystemDefinition, 'versions' | 'settings'>): Settings {
+  return versions === undefined ? settings : { version: '', ...settings };
+}
+
+/** What is wrong with `versions` of a definition; null if nothing is. */
+export function versionsObjection(definition: Partial<SystemDefinition>): string | null {
+  const { versions, settings: { version = '' } = {}, packages, image, dockerfile, compose, containers } = definition;
+  if (versions === undefined) return null;
+  const lists = Object.entries(versions ?? {});
+  const isList = ([key, names]: readonly [string, unknown]): boolean =>
+    versionKeys.some((known) => known === key) &&
+    Array.isArray(names) &&
+    names.length > 0 &&
+    names.every((name) => typeof name === 'string' && packageName.test(name));
+  if (lists.length === 0 || !lists.every(isList)) {
+    return '"versions" takes names of packages for "conda", "debian" or both, such as { conda: ["etcd"], debian: ["etcd-server"] }.';
+  }
+  if (compose !== undefined || containers !== undefined) {
+    return '"versions" has no effect on nodes that are defined elsewhere; remove it.';
+  }
+  if (version !== '') {
+    return versionNumber.test(version) ? null : `the setting "version" takes a number such as 12.3, not "${version}".`;
+  }
+  return (packages ?? image ?? dockerfile) === undefined
+    ? '"versions" needs a default; add a "version" to "settings", or add "packages", "image" or "dockerfile".'
+    : null;
+}
+
+/** Refuses a `--set version` that is no number, or that the nodes would not run. @throws UsageError */
+export function refuseVersion(
+  { versions }: SystemDefinition,
+  { version }: Settings,
+  { image, environment }: Readonly<{ image?: string | undefined; environment: string }>,
+): void {
+  if (versions === undefined || version === undefined) return;
+  if (!versionNumber.test(version))
+    throw new UsageError(`--set version takes a number such as 12.3, not "${version}".`);
+  if (image !== undefined) throw new UsageError('--set version and --image cannot be combined; remove one of them.');
+  if (environment !== 'docker') throw new UsageError('--set version selects an image; use --environment docker.');
+}
+
+/** The image for the settings of a run. `asked`: the value of `--image`. Null: the definition has none. */
+export function imageSource(
+  definition: SystemDefinition,
+  settings: Settings,
+  asked: string | null,
+): ImageSource | null {
+  const { versions, packages, image, dockerfile } = definition;
+  const { version = '' } = settings;
+  if (asked !== null) return { name: asked };
+  if (versions !== undefined && version !== '') return { version, ...versions };
+  if (image !== undefined)
+    return { name: image.replaceAll(/\{([^{}]+)\}/g, (all, key: string) => settings[key] ?? all) };
+  if (dockerfile !== undefined) return { folder: dockerfile };
+  return packages === undefined ? null : { packages };
+}
