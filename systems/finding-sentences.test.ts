@@ -21,6 +21,12 @@ const lostUpdate: Shape = {
 const finalRead = '1 final txn [["r","x",[1]],["r","y",[1]]]';
 
 /** A small history with the anomaly of each finding. */
+const writeSkew: Shape = {
+  anomaly: 'Write skew',
+  consistency: 'serializable',
+  history: `1 ok txn [["r","x",[]],["append","y",1]] & 2 ok txn [["r","y",[]],["append","x",1]]; ${finalRead}`,
+};
+
 const shapes: Readonly<Record<string, Shape>> = {
   'etcd-stale-reads': staleRead,
   'etcd-locks': { anomaly: 'Two lock holders', history: '1 ok acquire null; 2 ok acquire null; 1 ok release null' },
@@ -29,11 +35,8 @@ const shapes: Readonly<Record<string, Shape>> = {
   'redis-wait': lostElement,
   'redis-restart': { ...lostElement, history: '1 ok add 1; 1 ok add 2; 3 info add 3; 1 ok add 4; 1 final read [4]' },
   'zookeeper-stale-reads': staleRead,
-  'postgres-write-skew': {
-    anomaly: 'Write skew',
-    consistency: 'serializable',
-    history: `1 ok txn [["r","x",[]],["append","y",1]] & 2 ok txn [["r","y",[]],["append","x",1]]; ${finalRead}`,
-  },
+  'postgres-serializable': writeSkew,
+  'postgres-write-skew': writeSkew,
   'postgres-long-fork': {
     anomaly: 'Long fork',
     consistency: 'snapshot-isolation',

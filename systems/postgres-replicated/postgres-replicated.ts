@@ -1,7 +1,12 @@
 import type { ClusterNode } from '#ports';
-import { defineSystem, NotConnected, type Session, type SystemDefinition } from '../definition/definition.ts';
+import {
+  DefiniteFailure,
+  defineSystem,
+  NotConnected,
+  type Session,
+  type SystemDefinition,
+} from '../definition/definition.ts';
 import type { Micro } from '../definition/sql-transactions.ts';
-import { type WitnessedSession, witnessed } from '../definition/witnessed-session.ts';
 import {
   clientRules,
   createData,
@@ -60,10 +65,14 @@ export const postgresReplicated: SystemDefinition = defineSystem({
     append: async (at, { isolation = '', reads }) => {
       const first = at.cluster?.find(isPrimary);
       if (first === undefined) throw new NotConnected('the primary has no address');
-      const primary = servedBy(first, await appendSession(first, `isolation level ${isolation}`));
-      if (reads === 'primary') return primary;
+      const primary = await appendSession(first, `isolation level ${isolation}`);
+      if (isPrimary(at) && reads === 'primary') return primary;
       try {
-        return readingFrom(servedBy(at, await readSession(at)), primary);
+        const own = await readSession(at);
+        const writer = isPrimary(at) ? primary : afterAnswerOf(own, primary);
+        return readingFrom(reads === 'primary' ? writer : own, writer, () =>
+          Promise.all([own.close?.(), primary.close?.()]),
+        );
       } catch (error) {
         primary.close?.();
         throw error;
@@ -72,23 +81,23 @@ export const postgresReplicated: SystemDefinition = defineSystem({
   },
 });
 
-/** Notes which node answers, so that an answer of the primary is not taken for one of a standby that is down. */
-function servedBy({ address }: ClusterNode, session: Session): WitnessedSession {
-  return witnessed(session, { host: address, port: null });
+/** The history has an operation at the client's own node. So that node has to answer before the operation goes to the primary. */
+function afterAnswerOf(own: Session, primary: Session): Session {
+  return {
+    perform: async (f, micros) => {
+      await own.perform(f, []).catch((error: unknown) => {
+        throw new DefiniteFailure(String(error));
+      });
+      return primary.perform(f, micros);
+    },
+  };
 }
 
-/** Sends transactions that only read to `reader`, and the others to `primary`. */
-function readingFrom(reader: WitnessedSession, primary: WitnessedSession): WitnessedSession {
-  let latest = primary;
+/** Sends transactions that only read to `reader`, and the others to `writer`. */
+function readingFrom(reader: Session, writer: Session, close: () => unknown): Session {
   return {
-    isWitnessed: true,
-    get exchange() {
-      return latest.exchange;
-    },
-    perform: (f, micros: readonly Micro[]) => {
-      latest = micros.every(([kind]) => kind === 'r') ? reader : primary;
-      return latest.perform(f, micros);
-    },
-    close: () => Promise.all([reader.close?.(), primary.close?.()]),
+    perform: (f, micros: readonly Micro[]) =>
+      (micros.every(([kind]) => kind === 'r') ? reader : writer).perform(f, micros),
+    close,
   };
 }
