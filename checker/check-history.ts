@@ -253,7 +253,7 @@ function checkAsObject(
 
 /** Whether reads return the values that were written, and not sums of them. */
 function hasElements(model: AnyModel | string): boolean {
-  return typeof model === 'string' && !/counter|bank|monotonic|sessions/.test(model);
+  return typeof model === 'string' && !/counter|bank|monotonic|sessions|watch/.test(model);
 }
 
 function explained(explanations: readonly Explanation[]): Pick<HistoryVerdict, 'explanations'> {

@@ -49,6 +49,7 @@ export {
 } from './self-test/plant-object-violation.ts';
 export { plantStaleRegisterRead } from './self-test/plant-stale-register.ts';
 export { type Planting, plantLostWrite, plantStaleRead } from './self-test/plant-violation.ts';
+export { plantForeignEvent, plantMissedEvent, plantRepeatedEvent } from './self-test/plant-watch-violation.ts';
 export {
   plantForgottenRead,
   plantLostAdd,
@@ -67,3 +68,4 @@ export { TransactionError } from './transactions/transaction-error.ts';
 export type { TransactionWorkload } from './transactions/transaction-table.ts';
 export { toldAnomalies } from './transactions/transaction-verdict.ts';
 export { strongestVerdict, type Verdict, type VerdictKind } from './verdict.ts';
+export { pollOf } from './watch/poll.ts';

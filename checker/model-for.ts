@@ -13,6 +13,7 @@ const vocabularies: readonly (readonly [model: string, functions: readonly strin
   ['total-queue', ['enqueue', 'dequeue', 'drain']],
   ['bank', ['transfer', 'read']],
   ['unique-ids', ['generate']],
+  ['watch', ['publish', 'watch']],
 ];
 
 /** The micro-operations of each model of transactions. */

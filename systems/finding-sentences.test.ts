@@ -29,6 +29,10 @@ const writeSkew: Shape = {
 
 const shapes: Readonly<Record<string, Shape>> = {
   'etcd-stale-reads': staleRead,
+  'etcd-watch': {
+    anomaly: 'Watch went back in time',
+    history: '1 ok publish 1 10; 1 ok publish 2 20; 2 ok watch [[1,10],[2,20],[1,10]] {"after":0}',
+  },
   'etcd-locks': { anomaly: 'Two lock holders', history: '1 ok acquire null; 2 ok acquire null; 1 ok release null' },
   'mariadb-lost-updates': { ...lostUpdate, consistency: 'repeatable-read' },
   'redis-failover': lostElement,

@@ -44,6 +44,25 @@ const realBugs: readonly RealBug[] = [
     workload: 'append',
     options: { system: 'postgres', nemesis: 'none', 'time-limit': '60' },
   },
+  {
+    name: 'etcd-watch',
+    sentence: 'A watch goes back in time and repeats old events when its node catches up from a snapshot.',
+    published: { title: 'etcd #15271', url: 'https://github.com/etcd-io/etcd/issues/15271' },
+    program: 'etcd',
+    broken: '3.4.23',
+    fixed: '3.5.30',
+    workload: 'watch',
+    options: {
+      system: 'etcd',
+      // The isolated node needs a snapshot only if it misses over 5,000 writes.
+      set: ['snapshot-count=100'],
+      nemesis: 'partition:isolate',
+      'nemesis-interval': '60',
+      concurrency: '10n',
+      rate: '500',
+      'time-limit': '60',
+    },
+  },
 ];
 
 /** Behaviour that comes with a weak setting or with the design. These run on the default versions. */

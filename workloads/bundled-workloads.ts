@@ -11,6 +11,7 @@ import { singleLock } from './single-lock.ts';
 import { singleQueue } from './single-queue.ts';
 import { singleSet } from './single-set.ts';
 import { uniqueIds } from './unique-ids.ts';
+import { watch } from './watch.ts';
 import type { Workload } from './workload.ts';
 
 /** Every bundled workload, as `list` prints them. */
@@ -28,6 +29,7 @@ export const bundledWorkloads: readonly Workload[] = [
   keyedLock,
   uniqueIds,
   monotonic,
+  watch,
 ];
 
 /** Short names, and the workloads that they stand for unless a system has its own table. */

@@ -20,6 +20,8 @@ export type Workload = Readonly<{
   finalReads?(keys: readonly string[]): readonly Intent[];
   /** Whether a successful final read is the last one for its key and node (default: it is). */
   isLastRead?: (event: Op) => boolean;
+  /** Operations after the final reads that depend on the history. Before it is asked for one, its `update` gets every line (default: none). */
+  ending?: Generator;
   /** A data model of `check --model`, or a function. */
   check: HistoryQuestion | ((ops: readonly Op[], limits: HistoryLimits) => Promise<HistoryVerdict>);
   /** The name of the check in the summary (default: the name of the workload). */

@@ -3,7 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import type { Verdict } from '../verdict.ts';
 import { counterAnomaly } from './counter-anomaly.ts';
 import { lockAnomaly } from './lock-anomaly.ts';
-import { bankAnomaly, idsAnomaly, sessionsAnomaly } from './plain-anomalies.ts';
+import { bankAnomaly, idsAnomaly, sessionsAnomaly, watchAnomaly } from './plain-anomalies.ts';
 import { fifoAnomaly, totalQueueAnomaly } from './queue-anomaly.ts';
 import { registerAnomaly } from './register-anomaly.ts';
 import { setAnomaly } from './set-anomaly.ts';
@@ -38,6 +38,7 @@ const namers: ReadonlyMap<string, Namer> = new Map<string, Namer>([
   ['unique-ids', { functions: ['generate'], name: idsAnomaly }],
   ['bank', { functions: ['transfer', 'read'], name: bankAnomaly }],
   ['sessions', { functions: ['increment', 'read'], name: sessionsAnomaly }],
+  ['watch', { functions: ['publish', 'watch'], name: watchAnomaly }],
 ]);
 
 /**

@@ -42,3 +42,10 @@ export function sessionsAnomaly({ key, operations, details }: NamedHistory): str
     ? `Stale read${onNode(second)}: ${name} was ${valueText(second.output)}, ${although}.`
     : `Increment of a stale value${onNode(second)}: ${name} became ${valueText(second.output)}, ${although}.`;
 }
+
+/** Names the first violation of a watch. Its checker has the sentence. */
+export function watchAnomaly({ key, details }: NamedHistory): string | null {
+  const [error] = itemsOf(details['errors']);
+  if (!isObject(error) || typeof error['sentence'] !== 'string') return null;
+  return key === null ? error['sentence'] : error['sentence'].replace(': ', `: in ${objectName(key, 'stream')}, `);
+}

@@ -1,4 +1,5 @@
 import { ModelError } from '../models/model.ts';
+import { checkWatch } from '../watch/check-watch.ts';
 import { bankSentence, checkBank } from './check-bank.ts';
 import { type CommentsError, checkComments } from './check-comments.ts';
 import { type CounterResult, checkCounter } from './check-counter.ts';
@@ -99,6 +100,14 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkTotalQueue(table),
       (part, whole) => isAsLost(part, whole),
+    ),
+  ],
+  [
+    'watch',
+    plainChecker(
+      (table) => checkWatch(table),
+      sameWrongs(({ errors }) => errors.map(({ type, index, revision }) => [type, index, revision])),
+      ({ errors }) => errors[0]?.sentence ?? null,
     ),
   ],
 ]);

@@ -7,7 +7,8 @@ const outcomes: Readonly<Record<string, OpType>> = { ok: 'ok', final: 'ok', fail
 
 /**
  * The sentence that names the anomaly of a history on the key `x`. Operations are `PROCESS OUTCOME F VALUE`; the outcome `final` is a
- * final read. `;` separates successive operations, and `&` concurrent ones. Events are 100 ms apart.
+ * final read. `;` separates successive operations, and `&` concurrent ones. Events are 100 ms apart. A fifth word is the
+ * request, if it does not follow from the value.
  */
 export function sentenceOf(history: string, question: HistoryQuestion): string | null {
   const ops = history
@@ -23,7 +24,7 @@ export function sentenceOf(history: string, question: HistoryQuestion): string |
 type Event = Omit<Op, 'index' | 'timeNs'>;
 
 function eventsOf(text: string): readonly [invocation: Event, completion: Event] {
-  const [process = '', outcome = '', f = '', json = 'null'] = text.trim().split(' ');
+  const [process = '', outcome = '', f = '', json = 'null', request] = text.trim().split(' ');
   const type = outcomes[outcome];
   if (type === undefined) throw new Error(`"${outcome}" is not an outcome`);
   const value: unknown = JSON.parse(json);
@@ -35,7 +36,7 @@ function eventsOf(text: string): readonly [invocation: Event, completion: Event]
     ...(outcome === 'final' && { final: true }),
   };
   return [
-    { ...event, type: 'invoke', value: requestOf(f, value) },
+    { ...event, type: 'invoke', value: request === undefined ? requestOf(f, value) : JSON.parse(request) },
     { ...event, type, value },
   ];
 }

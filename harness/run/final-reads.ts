@@ -7,15 +7,19 @@ const readsPerSecond = 500;
 
 type FinalReads = Readonly<{ processes: readonly number[]; timeLimitMs: number; signal: AbortSignal }>;
 
-/** Reads everything through every node. Returns the number of planned reads and the time they took. */
+/** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
 export async function readAllKeys(
-  { cluster, workload, recorder, receipts, clients, rng, keys }: RunStage,
+  stage: RunStage,
   { processes, timeLimitMs, signal }: FinalReads,
 ): Promise<NonNullable<RunObservations['final']>> {
+  const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
   const { clock, nodes } = cluster;
   const startNs = clock.nowNs();
   const reads = stagger(readsPerSecond, workload.finalReads([...keys], nodes));
-  const generator = until(startNs + timeLimitMs * 1e6, reads);
-  await interpret({ generator, clients, recorder, receipts, clock, rng: rng.fork('final reads'), processes, signal });
+  const endNs = startNs + timeLimitMs * 1e6;
+  const shared = { clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
+  const idle = await interpret({ ...shared, generator: until(endNs, reads), processes });
+  if (stage.ending !== undefined)
+    await interpret({ ...shared, generator: until(endNs, stage.ending), processes: idle });
   return { wanted: workload.finalReadCount([...keys], nodes), waitedMs: (clock.nowNs() - startNs) / 1e6 };
 }

@@ -1,5 +1,5 @@
 import { seededRng } from '#foundation';
-import type { Cluster, PlayStage, QuorumFamily, Rng, SystemProfile } from '#ports';
+import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
@@ -35,6 +35,7 @@ export class RunStage implements AsyncDisposable {
   /** Null: the nodes keep their own record of their clients. */
   readonly receipts: Receipts | null;
   readonly #keys = new Set<string>();
+  #ending: Generator | undefined;
 
   constructor({ run, plan, profile, workload, cluster, quorums, observe }: RunStageOptions) {
     this.plan = plan;
@@ -44,8 +45,10 @@ export class RunStage implements AsyncDisposable {
     this.rng = seededRng(plan.seed);
     this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
+    this.#ending = workload.ending;
     this.recorder = new FileRecorder(run.files.history, cluster.clock, (op) => {
       for (const key of this.workload.keysOf(op)) this.#keys.add(key);
+      this.#ending = this.#ending?.update(op, { nowNs: op.timeNs, free: [], rng: this.rng });
       this.warmUp?.take(op);
       observe({ kind: 'op', op });
     });
@@ -69,6 +72,11 @@ export class RunStage implements AsyncDisposable {
   /** Every key used by an operation so far. */
   get keys(): ReadonlySet<string> {
     return this.#keys;
+  }
+
+  /** The ending of the workload, after the history so far. */
+  get ending(): Generator | undefined {
+    return this.#ending;
   }
 
   get forPlay(): Omit<PlayStage, 'signal'> {

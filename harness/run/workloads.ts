@@ -8,13 +8,14 @@ import {
   type HistoryLimits,
   keysOfTransaction,
   reserve,
+  untilOk,
   type Workload,
 } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from './judge-history.ts';
 
 /** The workloads of a run. The clients are divided among them, and each is judged by its own check on the operations of its clients. */
-export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings'> &
+export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings' | 'ending'> &
   Readonly<{
     parts: readonly Workload[];
     /** A process that replaces another belongs to the same workload. */
@@ -72,6 +73,9 @@ export function workloadOf(
     finalReads: (keys, nodes) => together((part) => finalReadsOf(part, keysToRead(part, keys, nodes), nodes)),
     finalReadCount: (keys, nodes) =>
       parts.flatMap((part) => part.finalReads?.(keysToRead(part, keys, nodes)) ?? []).length * nodes.length,
+    ...(parts.some(({ ending }) => ending !== undefined) && {
+      ending: together(({ ending }) => ending ?? untilOk(0, [])),
+    }),
     checker: only === undefined ? 'workloads' : (only.checker ?? only.name),
     check:
       only?.check ??

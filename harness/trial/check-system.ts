@@ -58,6 +58,11 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   const countBefore = ops.length;
   const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
   await perform(workload.finalReads(keys, plan.nodes), () => readsMs, signal);
+  if (workload.ending !== undefined) {
+    const context = { nowNs: cluster.clock.nowNs(), free: [], rng: seededRng(plan.seed) };
+    const ending = ops.reduce((generator, op) => generator.update(op, context), workload.ending);
+    await perform(ending, () => readsMs, signal);
+  }
   const reads = ops.slice(countBefore);
   const silent = plan.nodes.filter((node) => {
     const ofNode = reads.filter((op) => op.node === node);
@@ -132,9 +137,9 @@ function performer(check: SystemCheck, cluster: Cluster, record: Recorder['recor
   };
 }
 
-/** One client for each node. Several workloads divide the clients of the plan among themselves. */
+/** One client for each node. Several workloads divide the clients of the plan among themselves, and so do publishers and subscribers. */
 function clientCount({ test: { plan }, workload }: SystemCheck): number {
-  return workload.parts.length === 1 ? plan.nodes.length : plan.concurrency;
+  return workload.parts.length === 1 && workload.ending === undefined ? plan.nodes.length : plan.concurrency;
 }
 
 function seconds(ns: number): string {

@@ -10,4 +10,5 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export type { OwnFault } from './deprecated.ts';
+export { type WatchClient, type WatchEvent, watchSession } from './watch-session.ts';
 export { defineWorkload, type HistoryJudge, type Operation, type WorkloadDefinition } from './workload-definition.ts';

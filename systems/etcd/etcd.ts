@@ -4,6 +4,7 @@ import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
 import { replaceMember } from './replace-member.ts';
 import { upgrade } from './upgrade.ts';
+import { watchClient } from './watch-client.ts';
 
 type Status = Readonly<{ leader?: string; header: Readonly<{ member_id: string }> }>;
 
@@ -14,16 +15,19 @@ export const etcd: SystemDefinition = defineSystem({
   nodes: 3,
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
-  settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '' },
+  // `snapshot-count`: the entries between two snapshots, after which a leader drops all but the last 5,000.
+  settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '', 'snapshot-count': '100000' },
+  choices: { 'snapshot-count': 'number' },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: { without: ['lock'] },
-  command: ({ name, all }, _settings, occasion) =>
+  command: ({ name, all }, settings, occasion) =>
     [
       ...(occasion === 'replacement' ? ['rm -rf /var/lib/etcd/data;'] : []),
       `exec etcd --name ${name} --data-dir /var/lib/etcd/data`,
       '--listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379',
       `--advertise-client-urls http://${name}:2379 --initial-advertise-peer-urls http://${name}:2380`,
       `--initial-cluster ${all.map((node) => `${node}=http://${node}:2380`).join(',')}`,
+      `--snapshot-count ${settings['snapshot-count']}`,
       ...(occasion === 'replacement' ? ['--initial-cluster-state existing'] : []),
     ].join(' '),
   data: ['/var/lib/etcd'],
@@ -34,5 +38,5 @@ export const etcd: SystemDefinition = defineSystem({
   },
   needs: 'majority',
   customFaults: { 'replace-member': replaceMember, upgrade },
-  workloads: { register: registerSession, lock: lockSession },
+  workloads: { register: registerSession, lock: lockSession, watch: watchClient },
 });

@@ -29,7 +29,7 @@ export function checkFinalReads(
   ];
 }
 
-const withoutReads: readonly string[] = ['single-lock', 'keyed-lock', 'unique-ids'];
+const withoutReads: readonly string[] = ['single-lock', 'keyed-lock', 'unique-ids', 'watch'];
 const ofOneObject: readonly string[] = ['single-set', 'single-queue'];
 const ofEachKey: readonly string[] = [
   'register',

@@ -1,0 +1,35 @@
+import { isObject } from '#foundation';
+
+/** A change as a subscriber receives it. Revisions grow, but need not be consecutive. */
+export type Change = readonly [revision: number, value: unknown];
+
+/** One successful `watch`: the changes that follow the revision `after`. */
+export type Poll = Readonly<{
+  after: number;
+  changes: readonly Change[];
+  /** The revision after which the subscriber continues: that of its last change, or of the last compacted one. */
+  reached: number;
+  /** Whether all faults were healed, and the subscriber only waited for the remaining changes. */
+  isCatchingUp: boolean;
+}>;
+
+/** Reads the request and the response of a `watch`. Null: one of them is malformed. */
+export function pollOf(request: unknown, response: unknown): Poll | null {
+  if (!isObject(request) || !isRevision(request['after'])) return null;
+  const poll = { after: request['after'], isCatchingUp: request['until'] !== undefined };
+  if (Array.isArray(response))
+    return response.every(isChange)
+      ? { ...poll, changes: response, reached: response.at(-1)?.[0] ?? poll.after }
+      : null;
+  if (!isObject(response) || !isRevision(response['compacted'])) return null;
+  return { ...poll, changes: [], reached: Math.max(poll.after, response['compacted']) };
+}
+
+/** Whether a value is a whole number from 0 that JSON keeps exactly. */
+export function isRevision(value: unknown): value is number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
+}
+
+function isChange(value: unknown): value is Change {
+  return Array.isArray(value) && value.length === 2 && isRevision(value[0]);
+}

@@ -1,0 +1,17 @@
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { encoded } from './ask-etcd.ts';
+import { watchEvents } from './watch-client.ts';
+
+test('events are read across chunks, up to a compaction, and an incomplete line is no event', async () => {
+  const events = [2, 5].map((revision) => ({ kv: { mod_revision: String(revision), value: encoded(revision * 10) } }));
+  const results = [{ created: true }, { events }, { canceled: true, compact_revision: '9' }];
+  const text = results.map((result) => `${JSON.stringify({ result })}\n`).join('');
+  const seen: unknown[] = [];
+  const read = async (part: string): Promise<void> => {
+    for await (const event of watchEvents(Readable.from(part.match(/[^]{1,7}/g) ?? []))) seen.push(event);
+  };
+  await read(text.slice(0, 100));
+  await expect(read(text)).rejects.toThrow('the watch ended');
+  expect(seen).toEqual([[2, 20], [5, 50], { compacted: 8 }]);
+});
