@@ -40,6 +40,12 @@ describe('a driver', () => {
     await expect(loading).rejects.toThrow(/driver-that-nobody-has\. Run "p?npm (install|add) driver-that-nobody-has"/);
   });
 
+  test('may have a version, which the command to install it names', async () => {
+    install('@scope/pinned', {}, 'module.exports = { isLoaded: true };');
+    expect(await loadDriver('@scope/pinned@1.2.3', project)).toEqual({ isLoaded: true });
+    await expect(loadDriver('absent@1.2.3', project)).rejects.toThrow(/package absent\. Run ".* absent@1\.2\.3"/);
+  });
+
   test('with a missing dependency is not itself reported as missing', async () => {
     install('driver-with-a-hole', {}, 'require("another-that-nobody-has");');
     await expect(loadDriver('driver-with-a-hole', project)).rejects.toThrow('driver-with-a-hole failed to load');

@@ -12,9 +12,12 @@ import { UsageError } from '#foundation';
  *
  *     const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb');
  *
+ * `wanted` may have a version, as in `mongodb@7.5.0`. It is only used in that report.
+ *
  * @throws UsageError with the command that installs the driver
  */
-export async function loadDriver<Driver>(name: string, project: string = process.cwd()): Promise<Driver> {
+export async function loadDriver<Driver>(wanted: string, project: string = process.cwd()): Promise<Driver> {
+  const name = wanted.replace(/(?<=.)@.*/, '');
   const path = pathIn(project, name);
   try {
     const module = (await import(path === null ? name : pathToFileURL(path).href)) as object;
@@ -22,7 +25,7 @@ export async function loadDriver<Driver>(name: string, project: string = process
     return ('default' in module ? module.default : module) as Driver;
   } catch (error) {
     if (!isMissing(error, name)) throw new UsageError(`the npm package ${name} failed to load`, { cause: error });
-    throw new UsageError(`the clients need the npm package ${name}. Run "${installCommand(name)}".`);
+    throw new UsageError(`the clients need the npm package ${name}. Run "${installCommand(wanted)}".`);
   }
 }
 

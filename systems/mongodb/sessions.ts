@@ -1,0 +1,100 @@
+import type { ClientSession, Collection, MongoClient, MongoClientOptions, ReadConcernLevel } from 'mongodb';
+import { errorMessage } from '#foundation';
+import type { ClusterNode } from '#ports';
+import { DefiniteFailure, type Session, type Settings, type SystemDefinition } from '../definition/definition.ts';
+import type { Micro } from '../definition/sql-transactions.ts';
+import { clientPort, connect, databaseName } from './connect.ts';
+import { commitUntilKnown, sendOnce } from './outcomes.ts';
+
+/** The collections of the workloads. MongoDB 4.2 cannot create one in a transaction. */
+export const collectionNames: readonly string[] = ['registers', 'elements', 'lists'];
+
+/** Shorter than a fault of the default length, so that clients have to ask again for the outcome of a commit. */
+const statementTimeoutMs = 3000;
+
+type List = { _id: string; elements: number[] };
+
+/** The clients of all workloads. `route` are the options with which the driver finds its server. */
+export function sessions(route: MongoClientOptions): SystemDefinition['workloads'] {
+  const open = (at: ClusterNode, options: MongoClientOptions): Promise<MongoClient> =>
+    connect(at, at.port ?? clientPort, { ...route, ...options });
+  return {
+    register: async (at, s) => registerSession(await open(at, concerns(s, 'read-concern'))),
+    set: async (at, s) => setSession(await open(at, concerns(s, 'read-concern'))),
+    append: async (at, s) =>
+      appendSession(
+        await open(at, { ...concerns(s, 'transaction-read-concern'), socketTimeoutMS: statementTimeoutMs }),
+      ),
+  };
+}
+
+/** With the value `default`, the client sends no concern, and the server chooses. */
+function concerns(settings: Settings, readSetting: string): MongoClientOptions {
+  const { 'write-concern': write, [readSetting]: read } = settings;
+  return {
+    ...(write !== 'default' && { writeConcern: write === '1' ? { w: 1 } : { w: 'majority', journal: true } }),
+    ...(read !== 'default' && { readConcernLevel: read as ReadConcernLevel }),
+  };
+}
+
+/** A register is a document. */
+function registerSession(client: MongoClient): Session {
+  const registers = client.db(databaseName).collection<{ _id: string; value: unknown }>('registers');
+  return {
+    close: () => client.close(),
+    perform: (f, value, _id = '') =>
+      sendOnce(async () => {
+        if (f === 'read') return (await registers.findOne({ _id }))?.value ?? null;
+        if (f === 'write') await registers.updateOne({ _id }, { $set: { value } }, { upsert: true });
+        else {
+          const [from, to] = value as readonly [unknown, unknown];
+          const { matchedCount } = await registers.updateOne({ _id, value: { $eq: from } }, { $set: { value: to } });
+          if (matchedCount === 0) throw new DefiniteFailure('another value');
+        }
+        return value;
+      }),
+  };
+}
+
+/** Each element of the set is a document. */
+function setSession(client: MongoClient): Session {
+  const elements = client.db(databaseName).collection<{ _id: number }>('elements');
+  return {
+    close: () => client.close(),
+    perform: (f, value: number) =>
+      sendOnce(async () => {
+        if (f === 'read') return (await elements.find().toArray()).map(({ _id }) => _id);
+        await elements.insertOne({ _id: value });
+        return value;
+      }),
+  };
+}
+
+/** A list is a document with an array. A transaction takes its concerns from the client. */
+function appendSession(client: MongoClient): Session {
+  const lists = client.db(databaseName).collection<List>('lists');
+  const session = client.startSession();
+  return {
+    close: () => client.close(),
+    perform: async (_txn, micros: readonly Micro[]) => {
+      const done: unknown[] = [];
+      session.startTransaction();
+      try {
+        for (const micro of micros) done.push(await performMicro(lists, session, micro));
+      } catch (error) {
+        // No commit is ever sent, so the transaction has no effect even if the abort does not arrive.
+        await session.abortTransaction();
+        throw new DefiniteFailure(errorMessage(error));
+      }
+      await commitUntilKnown(() => session.commitTransaction());
+      return done;
+    },
+  };
+}
+
+async function performMicro(lists: Collection<List>, session: ClientSession, micro: Micro): Promise<unknown> {
+  const [f, _id, element] = micro;
+  if (f === 'r') return [f, _id, (await lists.findOne({ _id }, { session }))?.elements ?? []];
+  await lists.updateOne({ _id }, { $push: { elements: element } }, { session, upsert: true });
+  return micro;
+}
