@@ -37,6 +37,8 @@ export type AppendOptions = Readonly<{
    * transactions read and append.
    */
   scanFraction?: number;
+  /** `even`: all lists are used equally often, so that few transactions conflict (default: `skewed`). */
+  keys?: 'even' | 'skewed';
 }>;
 
 /**
@@ -83,7 +85,7 @@ function newList({ prefix }: Objects, number: number): List {
 }
 
 function transaction(before: State, rng: Rng): readonly [Intent, State] {
-  const { scanFraction = null } = before.options;
+  const { scanFraction = null, keys = 'skewed' } = before.options;
   if (scanFraction !== null && rng.fraction() < scanFraction) {
     return [{ f: 'txn', value: before.lists.map(({ key }): Micro => ['r', key, null]) }, before];
   }
@@ -91,7 +93,7 @@ function transaction(before: State, rng: Rng): readonly [Intent, State] {
   let state = before;
   for (let left = rng.int(1, before.options.microsMax); left > 0; left--) {
     const count = state.lists.length;
-    const index = scanFraction === null ? skewed(count, rng) : rng.int(0, count - 1);
+    const index = scanFraction === null && keys === 'skewed' ? skewed(count, rng) : rng.int(0, count - 1);
     const list = state.lists[index] ?? newList(state.objects, 0);
     if (scanFraction === null && rng.fraction() < 0.5) {
       micros.push(['r', list.key, null]);

@@ -12,8 +12,8 @@ const configOf = ({ all }: ClusterNode): ReplicaSet => ({ name: 'cfg', port: 27_
 export const mongodbSharded: SystemDefinition = defineSystem({
   ...mongodbBasics,
   nodes: 2,
-  // Enough lists that most transactions span shards, and few of them conflict.
-  load: { concurrency: '20', rate: '300', lists: { keysInUse: 30, appendsPerKey: 32, microsMax: 4 } },
+  // Few transactions conflict, so a fault finds many of them in their commit.
+  load: { concurrency: '20', rate: '300', lists: { keysInUse: 100, appendsPerKey: 32, microsMax: 4, keys: 'even' } },
   command: (at) =>
     `exec mongos --configdb ${seedList(configOf(at))} --port ${clientPort} --bind_ip_all --nounixsocket --quiet`,
   processes: {

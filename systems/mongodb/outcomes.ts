@@ -46,6 +46,6 @@ function isAborted(error: unknown): boolean {
 }
 
 function isWorthAnotherCommit(error: unknown): boolean {
-  if (error instanceof driver.MongoServerSelectionError) return true;
+  if (error instanceof driver.MongoServerSelectionError || error instanceof driver.MongoNetworkError) return true;
   return error instanceof driver.MongoError && error.hasErrorLabel('UnknownTransactionCommitResult');
 }
