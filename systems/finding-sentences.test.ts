@@ -48,6 +48,12 @@ const shapes: Readonly<Record<string, Shape>> = {
   },
   'galera-lost-updates': { ...lostUpdate, consistency: 'strong-snapshot-isolation' },
   'galera-crash': lostElement,
+  'mongodb-aborted-commits': {
+    anomaly: 'Read of a failed write',
+    consistency: 'snapshot-isolation',
+    history: '1 fail txn [["append","x",1]]; 1 final txn [["r","x",[1]]]',
+  },
+  'mongodb-default-write-concern': lostElement,
   'nats-power': { ...lostElement, history: '1 ok add 1; 1 final read []' },
   'rabbitmq-partition': {
     anomaly: 'Lost write',

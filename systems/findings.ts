@@ -63,6 +63,22 @@ const realBugs: readonly RealBug[] = [
       'time-limit': '60',
     },
   },
+  {
+    name: 'mongodb-aborted-commits',
+    sentence: 'A transaction over two shards is reported as aborted, although it has committed (G1a).',
+    published: { title: 'SERVER-48307', url: 'https://jira.mongodb.org/browse/SERVER-48307' },
+    program: 'MongoDB',
+    broken: '4.2.6',
+    fixed: '4.2.8',
+    workload: 'append',
+    options: {
+      system: 'mongodb-sharded',
+      // Commits wait at the paused shard, while the other shard forgets that it took part in them.
+      nemesis: 'pause@shard:n2+kill@shard:n1',
+      'op-timeout': '30',
+      'time-limit': '60',
+    },
+  },
 ];
 
 /** Behaviour that comes with a weak setting or with the design. These run on the default versions. */
@@ -229,6 +245,23 @@ const weaknesses: readonly PublishedBug[] = [
     },
     control: { set: ['flush=1'] },
     controlSentence: 'With `innodb_flush_log_at_trx_commit=1`, every commit is on the disk before it is acknowledged.',
+  },
+  {
+    name: 'mongodb-default-write-concern',
+    sentence: 'With the default write concern, writes that an isolated primary has acknowledged are rolled back.',
+    published: jepsen('MongoDB 4.2.6', 'mongodb-4.2.6'),
+    kind: 'documented',
+    version: 'MongoDB 4.2.6',
+    workload: 'set',
+    options: {
+      system: 'mongodb',
+      set: ['version=4.2.6', 'write-concern=default'],
+      nemesis: 'partition:isolate@leader',
+      'nemesis-interval': '16',
+      'time-limit': '16',
+    },
+    control: { set: ['version=4.2.6', 'write-concern=majority'] },
+    controlSentence: 'With the write concern `majority`, the default since MongoDB 5.0, no acknowledged write is lost.',
   },
   {
     name: 'nats-power',

@@ -67,6 +67,15 @@ test('the share of transactions that read every active list is configurable', ()
   expect(others.every(([f]) => f === 'append')).toBe(true);
 });
 
+test('the lists can be used evenly', () => {
+  const shareOfFirst = (changes: Partial<AppendOptions>): number => {
+    const all = micros(run({ appendsPerKey: 10_000, ...changes }));
+    return all.filter(([, key]) => key === 'a0').length / all.length;
+  };
+  expect(shareOfFirst({})).toBeCloseTo(0.5, 1);
+  expect(shareOfFirst({ keys: 'even' })).toBeCloseTo(0.1, 1);
+});
+
 test('the ops do not depend on which processes are free', () => {
   const contents = (processes: number): unknown[] => run({}, 500, processes).map(({ value }) => value);
   expect(contents(2)).toEqual(contents(9));

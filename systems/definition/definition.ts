@@ -33,7 +33,13 @@ export interface Session {
 export type Load = Readonly<{
   concurrency?: string;
   rate?: string;
-  lists?: Readonly<{ keysInUse: number; appendsPerKey: number; microsMax: number; scanFraction?: number; keys?: 'even' | 'skewed' }>;
+  lists?: Readonly<{
+    keysInUse: number;
+    appendsPerKey: number;
+    microsMax: number;
+    scanFraction?: number;
+    keys?: 'even' | 'skewed';
+  }>;
 }>;
 
 /** A system that can be tested: its image, its nodes and its clients. `s` are the settings of the run. */

@@ -10,7 +10,12 @@ const setOf = ({ all }: ClusterNode): ReplicaSet => ({ name: setName, port: clie
 /** The part of the definition that a replica set and a sharded cluster share. */
 export const mongodbBasics: Omit<SystemDefinition, 'ready' | 'workloads'> = {
   versions: { conda: ['mongodb'] },
-  settings: { version: '8.3.7', 'write-concern': 'majority', 'read-concern': 'linearizable', 'transaction-read-concern': 'snapshot' },
+  settings: {
+    version: '8.3.7',
+    'write-concern': 'majority',
+    'read-concern': 'linearizable',
+    'transaction-read-concern': 'snapshot',
+  },
   choices: {
     'write-concern': ['majority', '1', 'default'],
     'read-concern': ['linearizable', 'majority', 'local', 'default'],

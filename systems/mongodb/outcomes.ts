@@ -45,7 +45,8 @@ function isAborted(error: unknown): boolean {
   );
 }
 
+/** Other errors come from the client itself, for example after it was closed. */
 function isWorthAnotherCommit(error: unknown): boolean {
-  if (error instanceof driver.MongoServerSelectionError || error instanceof driver.MongoNetworkError) return true;
-  return error instanceof driver.MongoError && error.hasErrorLabel('UnknownTransactionCommitResult');
+  const { MongoServerError, MongoNetworkError, MongoServerSelectionError } = driver;
+  return [MongoServerError, MongoNetworkError, MongoServerSelectionError].some((kind) => error instanceof kind);
 }

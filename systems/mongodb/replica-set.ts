@@ -47,7 +47,7 @@ function configurationOf({ name, port, members, isConfig = false }: ReplicaSet):
       host: `${member}:${port}`,
       ...(index >= votersMax && { votes: 0, priority: 0 }),
     })),
-    // With the default of 10 seconds, most faults would end before an election.
-    settings: { electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500 },
+    // With the defaults, a failover takes over 10 seconds, and most faults would end before it.
+    settings: { electionTimeoutMillis: 1000, heartbeatIntervalMillis: 250, catchUpTimeoutMillis: 500 },
   };
 }

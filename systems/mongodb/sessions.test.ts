@@ -50,7 +50,10 @@ describe('a transaction', () => {
     ['a conflict', { ...transient, code: 112 }],
     ['a lost connection', 'hang up'],
   ])('fails after %s before its commit, and is not run again', async (_name, answer) => {
-    expect(await perform(txn, [answer, done])).toMatchObject({ outcome: 'fail', names: ['update', 'abortTransaction'] });
+    expect(await perform(txn, [answer, done])).toMatchObject({
+      outcome: 'fail',
+      names: ['update', 'abortTransaction'],
+    });
   });
 
   test.each<[string, readonly Answer[], string]>([
@@ -59,8 +62,8 @@ describe('a transaction', () => {
     ['lost, and then done', ['hang up', done], 'ok'],
     ['not replicated, and then done', [{ ok: 1, ...unreplicated }, done], 'ok'],
     ['interrupted, and then aborted', [steppedDown, aborted], 'fail'],
-    ['lost, and then refused for a lock', ['hang up', { ...transient, code: 24 }], 'info'],
-    ['aborted without the label', [{ ok: 0, code: 251 }], 'info'],
+    ['lost, refused for a lock, and then done', ['hang up', { ...transient, code: 24 }, done], 'ok'],
+    ['always aborted without the label', Array.from({ length: 20 }, () => ({ ok: 0, code: 251 })), 'info'],
   ])('whose commit is %s', async (_name, commits, outcome) => {
     const names = ['update', ...commits.map(() => 'commitTransaction')];
     expect(await perform(txn, [done, ...commits])).toMatchObject({ outcome, names });

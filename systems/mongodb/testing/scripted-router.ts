@@ -11,7 +11,14 @@ export type Answer = Document | 'hang up';
 export type ScriptedRouter = Disposable & Readonly<{ at: ClusterNode; commands: readonly Document[] }>;
 
 const [opReply, opQuery, opMessage] = [1, 2004, 2013];
-const hello = { ok: 1, ismaster: true, msg: 'isdbgrid', maxWireVersion: 8, logicalSessionTimeoutMinutes: 30 };
+const hello = {
+  ok: 1,
+  ismaster: true,
+  msg: 'isdbgrid',
+  minWireVersion: 0,
+  maxWireVersion: 8,
+  logicalSessionTimeoutMinutes: 30,
+};
 
 /** A server that poses as a router of MongoDB 4.2, and gives `answers` in their order. */
 export async function scriptedRouter(answers: readonly Answer[]): Promise<ScriptedRouter> {
