@@ -50,17 +50,17 @@ const realBugs: readonly RealBug[] = [
     published: { title: 'etcd #15271', url: 'https://github.com/etcd-io/etcd/issues/15271' },
     program: 'etcd',
     broken: '3.4.23',
-    fixed: '3.5.30',
+    fixed: '3.5.16',
     workload: 'watch',
     options: {
       system: 'etcd',
       // The isolated node needs a snapshot only if it misses over 5,000 writes.
       set: ['snapshot-count=100'],
       nemesis: 'partition:isolate',
-      'nemesis-interval': '60',
-      concurrency: '10n',
-      rate: '500',
-      'time-limit': '60',
+      'nemesis-interval': '100',
+      concurrency: '15n',
+      rate: '400',
+      'time-limit': '100',
     },
   },
   {
