@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import { onlyRows } from '../history/only-rows.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { partitions } from '../linearizability/partitions.ts';
@@ -64,9 +65,15 @@ function factsOf(result: PlainResult<object>): readonly string[] {
     .map(([name, value]) => `${name} ${String(value)}`);
   const others = facts
     .filter(([, value]) => typeof value === 'object' && value !== null && Object.keys(value).length > 0)
+    .filter(([, value]) => !hasSentences(value))
     .map(([name, value]) => `${name}: ${cut(JSON.stringify(value))}`);
   const why = result.kind === 'unknown' ? [result.error ?? 'No checkable operation was observed.'] : [];
   return [...why, ...lossIn(result), ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]), ...others];
+}
+
+/** Whether a list has errors with their own sentences. The first of them leads the verdict. */
+function hasSentences(list: unknown): boolean {
+  return Array.isArray(list) && list.every((error) => isObject(error) && 'sentence' in error && 'type' in error);
 }
 
 /** A sentence about lost acknowledged elements, which is more informative than the counts. */

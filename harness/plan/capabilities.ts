@@ -58,14 +58,16 @@ export function requireCapabilities({ name, can }: CapableSystem, needed: readon
 
 /** The refusal of a workload. `workloads`: those for which the system has clients. @throws UsageError unless `hasClient` */
 export function requireClient(
-  { name, workloads }: Readonly<{ name: string; workloads: readonly string[] }>,
+  { name, workloads, can }: Readonly<{ name: string; workloads: readonly string[]; can: ReadonlySet<Capability> }>,
   workload: string,
   hasClient: boolean,
 ): void {
   if (hasClient) return;
-  throw new UsageError(
-    `--workload ${workload}: ${name} has clients only for ${workloads.join(', ')}. Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`,
-  );
+  // A system that can be simulated has no definition.
+  const advice = can.has('simulation')
+    ? 'Choose another system with --system; "ballotproof systems" lists their workloads.'
+    : `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`;
+  throw new UsageError(`--workload ${workload}: ${name} has clients only for ${workloads.join(', ')}. ${advice}`);
 }
 
 /** The capability that each environment needs. */
