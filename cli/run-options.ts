@@ -42,6 +42,7 @@ const runHelp = `
 Faults are separated by commas, each as KIND[:VARIANT][@TARGET]. Faults joined by + overlap:
 ${namedFaults.map(({ word, variants }) => `  ${word.padEnd(10)} ${inLines(variants, 13).trimStart()}`.trimEnd()).join('\n')}
 Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
+delay, crash and error hit system calls, also only of some files, and can end in a kill or power failure: delay:write=wal+kill.
 
 ${unitsHelp}
 ${exitStatuses}

@@ -1,7 +1,7 @@
 import { invariant } from '#foundation';
 import type { Capability, Fault, FaultKind, OverlapFault, QuorumFault } from '#ports';
 import { faultSource, faultType, type LeaderPlan, type SingleKind } from './fault-kinds.ts';
-import type { OnNodes } from './faults/fault-type.ts';
+import type { FaultEnding, OnNodes } from './faults/fault-type.ts';
 import type { QuorumPlan } from './faults/quorum.ts';
 import type { NamedQuorums } from './quorum/named-quorums.ts';
 import { quorumStages } from './quorum/quorum-stages.ts';
@@ -60,7 +60,15 @@ function singleKind(plan: SinglePlan | QuorumPlan): SingleKind {
 
 /** The capabilities that the faults of a schedule need. */
 export function plannedNeeds(schedule: readonly Readonly<{ plan: FaultPlan }>[]): ReadonlySet<Capability> {
-  return new Set(schedule.flatMap(({ plan }) => kindsIn(plan)).flatMap((kind) => faultSource(kind).needs));
+  const kinds = schedule.flatMap(({ plan }) => [...kindsIn(plan), ...endingsIn(plan)]);
+  return new Set(kinds.flatMap((kind) => faultSource(kind).needs));
+}
+
+/** The kills and power failures with which the faults at system calls in `plan` end their nodes. */
+function endingsIn(plan: FaultPlan): readonly FaultEnding[] {
+  if (plan.on === 'overlap') return plan.parts.flatMap(endingsIn);
+  const fault = plan.on === 'nodes' ? plan.fault : plan;
+  return 'ending' in fault && fault.ending !== null ? [fault.ending] : [];
 }
 
 /** Everything that `plan` injects, as `kind` or `kind:variant`. The environment has to support all of them. */
@@ -69,5 +77,5 @@ export function plannedWords(plan: FaultPlan): readonly string[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(plannedWords);
   const fault = plan.on === 'leader' ? plan : plan.fault;
   if ('isRolling' in fault) return ['partition', 'kill'];
-  return ['variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind];
+  return ['variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind, ...endingsIn(plan)];
 }

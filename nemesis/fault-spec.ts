@@ -23,7 +23,7 @@ export type FaultNames = Readonly<{
 }>;
 
 /**
- * Parses the value of `--nemesis`: `KIND[:VARIANT][@TARGET]`, separated by commas, for example
+ * Parses the value of `--nemesis`: `KIND[:VARIANT][=FILES][@TARGET]`, separated by commas, for example
  * `partition,kill@majority,partition:isolate@leader`. Faults joined by `+` overlap. `none` is the empty list.
  * @throws FaultPlanError with the entry and the nearest valid word
  */
@@ -31,7 +31,7 @@ export function parseFaultSpecs(text: string, nodes: readonly string[], names: F
   const entries = text.split(',').map((entry) => entry.trim());
   if (entries.length === 1 && entries[0] === 'none') return [];
   return entries.map((entry) => {
-    const parts = entry.split('+').map((part) => parseFault(part.trim(), nodes, names));
+    const parts = withEnding(entry.split('+').map((part) => parseFault(part.trim(), nodes, names)));
     const [only] = parts;
     return parts.length === 1 && only !== undefined ? only : overlapOf(entry, parts);
   });
@@ -43,8 +43,9 @@ export function partsOf(spec: FaultSpec): readonly SingleSpec[] {
 }
 
 /** The capabilities that a fault and its target need. */
-export function needsOf({ kind, target }: SingleSpec): readonly Capability[] {
-  return [...faultSource(kind).needs, ...(isWord(target, 'leader') ? (['leader'] as const) : [])];
+export function needsOf({ kind, target, ending }: SingleSpec): readonly Capability[] {
+  const ofEnding = ending === undefined ? [] : faultSource(ending).needs;
+  return [...faultSource(kind).needs, ...ofEnding, ...(isWord(target, 'leader') ? (['leader'] as const) : [])];
 }
 
 /** Whether two faults can be in force, and be observed, at the same time. */
@@ -54,6 +55,21 @@ export function canOverlap(one: SingleSpec, other: SingleSpec): boolean {
   if (hits.includes('links')) return true;
   const areNamed = one.target?.kind === 'node' && other.target?.kind === 'node';
   return areNamed && one.target.node !== other.target.node;
+}
+
+/** A kill or a power failure becomes the ending of a fault at system calls, unless each names its own node. */
+function withEnding(parts: readonly SingleSpec[]): readonly SingleSpec[] {
+  const atCalls = parts.find(({ kind }) => faultSource(kind).isAtCalls === true);
+  if (atCalls === undefined) return parts;
+  const end = parts.find((part) => (part.kind === 'kill' || part.kind === 'power') && !canOverlap(atCalls, part));
+  if (end === undefined) return parts;
+  const text = `${atCalls.text}+${end.text}`;
+  if (atCalls.target !== null && end.target !== null && JSON.stringify(atCalls.target) !== JSON.stringify(end.target)) {
+    throw new FaultPlanError(`"${text}": both hit the same nodes; give only one target.`);
+  }
+  const ending = end.kind === 'power' ? 'power' : 'kill';
+  const joined: SingleSpec = { ...atCalls, text, target: atCalls.target ?? end.target, ending };
+  return parts.filter((part) => part !== end).map((part) => (part === atCalls ? joined : part));
 }
 
 function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
@@ -71,7 +87,7 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
   const { customFaults = [], zones = [] } = names;
-  const { kindWord, variantWord, targetWord } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
+  const { kindWord, variantWord, targetWord, files } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
   const target = targetWord === undefined ? null : parseTarget(targetWord, nodes, zones);
   const kind = customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
@@ -79,7 +95,11 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   }
   const source = faultSource(kind);
   const variants = variantWord === undefined ? null : parseVariant(variantWord, { text, kind, name: kindWord });
-  const spec = { text, kind, name: kindWord, variants, target };
+  if (files !== undefined && source.isAtCalls !== true) {
+    throw new FaultPlanError(`"${text}": only delay, crash and error take =FILES.`);
+  }
+  if (files === '') throw new FaultPlanError(`"${text}": name the files after "=", such as ${kindWord}=*.log.`);
+  const spec = { text, kind, name: kindWord, variants, target, ...(files !== undefined && { files }) };
   const objection = source.objection?.(spec, nodes.length) ?? null;
   if (objection !== null) throw new FaultPlanError(`"${text}": ${objection}.`);
   if (target?.kind === 'link' && !source.needs.includes('bad-links')) {
@@ -88,7 +108,12 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
   return spec;
 }
 
-type FaultWords = Readonly<{ kindWord: string; variantWord?: string | undefined; targetWord: string | undefined }>;
+type FaultWords = Readonly<{
+  kindWord: string;
+  variantWord?: string | undefined;
+  targetWord: string | undefined;
+  files?: string | undefined;
+}>;
 
 /** A fault of a named process has `@` in its name, so its target follows a colon: `kill@sentinel:leader`. Null: it is another fault. */
 function partsOfProcessFault(text: string, customFaults: readonly string[]): FaultWords | null {
@@ -98,11 +123,12 @@ function partsOfProcessFault(text: string, customFaults: readonly string[]): Fau
 
 function partsOfText(text: string): FaultWords {
   const [head = '', targetWord, ...moreTargets] = text.split('@');
-  const [kindWord = '', variantWord, ...moreVariants] = head.split(':');
+  const [, name = '', files] = /^([^=]*)(?:=(.*))?$/s.exec(head) ?? [];
+  const [kindWord = '', variantWord, ...moreVariants] = name.split(':');
   if (moreTargets.length > 0 || moreVariants.length > 0) {
     throw new FaultPlanError(`"${text}" is not of the form KIND[:VARIANT][@TARGET].`);
   }
-  return { kindWord, variantWord, targetWord };
+  return { kindWord, variantWord, targetWord, files };
 }
 
 function parseVariant(word: string, { text, kind, name }: Omit<SingleSpec, 'variants' | 'target'>): readonly string[] {

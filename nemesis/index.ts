@@ -1,3 +1,4 @@
+export { CallMatcher } from './call-matcher.ts';
 export { Cuts } from './cuts.ts';
 export { describeFault } from './describe-fault.ts';
 export {
@@ -12,6 +13,7 @@ export {
 export { type FaultPlan, faultOnLeader, kindsIn, plannedKind, plannedNeeds, plannedWords } from './fault-plan.ts';
 export { FaultPlanError } from './fault-plan-error.ts';
 export { type FaultNames, needsOf, parseFaultSpecs, partsOf } from './fault-spec.ts';
+export { hitsCalls } from './faults/call-fault.ts';
 export { clockModeFor } from './faults/clock.ts';
 export type { NodeLine } from './faults/fault-type.ts';
 export { clientsSender, grudgeLinks, isolate, type Link } from './grudge.ts';

@@ -16,6 +16,7 @@ export type Capability =
   | 'data'
   | 'persistence'
   | 'disks'
+  | 'calls'
   | 'shell'
   | 'bad-links'
   | 'link-delay';

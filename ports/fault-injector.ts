@@ -99,7 +99,7 @@ export type ProbeResult = Readonly<{
   effective: boolean;
   healed: boolean;
   evidence: string;
-  /** For partitions: no traffic of the nodes themselves was stopped so far (default: false). */
+  /** The fault is in place, but has met nothing so far: no traffic of the nodes themselves, or no system call (default: false). */
   isIdle?: boolean;
   /** For clock faults: one observation for each node that answered. */
   clocks?: readonly ClockObservation[];

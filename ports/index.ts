@@ -1,5 +1,6 @@
 export type { QuorumFamily, QuorumSystem } from '#quorums';
 export type * from './audit.ts';
+export type * from './call-faults.ts';
 export type * from './capability.ts';
 export type * from './client.ts';
 export type * from './clock.ts';

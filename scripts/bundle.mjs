@@ -35,6 +35,8 @@ export const entryGroups = [
   library,
   // Every check starts this thread, and one file loads faster than many chunks.
   ['checker/check-worker.ts'],
+  // The tracer of a node, which starts in the middle of a run.
+  ['harness/environments/calls/main.ts'],
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],

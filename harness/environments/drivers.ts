@@ -26,6 +26,8 @@ export interface NodeDriver
   readonly restartTimeoutMs?: number;
   /** Starts the node with its old data, or takes over one that somebody else started. `occasion` resolves when the node may start. */
   start(occasion: () => Promise<StartOccasion>): Promise<Started>;
+  /** The pids of the running node on this machine, except descendants of those. Absent: it must not be traced. */
+  processes?(): Promise<readonly number[]>;
   /** Completes a start, while the exit is already watched. */
   afterStart?(): Promise<void>;
   /** Whether `address` leads to the node now (default: true). */

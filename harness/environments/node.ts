@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
 import type { FailedStart, NodeAddress, NodeOutput, StartOccasion, StatusReport, System, UnexpectedExit } from '#ports';
+import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, StatedNode } from './clock/index.ts';
 import type { NodeDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
@@ -36,6 +37,7 @@ export class Node implements FaultyNode, StatedNode {
   readonly node: string;
   readonly driver: NodeDriver;
   readonly clocks: NodeClocks;
+  readonly calls?: TracedCalls;
   readonly pid?: NonNullable<FaultyNode['pid']>;
   readonly runBeside?: NonNullable<FaultyNode['runBeside']>;
   readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
@@ -60,6 +62,9 @@ export class Node implements FaultyNode, StatedNode {
     this.node = driver.node;
     this.clocks = driver.clocks;
     if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
+    const processes = driver.processes?.bind(driver);
+    if (processes !== undefined)
+      this.calls = new TracedCalls({ node: this.node, directory: driver.files.directory, processes });
     if (driver.runBeside !== undefined) this.runBeside = driver.runBeside.bind(driver);
     if (driver.hasFirstImage !== undefined) this.hasFirstImage = driver.hasFirstImage.bind(driver);
     const prepareImage = driver.prepareImage?.bind(driver);
@@ -103,8 +108,10 @@ export class Node implements FaultyNode, StatedNode {
     return this.#startsPending > 0;
   }
 
-  life(): Promise<NodeLife | null> {
-    return this.driver.life();
+  async life(): Promise<NodeLife | null> {
+    const life = await this.driver.life();
+    // The kernel shows `t` for every stop of a traced process.
+    return life?.state === 't' && (await this.calls?.isPaused()) === true ? { ...life, state: 'T' } : life;
   }
 
   signal(name: NodeJS.Signals): void | Promise<void> {
@@ -211,6 +218,7 @@ export class Node implements FaultyNode, StatedNode {
     this.#isClosed = true;
     await this.#starting;
     await this.driver.close?.();
+    await this.calls?.[Symbol.asyncDispose]();
     if (!this.#isLogSaved) await this.#logTail();
     this.#isLogSaved = true;
   }

@@ -90,7 +90,7 @@ function askedFaults(nemesis: string, nodes: readonly string[]): readonly AskedF
 
 function covers({ kind, variants, text }: AskedFault, place: Place): boolean {
   if (kind !== place.kind) return false;
-  const [, target = place.target] = text.split('@');
+  const [, target = place.target] = /@([^+]*)/.exec(text) ?? [];
   const hasVariant = variants === null || variants.some((variant) => place.fault === `${kind} ${variant}`);
   return hasVariant && target === place.target;
 }

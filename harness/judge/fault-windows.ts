@@ -116,5 +116,6 @@ function proofOf(lines: readonly Line[]): Proof {
   if (refuting !== undefined) return { outcome: 'not-effective', evidence: refuting.evidence, sinceNs: first.atNs };
   const idle = probes.every(({ isIdle }) => isIdle === true) ? probes.at(-1) : undefined;
   if (idle !== undefined) return { outcome: 'idle', evidence: idle.evidence, sinceNs: first.atNs };
-  return { outcome: 'effective', evidence: first.evidence, sinceNs: first.atNs };
+  const proving = probes.find(({ isIdle }) => isIdle !== true) ?? first;
+  return { outcome: 'effective', evidence: proving.evidence, sinceNs: first.atNs };
 }

@@ -7,7 +7,7 @@ import {
   summarizeOperations,
   type TimeWindow,
 } from '#checker';
-import { describeFault, predictWindow } from '#nemesis';
+import { describeFault, hitsCalls, predictWindow } from '#nemesis';
 import type { QuorumFamily, SystemAudit } from '#ports';
 import { accessOf } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -123,6 +123,7 @@ function windowFacts(
       text,
       targets: fault === null ? '' : describeFault(fault).targets,
       outcome,
+      ...(fault !== null && hitsCalls(fault) && { hitsCalls: true }),
       evidence,
       startMs: startNs / 1e6,
       endMs: untilNs / 1e6,

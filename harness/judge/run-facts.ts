@@ -15,9 +15,11 @@ export type WindowFacts = Readonly<{
   targets: string;
   /**
    * `no-target`: there was no leader to hit; `not-effective`: injected, but the probe saw no effect; `idle`: it cut links that the nodes did
-   * not use.
+   * not use, or no system call matched it.
    */
   outcome: 'effective' | 'not-effective' | 'idle' | 'no-target' | 'failed';
+  /** Whether the fault hits system calls; `evidence` then names them (default: false). */
+  hitsCalls?: boolean;
   /** The probe's observation, or why nothing was injected. */
   evidence: string;
   startMs: number;

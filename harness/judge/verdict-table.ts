@@ -144,6 +144,14 @@ export const verdictTable: readonly VerdictRow[] = [
       ),
   },
   {
+    name: 'a fault that hit no system call',
+    verdict: 'valid',
+    find: ({ windows }) =>
+      windows
+        .filter(({ outcome, hitsCalls }) => outcome === 'idle' && hitsCalls === true)
+        .map((window) => `${windowName(window)} does not count: ${window.evidence}`),
+  },
+  {
     name: 'not healed',
     verdict: 'unknown',
     find: ({ notHealed }) => notHealed.map((sentence) => `not everything was healed at the end: ${sentence}`),
@@ -349,7 +357,9 @@ function isEffective({ outcome }: WindowFacts): boolean {
 function idleWindows({ windows }: RunFacts, { counts }: Readonly<{ counts: boolean }>): readonly WindowFacts[] {
   const isProved = (kind: WindowFacts['kind']): boolean =>
     windows.some((other) => isEffective(other) && (other.kind === kind || other.kind === 'partition'));
-  return windows.filter(({ outcome, kind }) => outcome === 'idle' && isProved(kind) === counts);
+  return windows.filter(
+    ({ outcome, kind, hitsCalls }) => outcome === 'idle' && hitsCalls !== true && isProved(kind) === counts,
+  );
 }
 
 function leavesQuorum(window: WindowFacts): boolean {

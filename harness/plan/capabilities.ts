@@ -25,11 +25,15 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   clock: ['does not report its clocks', null],
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
-  data: ['does not list its data directories', 'Add "data" to its definition'],
+  data: [
+    'does not list its data directories',
+    'Add "data" to its definition for containers, or use {data} in "process"',
+  ],
   persistence: ['keeps nothing on disk', 'Add "data" to its definition for containers, or use {data} in "process"'],
-  disks: [
-    'has no disks of its own here',
-    'Use --environment docker, with "dockerfile", "image" or "packages" in its definition',
+  disks: ['has no disks of its own here', 'Use "dockerfile", "image", "packages" or "process" in its definition'],
+  calls: [
+    'has containers that must outlive the run, and a traced process cannot',
+    'Use "compose", "dockerfile", "image", "packages" or "process" in its definition',
   ],
   shell: [
     'has no containers here',

@@ -1,3 +1,4 @@
+import { type CallFaultType, crash, delay, error } from './call-fault.ts';
 import { clock } from './clock.ts';
 import { custom } from './custom.ts';
 import { link } from './link.ts';
@@ -14,6 +15,9 @@ export type FaultList = Readonly<{
   power: NodeFaultType<'power'>;
   disk: NodeFaultType<'disk', 'full' | 'slow' | 'failing' | 'flipped' | 'torn' | 'short'>;
   starve: NodeFaultType<'starve', 'cpu' | 'files'>;
+  delay: CallFaultType<'delay'>;
+  crash: CallFaultType<'crash'>;
+  error: CallFaultType<'error'>;
   link: typeof link;
   own: typeof custom;
   clock: typeof clock;
@@ -59,6 +63,9 @@ export const faultList: FaultList = {
     effect: 'unsteady',
     note: (variant) => `lacks ${variant}`,
   }),
+  delay,
+  crash,
+  error,
   link,
   own: custom,
   clock,

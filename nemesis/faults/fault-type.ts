@@ -27,6 +27,8 @@ export interface FaultSource<Plan> {
   readonly needs: readonly Capability[];
   /** Decides overlaps. `links`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
   readonly hits: 'links' | 'nodes' | 'cluster';
+  /** Whether it hits system calls, and so takes `=FILES` and an ending (default: false). */
+  readonly isAtCalls?: boolean;
   /** What a variant may cost a correct system; `hunt` draws faults by it. Null or absent: nothing. Without variants it gets ''. */
   risk?(variant: string): FaultRisk | null;
   /** Why the entry is wrong for a cluster of this size; null: it is not. */
@@ -44,7 +46,13 @@ export type FaultEntry = Readonly<{
   name: string;
   variants: readonly string[] | null;
   target: Target | LinkTarget | null;
+  /** The pattern of `=FILES`. */
+  files?: string;
+  ending?: FaultEnding;
 }>;
+
+/** How a fault at system calls ends its nodes. It is written like an overlap: `crash+power`. */
+export type FaultEnding = 'kill' | 'power';
 
 /** The properties of a cluster that determine the possible faults. */
 export type ClusterShape = Readonly<{

@@ -70,9 +70,13 @@ function processFault(
 }
 
 async function stateOf(name: string, node: ClusterNode, { run }: NodeControl): Promise<ProcessState> {
-  const status = await run(node, `cat /proc/$(cat ${filesOf(name).pid})/status || true`);
+  const read = (): Promise<string> => run(node, `cat /proc/$(cat ${filesOf(name).pid})/status || true`);
+  const status = await read();
   const letter = /^State:\s+(\w)/m.exec(status)?.[1] ?? 'Z';
   if (letter === 'T') return 'stopped';
+  // A traced process shows `t` when it is paused, and also for a moment at each system call.
+  if (letter === 't')
+    return /^voluntary.*/m.exec(status)?.[0] === /^voluntary.*/m.exec(await read())?.[0] ? 'stopped' : 'running';
   return letter === 'Z' ? 'gone' : 'running';
 }
 

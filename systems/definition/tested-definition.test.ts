@@ -78,7 +78,7 @@ test.each<[Partial<AskedDefinedRun>, string]>([
   [{ set: ['isolatoin=serializable'] }, 'did you mean "isolation"?'],
   [{ nemesis: 'quorums' }, '--nemesis quorums: database cannot change its quorums while it runs.'],
   [{ nemesis: 'kill@leader' }, 'does not report its leader. Add "leader" to its definition.'],
-  [{ nemesis: 'power' }, 'Add "data" to its definition.'],
+  [{ nemesis: 'power' }, 'Add "data" to its definition for containers'],
   [{ environment: 'process' }, 'Add "process" to its definition'],
 ])('%o is rejected with a one-line error', (asked, sentence) => {
   expect(() => planned('append', asked)).toThrow(UsageError);
@@ -108,6 +108,7 @@ describe('externally defined nodes', () => {
     [{ linkDelay: '5' }, ['a', 'b'], 'has networks that are defined elsewhere'],
     [{ nemesis: 'link' }, ['a', 'b', 'c'], 'has no links here whose packets can be relayed'],
     [{ nemesis: 'power' }, ['a'], 'has no disks of its own here'],
+    [{ nemesis: 'crash' }, ['a'], 'has containers that must outlive the run'],
     [{ workload: 'append' }, ['a'], 'may contain data from earlier runs; remove it in "prepare"'],
   ])('%o with nodes %o is rejected with a one-line error', (asked, nodes, sentence) => {
     expect(() => plan(asked, [...nodes])).toThrow(UsageError);

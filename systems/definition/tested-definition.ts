@@ -103,7 +103,7 @@ export function capabilitiesOf(
   environment: string,
   settings: Settings = definition.settings ?? {},
 ): ReadonlySet<Capability> {
-  const { process, start, processes, leader, quorums, needs, data = [] } = definition;
+  const { process, start, processes, leader, quorums, needs } = definition;
   const isInContainers = environment === 'docker' && canRunInContainers(definition);
   const isOwn = externalNodes(definition) === null;
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
@@ -114,9 +114,10 @@ export function capabilitiesOf(
     'known-quorums': quorums !== undefined || needs === 'majority',
     'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
     deduplication: definition.deduplicates === true,
-    data: data.length > 0,
+    data: keepsData(definition, environment, settings),
     persistence: keepsData(definition, environment, settings),
-    disks: isInContainers && isOwn,
+    disks: isOwn,
+    calls: definition.containers === undefined,
     shell: isInContainers,
     'bad-links': isInContainers && isOwn,
     'link-delay': isOwn,

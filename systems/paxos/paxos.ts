@@ -25,6 +25,7 @@ const can: ReadonlySet<Capability> = new Set([
   'data',
   'persistence',
   'disks',
+  'calls',
   'bad-links',
   'link-delay',
 ]);

@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
 import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#ports';
+import { containerProcess } from '../calls/index.ts';
 import { NodeClocks } from '../clock/index.ts';
 import { containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
@@ -39,6 +40,7 @@ export class ExternalNode implements NodeDriver {
   readonly isAttached: boolean;
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
+  readonly processes?: NonNullable<NodeDriver['processes']>;
   logStamps: readonly LogMark[] = [];
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
@@ -49,6 +51,7 @@ export class ExternalNode implements NodeDriver {
     this.node = parts.network.node;
     this.isAttached = parts.isAttached;
     this.files = parts.files;
+    if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
     this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
   }
 

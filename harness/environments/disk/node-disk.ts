@@ -60,13 +60,16 @@ export class NodeDisk {
     return disk;
   }
 
-  /** Loses what was not synced. No process may use the disk. Returns whether an unsynced file was really lost. */
-  async losePower(): Promise<boolean> {
+  /**
+   * Loses what was not synced. With `keepsNames` the journal is written first, as it may be at any time: new names survive without their
+   * contents. No process may use the disk. Returns whether an unsynced file was really lost.
+   */
+  async losePower(keepsNames = false): Promise<boolean> {
     const marker = join(this.mountPoint, unsyncedName);
     const file = await open(marker, 'w');
     await file.write('x'.repeat(4096));
     await file.close();
-    await runProgram('perl', '-e', shutDown, this.mountPoint, '2');
+    await runProgram('perl', '-e', shutDown, this.mountPoint, keepsNames ? '1' : '2');
     await this.repair();
     const found = await stat(marker).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return null;
@@ -145,7 +148,8 @@ export class NodeDisk {
   }
 
   async #mount(): Promise<void> {
-    await runProgram('mount', '-o', 'loop', this.#file, this.mountPoint);
+    // By default ext4 writes a file when it is renamed, which hides a missing sync.
+    await runProgram('mount', '-o', 'loop,noauto_da_alloc', this.#file, this.mountPoint);
   }
 
   /**

@@ -2,6 +2,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#ports';
+import { containerProcess } from '../calls/index.ts';
 import { faketimeInImage, NodeClocks } from '../clock/index.ts';
 import type { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
@@ -128,6 +129,10 @@ export class ContainerDriver implements NodeDriver {
   async pid(): Promise<number | null> {
     const state = await containerState(this.#container);
     return state?.Running === true ? state.Pid : null;
+  }
+
+  processes(): Promise<readonly number[]> {
+    return containerProcess(this.#container, this.node);
   }
 
   openPorts(): Promise<readonly number[]> {

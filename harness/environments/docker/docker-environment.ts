@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#ports';
+import { missingTracing } from '../calls/index.ts';
 import { startCluster } from '../cluster.ts';
 import { ExternalCluster } from '../compose/external-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
@@ -52,7 +53,7 @@ export class DockerEnvironment implements Environment {
       available: true,
       remedies: [],
       ...supportedFaults({
-        lacks: { disks: missingDisks() },
+        lacks: { disks: missingDisks(), calls: missingTracing('containers') },
         refuses: {
           'starve:files': isMoved ? 'a controller in a container cannot change the limits of a node' : ofUser,
         },

@@ -1,3 +1,4 @@
+import type { NodeCalls } from '#ports';
 import type { NodeDisk } from '../disk/index.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
@@ -23,6 +24,8 @@ export interface FaultyNode {
   openPorts?(): Promise<readonly number[]>;
   /** Null or absent: the node uses the disk of the machine. */
   readonly disk?: NodeDisk | null;
+  /** Absent: faults cannot hit its system calls. */
+  readonly calls?: NodeCalls;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */
   readonly dataDirectory?: string | null;
   /** The process on this machine; null: the node is down. Absent: its process is not accessible. */

@@ -3,6 +3,9 @@ import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
+/** `mayHaveExited`: an earlier step of the same fault may have ended a node (default: false). */
+export type KillParts = Omit<NodeFaultParts, 'clock'> & Readonly<{ mayHaveExited?: boolean }>;
+
 /**
  * Sends SIGKILL to each node. The proof is that its process has ended, its ports are closed and no other one replaces it. Healing
  * starts the node again with its data. A node that had ended before the fault is not started, so that its own failure stays visible.
@@ -11,10 +14,12 @@ export class KillFault implements ActiveFault {
   readonly fault: Fault;
   readonly #nodes: readonly FaultyNode[];
   readonly #readyTimeoutMs: number;
+  readonly #mayHaveExited: boolean;
   readonly #killed = new Map<FaultyNode, NodeLife>();
   readonly #portsBefore = new Map<FaultyNode, readonly number[]>();
 
-  constructor(parts: Omit<NodeFaultParts, 'clock'>) {
+  constructor(parts: KillParts) {
+    this.#mayHaveExited = parts.mayHaveExited ?? false;
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#readyTimeoutMs = parts.readyTimeoutMs;
@@ -42,6 +47,7 @@ export class KillFault implements ActiveFault {
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const killed = this.#killed.get(node);
     if (killed === undefined) {
+      if (this.#mayHaveExited) return { inForce: true, healed: false, evidence: `${node.node} has exited` };
       return { inForce: false, healed: true, evidence: `${node.node} was already down before the kill` };
     }
     const life = await node.life();

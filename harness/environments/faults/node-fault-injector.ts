@@ -6,6 +6,7 @@ import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
 import { BegunFaults, type Injectors } from './begun-faults.ts';
+import { CallFault } from './call-fault.ts';
 import { DefinedFault } from './custom-fault.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
@@ -69,6 +70,9 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
         : new DiskFault({ ...on(fault), trouble });
     },
     starve: (fault) => (fault.variant === 'cpu' ? new StarveFault(on(fault)) : new FullFileTable(on(fault))),
+    delay: (fault) => new CallFault(on(fault)),
+    crash: (fault) => new CallFault(on(fault)),
+    error: (fault) => new CallFault(on(fault)),
     link: (fault) => {
       invariant(badLinks !== null, 'a run with link faults has links that can be bad');
       return new LinkFault({ fault, links: badLinks, packets, clock });

@@ -1,7 +1,6 @@
 import type { ActiveFault, Fault, ProbeResult } from '#ports';
 import type { FaultyNode } from './faulty-node.ts';
-import { KillFault } from './kill-fault.ts';
-import type { NodeFaultParts } from './node-fault.ts';
+import { KillFault, type KillParts } from './kill-fault.ts';
 
 /**
  * Kills each node and cuts the power to its disk, which loses unsynced data. The proof is that the process has ended and
@@ -11,9 +10,12 @@ export class PowerFault implements ActiveFault {
   readonly fault: Fault;
   readonly #nodes: readonly FaultyNode[];
   readonly #kill: KillFault;
+  readonly #keepsNames: boolean;
   readonly #lost = new Map<string, boolean>();
 
-  constructor(parts: Omit<NodeFaultParts, 'clock'>) {
+  /** `keepsNames`: as for `NodeDisk.losePower`. */
+  constructor(parts: KillParts & Readonly<{ keepsNames?: boolean }>) {
+    this.#keepsNames = parts.keepsNames ?? false;
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#kill = new KillFault(parts);
@@ -23,7 +25,8 @@ export class PowerFault implements ActiveFault {
     await this.#kill.begin();
     await Promise.all(
       this.#nodes.map(async (node) => {
-        if ((await node.life()) === null) this.#lost.set(node.node, (await node.disk?.losePower()) ?? false);
+        if ((await node.life()) === null)
+          this.#lost.set(node.node, (await node.disk?.losePower(this.#keepsNames)) ?? false);
       }),
     );
   }
@@ -34,7 +37,7 @@ export class PowerFault implements ActiveFault {
     return {
       effective: effective && this.#nodes.every(({ node }) => this.#hasLost(node)),
       healed,
-      evidence: `${evidence}; unsynced test file: ${losses.join(', ')}`,
+      evidence: `${evidence}; unsynced test file: ${losses.join(', ')}${this.#keepsNames ? '; unsynced names were kept' : ''}`,
     };
   }
 

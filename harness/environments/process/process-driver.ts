@@ -89,6 +89,10 @@ export class ProcessDriver implements NodeDriver {
     return nodePids({ session: this.living?.pid ?? null, mark: this.#mark });
   }
 
+  async processes(): Promise<readonly number[]> {
+    return this.pids();
+  }
+
   async life(): Promise<NodeLife | null> {
     const { living } = this;
     if (living === null) return null;

@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { invariant, OperatingError } from '#foundation';
 import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#ports';
+import { missingTracing } from '../calls/index.ts';
 import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';
 import { missingDisks } from '../disk/index.ts';
@@ -38,6 +39,7 @@ export class ProcessEnvironment implements Environment {
         lacks: {
           clock: this.#faketimeLibrary === null ? faketimeRemedy : null,
           disks: missingDisks(),
+          calls: missingTracing('processes'),
           shell: 'custom faults work only in Docker',
         },
       }),

@@ -29,7 +29,7 @@ export function checkSchedule(
   const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
   const asked = nemesis
     .split(/[,+]/)
-    .map((entry) => entry.trim().split(':')[0] ?? '')
+    .map((entry) => entry.trim().split(/[:=]/)[0] ?? '')
     .filter((name) => !own.has(name))
     .map((name) => name.split('@')[0] ?? '');
   const left = new Set([...faultKinds, ...asked.flatMap((word) => kindOfWord(word) ?? [])]);
@@ -44,7 +44,8 @@ export function checkSchedule(
 function kindsOf(plan: FaultPlan): readonly FaultKind[] {
   if (plan.on === 'overlap') return ['overlap', ...plan.parts.flatMap(kindsOf)];
   if (plan.on === 'quorums') return ['quorum'];
-  return [plan.on === 'leader' ? plan.kind : plan.fault.kind];
+  const fault = plan.on === 'leader' ? plan : plan.fault;
+  return 'ending' in fault && fault.ending !== null ? [fault.kind, fault.ending] : [fault.kind];
 }
 
 /** The names of custom faults. Faults on named processes start like built-in ones: `kill@sentinel`. */

@@ -1,0 +1,3 @@
+export { containerProcess } from './container-process.ts';
+export { TracedCalls } from './traced-calls.ts';
+export { missingTracing } from './tracing-remedy.ts';

@@ -1,0 +1,55 @@
+import { readlinkSync } from 'node:fs';
+import { posix } from 'node:path';
+import type { CallKind, SystemCall } from '#ports';
+import { callName, callNumbers, type Registers, RemoteMemory } from '#tracer';
+
+/** The system calls of each kind. */
+export const numbersOfKind: Readonly<Record<CallKind, readonly number[]>> = {
+  write: callNumbers('write pwrite64 writev pwritev pwritev2'),
+  sync: callNumbers('fsync fdatasync'),
+  rename: callNumbers('rename renameat renameat2'),
+};
+
+const kinds = new Map(
+  (['write', 'sync', 'rename'] as const).flatMap((kind) => numbersOfKind[kind].map((call) => [call, kind] as const)),
+);
+const AT_FDCWD = -100;
+const pathBytesMax = 4096;
+
+/** The call at which a thread stands. Null: it is of no known kind, or its descriptor is not open. */
+export function stoppedCall(tid: number, registers: Registers, directory: string): SystemCall | null {
+  const [kind, name] = [kinds.get(registers.call), callName(registers.call)];
+  const short = (path: string): string => (path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path);
+  if (kind === undefined) return null;
+  if (kind === 'rename') {
+    const [from, to] =
+      name === 'rename'
+        ? [pathAt(tid, AT_FDCWD, registers.argument(0)), pathAt(tid, AT_FDCWD, registers.argument(1))]
+        : [
+            pathAt(tid, registers.intArgument(0), registers.argument(1)),
+            pathAt(tid, registers.intArgument(2), registers.argument(3)),
+          ];
+    return { kind, name, path: short(from), to: short(to), isLog: false };
+  }
+  const descriptor = registers.intArgument(0);
+  const path = fileOf(tid, descriptor);
+  if (path === null) return null;
+  const isLog = path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1));
+  return { kind, name, path: short(path), isLog };
+}
+
+function pathAt(tid: number, folder: number, address: number): string {
+  const { bytes } = new RemoteMemory(tid).peek(address, pathBytesMax);
+  const path = bytes.toString('utf8', 0, bytes.indexOf(0));
+  return posix.resolve(fileOf(tid, folder) ?? '/', path);
+}
+
+/** The path as the process sees it. */
+function fileOf(tid: number, descriptor: number): string | null {
+  try {
+    const link = descriptor === AT_FDCWD ? 'cwd' : `fd/${descriptor}`;
+    return readlinkSync(`/proc/${tid}/${link}`).replace(/ \(deleted\)$/, '');
+  } catch {
+    return null;
+  }
+}

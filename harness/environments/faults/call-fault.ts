@@ -1,0 +1,148 @@
+import { invariant } from '#foundation';
+import type { CallRule, Fault, NodeCalls, ProbeResult, RuleHits, SystemCall } from '#ports';
+import { becomesHealthy } from './becomes-healthy.ts';
+import type { PreparedFault } from './begun-faults.ts';
+import type { FaultyNode } from './faulty-node.ts';
+import { KillFault } from './kill-fault.ts';
+import { combineObservations, type NodeFaultParts } from './node-fault.ts';
+import { PowerFault } from './power-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
+
+type CallFaultParts = NodeFaultParts<Extract<Fault, { kind: 'delay' | 'crash' | 'error' }>>;
+type Victim = { readonly node: FaultyNode; readonly calls: NodeCalls; hits: readonly RuleHits[] };
+
+const lookEveryMs = 10;
+/** How long a probe waits for the first hit. */
+const hitTimeoutMs = 500;
+/** How long a node may act on an error before its ending. */
+const afterErrorMs = 300;
+
+/**
+ * Applies rules to the system calls of nodes. The proof is a call that the first rule has hit; without one, the window is idle. If the fault
+ * has an ending, all its nodes end when one of them is hit. A node that got an error may exit, and is restarted when the fault is healed.
+ */
+export class CallFault implements PreparedFault {
+  readonly fault: CallFaultParts['fault'];
+  readonly #parts: CallFaultParts;
+  readonly #isError: boolean;
+  /** The nodes that ran when the fault began. Others are not started, so that their own failure stays visible. */
+  readonly #victims: Victim[] = [];
+  #ending: PreparedFault | null = null;
+  #work: Promise<void> = Promise.resolve();
+  #isHealing = false;
+
+  constructor(parts: CallFaultParts) {
+    this.fault = parts.fault;
+    this.#parts = parts;
+    this.#isError = parts.fault.kind === 'error';
+  }
+
+  async begin(signal: AbortSignal): Promise<void> {
+    for (const node of this.#parts.nodes) {
+      const { calls } = node;
+      invariant(calls !== undefined, 'a fault at system calls targets nodes that can be traced', { node: node.node });
+      if ((await node.life()) !== null) this.#victims.push({ node, calls, hits: [] });
+    }
+    if (this.#isError) for (const { node } of this.#victims) node.expectEnd?.(true);
+    const arming = this.#victims.map(({ calls }) => calls.arm(this.fault.rules));
+    await Promise.allSettled(arming);
+    await Promise.all(arming);
+    if (this.fault.ending !== null) this.#work = this.#endAtHit(signal);
+    this.#work.catch(() => undefined); // probes and healing report it
+  }
+
+  async probe(signal: AbortSignal): Promise<ProbeResult> {
+    if (this.#isHealing) return this.#probeHealed();
+    if (this.#victims.length === 0) return { effective: false, healed: true, evidence: 'the nodes were already down' };
+    const isHit = await waitOnClock(this.#parts.clock, () => this.#isHit(), { timeoutMs: hitTimeoutMs, signal });
+    if (!isHit) return { effective: true, isIdle: true, healed: false, evidence: this.#missText() };
+    await this.#work;
+    const ending = await this.#ending?.probe(signal);
+    const evidence = [...this.#hitTexts(), ...(ending === undefined ? [] : [ending.evidence])].join('; ');
+    return { effective: ending?.effective ?? true, healed: false, evidence };
+  }
+
+  async heal(signal: AbortSignal): Promise<void> {
+    const wasHealing = this.#isHealing;
+    this.#isHealing = true;
+    if (!wasHealing) await this.#disarm();
+    await Promise.all(this.#victims.map(({ node }) => this.#restore(node, signal)));
+  }
+
+  async #disarm(): Promise<void> {
+    await Promise.all(this.#victims.map(({ calls }) => calls.disarm()));
+    await this.#work.catch(() => undefined); // the nodes have to run again in any case
+    await this.#isHit();
+    // A node may have halted just now. After an error it may be about to exit, or refuse to work until it is restarted.
+    const stuck = this.#ending === null && (this.#isError || this.fault.ending !== null) ? this.#hitVictims : [];
+    await Promise.all(stuck.map(({ node }) => node.kill()));
+  }
+
+  async #restore(node: FaultyNode, signal: AbortSignal): Promise<void> {
+    const isEnded = this.#ending !== null || this.#hitVictims.some((victim) => victim.node === node);
+    if (isEnded && (this.#isError || this.fault.ending !== null)) await node.start(this.#parts.readyTimeoutMs, signal);
+    if (this.#isError) node.expectEnd?.(false);
+  }
+
+  async #endAtHit(signal: AbortSignal): Promise<void> {
+    const { clock, fault } = this.#parts;
+    while (!(await this.#isHit())) {
+      if (this.#isHealing) return;
+      await clock.sleep(lookEveryMs);
+    }
+    if (this.#isError) await clock.sleep(afterErrorMs);
+    const parts = { ...this.#parts, nodes: this.#victims.map(({ node }) => node), mayHaveExited: this.#isError };
+    const ending: PreparedFault =
+      fault.ending === 'power' ? new PowerFault({ ...parts, keepsNames: fault.keepsNames }) : new KillFault(parts);
+    this.#ending = ending;
+    await ending.begin(signal);
+  }
+
+  async #isHit(): Promise<boolean> {
+    for (const victim of this.#victims) victim.hits = await victim.calls.hits();
+    return this.#hitVictims.length > 0;
+  }
+
+  get #hitVictims(): readonly Victim[] {
+    return this.#victims.filter(({ hits: [first] }) => first !== undefined && first.count > 0);
+  }
+
+  #hitTexts(): readonly string[] {
+    return this.#victims.flatMap(({ node, hits }) =>
+      this.fault.rules.flatMap((rule, place) => {
+        const { count = 0, first = null } = hits[place] ?? {};
+        return first === null ? [] : [hitText(node.node, rule, count, first)];
+      }),
+    );
+  }
+
+  #missText(): string {
+    const [rule] = this.fault.rules;
+    invariant(rule !== undefined, 'a fault at system calls has a rule');
+    const { call, files, nth } = rule;
+    const names = this.#victims.map(({ node }) => node.node).join(', ');
+    return `${names} made ${nth === 1 ? `no ${call}` : `fewer than ${nth} ${call}s`} of ${files ?? 'a file'}`;
+  }
+
+  async #probeHealed(): Promise<ProbeResult> {
+    const seen = this.#victims.map(async ({ node }) => {
+      const isReady = await becomesHealthy(node, this.#parts.clock);
+      return { inForce: false, healed: isReady, evidence: `${node.node} ${isReady ? 'is ready' : 'is not ready'}` };
+    });
+    return combineObservations(await Promise.all(seen));
+  }
+}
+
+/** For example `n1 crashed after rename of data/state.new to data/state`. */
+function hitText(node: string, { call, outcome, delayMs }: CallRule, count: number, first: SystemCall): string {
+  // The node chose the names, and they end up in a terminal.
+  const where = `${first.name} of ${first.path}${first.to === undefined ? '' : ` to ${first.to}`}`.replaceAll(
+    /\p{Cc}/gu,
+    '?',
+  );
+  if (outcome === 'halt-after') return `${node} crashed after ${where}`;
+  if (outcome === 'halt-before')
+    return `${node} crashed before ${where}${delayMs > 0 ? `, which had waited ${delayMs} ms` : ''}`;
+  const what = outcome === 'run' ? `waited ${delayMs} ms` : `got ${outcome}`;
+  return count === 1 ? `${node} ${what} at ${where}` : `${node} ${what} at ${count} ${call}s, first at ${where}`;
+}

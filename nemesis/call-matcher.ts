@@ -1,0 +1,49 @@
+import type { CallRule, RuleHits, SystemCall } from '#ports';
+
+type Counted = { readonly rule: CallRule; readonly files: RegExp | null; seen: number; hits: RuleHits };
+
+/** Decides which rule applies to each system call of a node, and counts the hits. Pure. */
+export class CallMatcher {
+  readonly #rules: readonly Counted[];
+
+  constructor(rules: readonly CallRule[]) {
+    this.#rules = rules.map((rule) => ({
+      rule,
+      files: rule.files === null ? null : filesPattern(rule.files),
+      seen: 0,
+      hits: { count: 0, first: null },
+    }));
+  }
+
+  get hits(): readonly RuleHits[] {
+    return this.#rules.map(({ hits }) => hits);
+  }
+
+  /** Counts the call, and returns the rule that applies to it; null: it runs as usual. */
+  ruleFor(call: SystemCall): CallRule | null {
+    const matching = this.#rules.filter(({ rule, files }) => rule.call === call.kind && isOn(files, call));
+    for (const counted of matching) counted.seen += 1;
+    return matching.find(({ rule, seen }) => seen >= rule.nth)?.rule ?? null;
+  }
+
+  /** Records that the rule took effect on the call. */
+  hit(rule: CallRule, call: SystemCall): void {
+    const counted = this.#rules.find((candidate) => candidate.rule === rule);
+    if (counted !== undefined) counted.hits = { count: counted.hits.count + 1, first: counted.hits.first ?? call };
+  }
+}
+
+/** Sockets, pipes, devices and the kernel's own files. */
+const notOnDisk = /^(?:\w+:|\/(?:dev|proc|sys)\/|\/memfd:)/;
+
+function isOn(files: RegExp | null, { path, to, isLog }: SystemCall): boolean {
+  if (files === null) return !isLog && !notOnDisk.test(path);
+  return files.test(path) || (to !== undefined && files.test(to));
+}
+
+/** A pattern matches whole names anywhere in a path, so a folder stands for all its files. `*` is any part of one name. */
+function filesPattern(files: string): RegExp {
+  const literal = (text: string): string => text.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&');
+  const names = files.replace(/\/+$/, '').split(/\*+/).map(literal).join('[^/]*');
+  return new RegExp(`${files.startsWith('/') ? '^' : '(?:^|/)'}${names}(?:/|$)`);
+}

@@ -1,0 +1,134 @@
+import type { CallAction, CallKind, CallRule, Rng, WindowFault } from '#ports';
+import { Deck } from '../deck.ts';
+import type { TargetWord } from '../target.ts';
+import type { FaultEnding } from './fault-type.ts';
+import { logarithmic } from './link.ts';
+import { nodeCard, type TypeOn } from './node-fault.ts';
+import { targetDeck, targetsOf, variantsOf } from './target-deck.ts';
+
+/**
+ * The type of a fault at system calls. `ending`: how the nodes end once the first of the `rules` has hit; null: they keep running.
+ * `keepsNames`: a power failure loses only the contents of files, and keeps unsynced new names.
+ */
+export type CallFaultType<Kind extends string> = TypeOn<
+  Readonly<{ kind: Kind; variant: string; rules: readonly CallRule[]; ending: FaultEnding | null; keepsNames: boolean }>
+>;
+
+type Variant = Readonly<{ call: CallKind; outcome: CallAction['outcome'] }>;
+
+/** Slows every write or sync. With an ending, the node halts before one of the delayed calls runs, so that the kill cannot miss it. */
+export const delay: CallFaultType<'delay'> = callFault('delay', {
+  variants: { write: { call: 'write', outcome: 'run' }, sync: { call: 'sync', outcome: 'run' } },
+  rules: (rule, hasEnding, rng) => {
+    const slow = { ...rule, delayMs: logarithmic(rng, 50, 300) };
+    return [...(hasEnding ? [{ ...slow, outcome: 'halt-before' as const }] : []), { ...slow, nth: 1 }];
+  },
+});
+
+/** Ends the nodes just before or after a call. */
+export const crash: CallFaultType<'crash'> = callFault('crash', {
+  variants: {
+    'before-write': { call: 'write', outcome: 'halt-before' },
+    'after-write': { call: 'write', outcome: 'halt-after' },
+    'before-sync': { call: 'sync', outcome: 'halt-before' },
+    'after-sync': { call: 'sync', outcome: 'halt-after' },
+    'before-rename': { call: 'rename', outcome: 'halt-before' },
+    'after-rename': { call: 'rename', outcome: 'halt-after' },
+  },
+  targets: ['one', 'minority', 'leader', 'majority', 'all'],
+  ending: 'kill',
+});
+
+/** Lets all writes or syncs fail, from one of them on. */
+export const error: CallFaultType<'error'> = callFault('error', {
+  variants: {
+    'write-eio': { call: 'write', outcome: 'EIO' },
+    'write-enospc': { call: 'write', outcome: 'ENOSPC' },
+    'sync-eio': { call: 'sync', outcome: 'EIO' },
+    'sync-enospc': { call: 'sync', outcome: 'ENOSPC' },
+  },
+});
+
+/** Whether the fault, or one of its parts, hits system calls. */
+export function hitsCalls(fault: WindowFault): boolean {
+  return fault.kind === 'overlap' ? fault.faults.some(hitsCalls) : 'rules' in fault;
+}
+
+/** Low, because a window may see only a few calls. Renames are the rarest. */
+const nthMax: Readonly<Record<CallKind, number>> = { write: 6, sync: 6, rename: 2 };
+
+type CallFaultOptions = Readonly<{
+  variants: Readonly<Record<string, Variant>>;
+  targets?: readonly TargetWord[];
+  /** The ending if `--nemesis` names none (default: none). */
+  ending?: FaultEnding;
+  /** The rules that follow from the drawn one (default: only that). */
+  rules?: (rule: CallRule, hasEnding: boolean, rng: Rng) => readonly CallRule[];
+}>;
+
+function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): CallFaultType<Kind> {
+  const { variants, targets = ['one', 'leader', 'minority'], rules = (rule) => [rule] } = options;
+  const names = Object.keys(variants);
+  return {
+    variants: names,
+    shorthands: partsOfNames(names),
+    needs: ['calls'],
+    hits: 'nodes',
+    isAtCalls: true,
+    risk: () => 'damage', // so `hunt` draws it only on request: not every machine may trace
+    deck: (entry, cluster, rng) => {
+      const { files = null, ending = options.ending ?? null } = entry;
+      const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
+      const decks = Object.entries(variants).flatMap(([variant, { call, outcome }]) => {
+        if (!variantsOf(entry, names).includes(variant)) return [];
+        const cards = targetsOf(entry, targets).map((aim) => ({
+          ...nodeCard({}, aim, how),
+          draw: (random: Rng, hasBadLinks: boolean) => {
+            const rule = { call, files, nth: random.int(1, nthMax[call]), delayMs: 0, outcome };
+            // Just after a rename, losing the new name is the same as a crash before it.
+            const keepsNames = ending === 'power' && (variant === 'after-rename' || random.fraction() < 0.5);
+            const trouble = { kind, variant, rules: rules(rule, ending !== null, random), ending, keepsNames };
+            return nodeCard(trouble, aim, how).draw(random, hasBadLinks);
+          },
+        }));
+        const deck = targetDeck(cards, cluster, rng.fork(variant));
+        return deck === null ? [] : [{ call, deck }];
+      });
+      if (decks.length === 0) return null;
+      // Every variant occurs before one is repeated. Many systems rename rarely, so a short run begins with another call.
+      const openers = decks.filter(({ call }) => call !== 'rename');
+      const byVariant = new Deck(decks, rng, openers.length > 0 ? openers : decks);
+      return { deal: () => byVariant.deal().deck.deal() };
+    },
+    onLeader: ({ variant, rules: drawn, ending, keepsNames }, leader) => ({
+      kind,
+      variant,
+      rules: drawn,
+      ending,
+      keepsNames,
+      nodes: [leader],
+    }),
+    describe: ({ variant, rules: [rule], ending, nodes }) => {
+      const name = [kind, variant, ...(ending === null || ending === options.ending ? [] : ['+', ending])].join(' ');
+      return {
+        text: `${name} ${nodes.join(', ')}`,
+        targets: [nodes.join(' '), ...(rule === undefined ? [] : [ruleText(rule)])].join(', '),
+        lanes: [{ nodes, words: name }],
+        lines: nodes.map((node) => ({ nodes: [node], words: name })),
+      };
+    },
+    effect: () => ({ isUnsteady: true }), // the moment of the hit is not known
+  };
+}
+
+/** Each half of a name stands for all variants that have it: `sync` for `before-sync` and `after-sync`. */
+function partsOfNames(names: readonly string[]): Readonly<Record<string, readonly string[]>> {
+  const parts = names.filter((name) => name.includes('-')).flatMap((name) => name.split('-'));
+  return Object.fromEntries(parts.map((part) => [part, names.filter((name) => name.split('-').includes(part))]));
+}
+
+/** For example `write 3 of *.wal, 120 ms late`. */
+function ruleText({ call, files, nth, delayMs, outcome }: CallRule): string {
+  const which = outcome === 'run' ? `each ${call}` : `${call} ${nth}`;
+  return `${which}${files === null ? '' : ` of ${files}`}${delayMs > 0 ? `, ${delayMs} ms late` : ''}`;
+}

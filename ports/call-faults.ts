@@ -1,0 +1,48 @@
+/** The system calls that faults can hit. Each kind stands for several, such as `fsync` and `fdatasync`. */
+export type CallKind = 'write' | 'sync' | 'rename';
+
+/**
+ * One system call of a node. `path`: its file, or the kernel's name for something else, such as `socket:[4711]`. Paths in the directory of
+ * a node are relative to it.
+ */
+export type SystemCall = Readonly<{
+  kind: CallKind;
+  /** For example `fdatasync`. */
+  name: string;
+  path: string;
+  /** The new path of a rename. */
+  to?: string;
+  /** Whether the file gets the standard output or error of the process. */
+  isLog: boolean;
+}>;
+
+/**
+ * The call waits for `delayMs` first. Then it runs (`run`), or returns an error without running, or the node halts before or after it. No
+ * thread of a halted node runs again; whoever armed the rule has to kill it.
+ */
+export type CallAction = Readonly<{
+  delayMs: number;
+  outcome: 'run' | 'EIO' | 'ENOSPC' | 'halt-before' | 'halt-after';
+}>;
+
+/** What happens to calls of one kind, from the `nth` on. Calls are counted from 1, for all threads and processes of a node together. */
+export type CallRule = CallAction &
+  Readonly<{
+    call: CallKind;
+    /** A pattern for the path, such as `*.wal`; null: all files except the log. */
+    files: string | null;
+    nth: number;
+  }>;
+
+/** How often a rule took effect, and its first call. A rule that halts takes effect when the node has halted. */
+export type RuleHits = Readonly<{ count: number; first: SystemCall | null }>;
+
+/** The system calls of one node, for faults. */
+export interface NodeCalls {
+  /** Applies the rules to the running node, and resets all counts. If several apply to a call, the first one wins. @throws OperatingError */
+  arm(rules: readonly CallRule[]): Promise<void>;
+  /** Lets all calls pass again, also those that wait. A halted node stays halted, and the hits stay. */
+  disarm(): Promise<void>;
+  /** The hits since `arm`, in the order of the rules. */
+  hits(): Promise<readonly RuleHits[]>;
+}
