@@ -31,6 +31,7 @@ export class Children implements AsyncDisposable {
       child.once('exit', (status, signal) => onEnd(signal ?? `status ${status}`));
     });
     return {
+      pid: child.pid ?? null,
       stop: async () => {
         child.kill('SIGTERM');
         const lateKill = setTimeout(() => child.kill('SIGKILL'), patienceMs);
@@ -48,6 +49,8 @@ export class Children implements AsyncDisposable {
 }
 
 export type Child = Readonly<{
+  /** Null: it could not be started. */
+  pid: number | null;
   /** Asks the process to end, and kills it after three seconds. */
   stop(): Promise<void>;
   /** Why the process ended. null: it is running. */

@@ -4,6 +4,9 @@ import type { Children } from './children.ts';
 import { freePorts, type LoadedCluster, optionArguments, untilReady } from './cluster.ts';
 import { DelayedLinks } from './delayed-links.ts';
 
+/** `pids`: in the order of the client ports. */
+export type EtcdCluster = LoadedCluster & Readonly<{ pids: readonly number[] }>;
+
 const nodes = 3;
 const readyTimeoutMs = 20_000;
 
@@ -30,7 +33,7 @@ export function etcdVersion(): string | null {
 /**
  * Starts three etcd nodes on loopback with default settings, so every entry is synced. `linkDelayMs`: additional delay between nodes.
  */
-export async function startEtcdCluster(children: Children, directory: string, linkDelayMs = 0): Promise<LoadedCluster> {
+export async function startEtcdCluster(children: Children, directory: string, linkDelayMs = 0): Promise<EtcdCluster> {
   const ports = await freePorts(3 * nodes);
   const names = Array.from({ length: nodes }, (_, index) => `etcd${index + 1}`);
   const url = (port: number | undefined): string => `http://127.0.0.1:${port ?? 0}`;
@@ -70,6 +73,7 @@ export async function startEtcdCluster(children: Children, directory: string, li
   return {
     kind: 'etcd',
     clientPorts,
+    pids: started.flatMap(({ pid }) => pid ?? []),
     [Symbol.asyncDispose]: async () => {
       await Promise.all(started.map((child) => child.stop()));
       await links?.[Symbol.asyncDispose]();

@@ -35,6 +35,10 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args.length === 0 || args.join(' ') === 'start') return measureStart();
   if (args.join(' ') === 'environment') return measured('bench/measure-docker.ts', []);
   if (args.join(' ') === 'collisions') return measured('bench/measure-collisions.ts', []);
+  if (args.join(' ') === 'trace') {
+    const { benchmarkTracing } = await import('./trace-benchmark.ts');
+    return (await benchmarkTracing(console.log)) ? 0 : 1;
+  }
   // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')
     return measured('bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);

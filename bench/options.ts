@@ -30,6 +30,8 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         exit status 2: some points of real processes are missing
        npm run bench -- environment
                         time to start, partition and remove containers
+       npm run bench -- trace
+                        throughput of etcd with and without a traced leader; exit status 1: under 80 %
        npm run bench -- collisions
                         waiting times of colliding writes while three of ten nodes are down
        npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]

@@ -1,0 +1,85 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { fileTextOrNull } from '#foundation';
+import { missingTracing } from '../harness/environments/calls/index.ts';
+import { missingDisks } from '../harness/environments/disk/index.ts';
+import { isDockerAbsent } from '../harness/environments/docker/testing/is-docker-absent.ts';
+import { identifyProcess } from '../harness/environments/left-overs/index.ts';
+import { startBallotproof } from './testing/start-ballotproof.ts';
+
+const examples = join(import.meta.dirname, '../examples/systems');
+const renaming = ['--system', join(examples, 'renaming-kv.yaml'), '--environment', 'process'];
+const patience = { timeout: 60_000, interval: 100 };
+
+function startRun(nemesis: string, seconds: number, ...options: readonly string[]) {
+  const store = mkdtempSync(join(tmpdir(), 'ballotproof-calls-'));
+  const timing = ['--nemesis-interval', String(seconds / nemesis.split(',').length), '--time-limit', String(seconds)];
+  const started = startBallotproof(
+    'run',
+    'register',
+    '--nemesis',
+    nemesis,
+    ...timing,
+    '--seed',
+    '1',
+    '--store',
+    store,
+    ...options,
+  );
+  onTestFinished(async () => {
+    started.child.kill('SIGKILL');
+    await started.ended;
+    await startBallotproof('clean', '--store', store).ended;
+    rmSync(store, { recursive: true, force: true });
+  });
+  return { ...started, store };
+}
+
+async function summaryOf(...run: Parameters<typeof startRun>): Promise<string> {
+  const { ended, store } = startRun(...run);
+  await ended;
+  return readFileSync(join(store, 'latest/summary.txt'), 'utf8');
+}
+
+describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
+  test.skipIf(missingDisks() !== null).each([
+    ['rename-first', 'INVALID'],
+    ['sync-first', 'VALID'],
+  ])('a store with the order %s is %s if the power fails after a rename', async (order, verdict) => {
+    const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', `order=${order}`);
+    expect(summary).toMatch(new RegExp(`^${verdict}:`));
+    expect(summary).toContain('window 1: n1 crashed after rename of data/values.new to data/values');
+  });
+
+  test('a run whose fault hits no call is unknown', async () => {
+    const summary = await summaryOf('error=no-such-file', 2, ...renaming);
+    expect(summary).toMatch(/^UNKNOWN: .*no window of error was proved effective/is);
+    expect(summary).toMatch(/does not count: n1 made .* of no-such-file/);
+  });
+
+  test('the tracer and its node end when the controller is killed', async () => {
+    const { child, store } = startRun('delay', 200, ...renaming);
+    const history = join(store, 'latest/history.jsonl');
+    await expect.poll(() => existsSync(history) && readFileSync(history, 'utf8'), patience).toMatch(/"phase":"probe"/);
+    const node = Number(
+      /"name":"n1","process":\{"pid":(\d+)/.exec(readFileSync(join(store, 'latest/owned.jsonl'), 'utf8'))?.[1],
+    );
+    const tracer = Number(/^TracerPid:\s+(\d+)/m.exec(fileTextOrNull(`/proc/${node}/status`) ?? '')?.[1]);
+    expect(tracer).toBeGreaterThan(1);
+    child.kill('SIGKILL');
+    await expect.poll(() => [node, tracer].map(identifyProcess), patience).toEqual([null, null]);
+  });
+});
+
+test.skipIf(isDockerAbsent || missingTracing('containers') !== null)(
+  'a container gets errors, and crashes after its restart',
+  async () => {
+    const system = ['--system', join(examples, 'my-kv.yaml'), '--environment', 'docker', '--nodes', '1'];
+    const summary = await summaryOf('error:sync-eio,crash:after-write', 10, ...system);
+    expect(summary).toMatch(/n1 got EIO at .*fsync of \/data\.log/);
+    expect(summary).toContain('n1 crashed after write of /data.log');
+    expect(summary).toMatch(/^VALID:/);
+  },
+);
