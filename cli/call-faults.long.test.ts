@@ -44,12 +44,10 @@ async function summaryOf(...run: Parameters<typeof startRun>): Promise<string> {
 }
 
 describe.skipIf(missingTracing('processes') !== null)('on processes', () => {
-  test.skipIf(missingDisks() !== null).each([
-    ['rename-first', 'INVALID'],
-    ['sync-first', 'VALID'],
-  ])('a store with the order %s is %s if the power fails after a rename', async (order, verdict) => {
-    const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', `order=${order}`);
-    expect(summary).toMatch(new RegExp(`^${verdict}:`));
+  // The manual has the broken store, and documented-definitions.long.test.ts runs it.
+  test.skipIf(missingDisks() !== null)('a store that syncs first survives a power failure after a rename', async () => {
+    const summary = await summaryOf('crash:after-rename+power', 4, ...renaming, '--set', 'order=sync-first');
+    expect(summary).toMatch(/^VALID:/);
     expect(summary).toContain('window 1: n1 crashed after rename of data/values.new to data/values');
   });
 

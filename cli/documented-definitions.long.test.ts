@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, describe, expect, type TestContext, test, vi } from 'vitest';
+import { missingTracing } from '../harness/environments/calls/index.ts';
 import { findCompose } from '../harness/environments/compose/index.ts';
+import { missingDisks } from '../harness/environments/disk/index.ts';
 import { imageId } from '../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { baseImages } from '../harness/environments/docker/node-image.ts';
@@ -66,6 +68,8 @@ async function expectAsShown(
   { skip }: TestContext,
 ): Promise<void> {
   skip(isDockerAbsent && !commands.join(' ').includes('--environment process'), 'Docker is unavailable');
+  const missing = commands.join(' ').includes('+power') ? (missingDisks() ?? missingTracing('processes')) : null;
+  skip(missing !== null, missing ?? '');
   expect(file, 'a command follows the definition').not.toBeNull();
   const folder = newProject();
   writeFileSync(join(folder, file ?? ''), withOwnProjectName(text));

@@ -35,6 +35,23 @@ type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'published' | 'workload'
 
 const realBugs: readonly RealBug[] = [
   {
+    name: 'etcd-lost-write',
+    sentence: 'A single node acknowledges a write before it is in its log, and loses it in a crash.',
+    published: { title: 'etcd #14370', url: 'https://github.com/etcd-io/etcd/issues/14370' },
+    program: 'etcd',
+    broken: '3.4.16',
+    fixed: '3.4.23',
+    workload: 'register',
+    options: {
+      system: 'etcd',
+      nodes: '1',
+      concurrency: '20',
+      nemesis: 'delay:write=wal+kill',
+      'nemesis-interval': '6',
+      'time-limit': '60',
+    },
+  },
+  {
     name: 'postgres-serializable',
     sentence: 'Serializable transactions each miss a row that the other one inserts (G2-item).',
     published: jepsen('PostgreSQL 12.3', 'postgresql-12.3'),

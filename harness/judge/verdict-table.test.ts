@@ -64,6 +64,26 @@ const cases: readonly Case[] = [
     'window 2 (partition isolate) stopped no traffic of the nodes, so it does not count. The nodes may talk past the links that are cut: on processes they must use the addresses in {peers} or {nodes}, and in containers they must reach each other directly',
   ],
   [
+    'a fault that hit no system call',
+    {
+      faultKinds: ['crash'],
+      windows: [
+        goodWindow({ kind: 'crash' }),
+        goodWindow({
+          number: 2,
+          kind: 'crash',
+          text: 'crash n1',
+          outcome: 'idle',
+          hitsCalls: true,
+          evidence: 'no rename',
+        }),
+      ],
+    },
+    'valid',
+    0,
+    'window 2 (crash n1) does not count: no rename',
+  ],
+  [
     'a partition of links that the nodes do not use',
     {
       faultKinds: ['partition'],
