@@ -12,7 +12,7 @@ export type SystemCall = Readonly<{
   path: string;
   /** The new path of a rename. */
   to?: string;
-  /** Whether the file gets the standard output or error of the process. */
+  /** Whether the file gets the standard output or error of the process, or is another record for the harness, such as a trace. */
   isLog: boolean;
 }>;
 

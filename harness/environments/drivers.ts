@@ -18,6 +18,8 @@ export interface NodeDriver
   > {
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;
+  /** The path at which the node sees `files.directory` (default: the same). */
+  readonly directoryInside?: string;
   readonly clocks: NodeClocks;
   readonly address: NodeAddress;
   /** Whether the node ran before the cluster, and has to keep running (default: false). */

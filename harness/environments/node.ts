@@ -64,7 +64,11 @@ export class Node implements FaultyNode, StatedNode {
     if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
     const processes = driver.processes?.bind(driver);
     if (processes !== undefined)
-      this.calls = new TracedCalls({ node: this.node, directory: driver.files.directory, processes });
+      this.calls = new TracedCalls({
+        node: this.node,
+        directory: driver.directoryInside ?? driver.files.directory,
+        processes,
+      });
     if (driver.runBeside !== undefined) this.runBeside = driver.runBeside.bind(driver);
     if (driver.hasFirstImage !== undefined) this.hasFirstImage = driver.hasFirstImage.bind(driver);
     const prepareImage = driver.prepareImage?.bind(driver);

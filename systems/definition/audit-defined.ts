@@ -63,7 +63,7 @@ export async function auditDefinedClaims(
     );
   }
   const { file } = system.claims;
-  if (file !== null && schedule.some((step) => plannedWords(step.plan).some((word) => word.startsWith('disk')))) {
+  if (file !== null && schedule.some((step) => plannedWords(step.plan).some((word) => /^(?:disk|error)/.test(word)))) {
     return unchecked([
       `Votes were not checked, because disk faults may have damaged ${file}. Write claims to the log instead.`,
     ]);

@@ -68,6 +68,8 @@ export class CallTracer {
     const { tid } = report;
     this.#processes.take(report);
     this.#paused.delete(tid);
+    // The kill may miss processes that left their group. They cannot notice it, because they are halted.
+    if (this.#isHalted && report.kind === 'ended' && report.signal === SIGNAL.KILL) this.#processes.killAll();
     if (report.kind === 'ended') return this.#forget(tid);
     if (this.#isHalted) return;
     const returning = report.signal === RETURN_TRAP ? this.#returning.get(tid) : undefined;

@@ -34,7 +34,8 @@ export function stoppedCall(tid: number, registers: Registers, directory: string
   const descriptor = registers.intArgument(0);
   const path = fileOf(tid, descriptor);
   if (path === null) return null;
-  const isLog = path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1));
+  const isBesideData = path !== short(path) && !/^data(?:\/|$)/.test(short(path));
+  const isLog = isBesideData || (path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1)));
   return { kind, name, path: short(path), isLog };
 }
 

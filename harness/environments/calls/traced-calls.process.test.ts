@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -15,9 +15,11 @@ const write = 'os.write(file, b"x")';
 
 /** A Python program with threads, as the child of a shell. Only the shell is named to the tracer. */
 async function startWriter() {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-calls-'));
+  const directory = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-calls-')));
+  const data = join(directory, 'data');
+  mkdirSync(data);
   const script = join(import.meta.dirname, 'testing/writer.py');
-  const shell = spawn('sh', ['-c', 'python3 "$0"; true', script], { cwd: directory, detached: true });
+  const shell = spawn('sh', ['-c', 'python3 "$0"; true', script], { cwd: data, detached: true });
   const { pid = 0 } = shell;
   const ended = new Promise((resolve) => shell.once('exit', (_, signal) => resolve(signal)));
   const calls = new TracedCalls({ node: 'n1', directory, processes: async () => [pid] });
@@ -32,7 +34,7 @@ async function startWriter() {
   await answer();
   return {
     pid,
-    directory,
+    data,
     calls,
     ended,
     send,
@@ -41,8 +43,10 @@ async function startWriter() {
       send(line);
       return answer();
     },
-    content: (): string => readFileSync(join(directory, 'file'), 'utf8'),
-    untilHit: () => expect.poll(async () => (await calls.hits())[0]?.count, patience).toBe(1),
+    content: (): string => readFileSync(join(data, 'file'), 'utf8'),
+    untilHit: async (): Promise<void> => {
+      await expect.poll(async () => (await calls.hits())[0]?.count, patience).toBe(1);
+    },
   };
 }
 
@@ -53,7 +57,7 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     expect([await ask(write), await ask(write)]).toEqual(['1', 'ENOSPC']);
     expect(await ask('os.system("echo y | tee -a file >/dev/null 2>&1") != 0')).toBe('True');
     expect(await calls.hits()).toEqual([
-      { count: 2, first: { kind: 'write', name: 'write', path: 'file', isLog: false } },
+      { count: 2, first: { kind: 'write', name: 'write', path: 'data/file', isLog: false } },
     ]);
     await calls.arm([{ ...rule, call: 'sync' }]);
     expect([await ask('os.fdatasync(file)'), await ask(write)]).toEqual(['EIO', '1']);
@@ -72,17 +76,17 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     await untilHit();
     send('"another thread"');
     await calls.disarm();
-    signalProcess(-pid, 'SIGKILL');
+    signalProcess(pid, 'SIGKILL'); // only the shell
     expect([await answer(), content()]).toEqual([undefined, written]);
   });
 
   test('halts after a rename, which is reported with both names', async () => {
-    const { calls, send, directory, untilHit } = await startWriter();
+    const { calls, send, data, untilHit } = await startWriter();
     await calls.arm([{ ...rule, call: 'rename', files: 'new', outcome: 'halt-after' }]);
     send('os.rename("file", "new", src_dir_fd=os.open(".", os.O_RDONLY))');
     await untilHit();
-    expect(await calls.hits()).toMatchObject([{ first: { path: 'file', to: 'new' } }]);
-    expect(readdirSync(directory)).toEqual(['new']);
+    expect(await calls.hits()).toMatchObject([{ first: { path: 'data/file', to: 'data/new' } }]);
+    expect(readdirSync(data)).toEqual(['new']);
   });
 
   test('waits at a delayed write while its other threads and its log go on', async () => {
@@ -91,6 +95,7 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     send(write);
     await untilHit();
     expect(await ask('os.dup2(os.open("log", os.O_WRONLY | os.O_CREAT), 2) and os.write(2, b"abc")')).toBe('3');
+    expect(await ask('os.write(os.open("../trace", os.O_WRONLY | os.O_CREAT), b"ab")')).toBe('2');
     expect(content()).toBe('');
     await calls.disarm();
     expect([await answer(), content()]).toEqual(['1', 'x']);

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { moduleUrl, OperatingError } from '#foundation';
 import type { CallRule, NodeCalls, RuleHits } from '#ports';
@@ -8,7 +8,7 @@ import type { TracerAnswer, TracerQuestion, TracerState } from './protocol.ts';
 
 export type TracedNode = Readonly<{
   node: string;
-  /** Paths below it are reported relative to it. */
+  /** The directory of the node, as its processes see it. Paths below it are reported relative to it. */
   directory: string;
   /** The pids of the running node on this machine. Their descendants are traced too. */
   processes(): Promise<readonly number[]>;
@@ -31,8 +31,14 @@ export class TracedCalls implements NodeCalls, AsyncDisposable {
 
   async arm(rules: readonly CallRule[]): Promise<void> {
     const processes = (await this.#node.processes()).flatMap((pid) => identifyProcess(pid) ?? []);
+    const { directory } = this.#node;
     this.#tracer ??= this.#start();
-    await this.#ask({ kind: 'arm', rules, processes, directory: realpathSync(this.#node.directory) });
+    await this.#ask({
+      kind: 'arm',
+      rules,
+      processes,
+      directory: existsSync(directory) ? realpathSync(directory) : directory,
+    });
   }
 
   async disarm(): Promise<void> {
@@ -45,7 +51,7 @@ export class TracedCalls implements NodeCalls, AsyncDisposable {
 
   /** Whether a signal has stopped the node. The kernel shows the same state for that as for a short stop at a system call. */
   async isPaused(): Promise<boolean> {
-    return this.#tracer !== null && (await this.#ask({ kind: 'state' })).isPaused;
+    return this.#tracer !== null && (await this.#ask({ kind: 'state' }).catch(() => null))?.isPaused === true;
   }
 
   /** Ends the tracer, and with it all processes that it traces. */

@@ -1,6 +1,18 @@
 import { readdirSync } from 'node:fs';
-import { fileTextOrNull } from '#foundation';
-import { ERRNO, EVENT, Injector, installFilter, interrupt, isStopped, type Report, SIGNAL, seize } from '#tracer';
+import { errorMessage, fileTextOrNull } from '#foundation';
+import {
+  ERRNO,
+  EVENT,
+  Injector,
+  installFilter,
+  interrupt,
+  isStopped,
+  type Report,
+  SIGNAL,
+  SYS,
+  seize,
+  syscall,
+} from '#tracer';
 import { isAlive, type ProcessIdentity, readProcessStat } from '../left-overs/process-identity.ts';
 
 /** The threads of a node, and the filters that make them stop at system calls. A filter cannot be removed, so it has only what is needed. */
@@ -10,11 +22,11 @@ export class TracedProcesses {
   /** The calls at which each process stops. */
   readonly #filters = new Map<number, readonly number[]>();
   #wanted: readonly number[] = [];
-  #failure: unknown = null;
+  #failure: string | null = null;
 
   /** Whether all processes stop at the wanted calls. @throws if one of them refused the filter */
   get areFiltered(): boolean {
-    if (this.#failure !== null) throw this.#failure;
+    if (this.#failure !== null) throw new Error(this.#failure);
     return [...this.#filters.keys()].every((pid) => this.#missing(pid).length === 0);
   }
 
@@ -46,6 +58,10 @@ export class TracedProcesses {
 
   interruptAll(): void {
     for (const tid of this.#threads.keys()) interrupt(tid);
+  }
+
+  killAll(): void {
+    for (const pid of this.#filters.keys()) syscall(SYS.kill, pid, SIGNAL.KILL);
   }
 
   #missing(pid: number): readonly number[] {
@@ -94,7 +110,7 @@ export class TracedProcesses {
       injector = new Injector(tid);
       installFilter(injector, { traced });
     } catch (error) {
-      if (isStopped(tid)) this.#failure = error;
+      if (isStopped(tid)) this.#failure = errorMessage(error);
       else this.#forget(tid); // it is dying, and the injector may have taken that report
     } finally {
       injector?.restore();

@@ -48,6 +48,7 @@ const lastNumber =
  */
 export class ContainerDriver implements NodeDriver {
   readonly kind = 'container';
+  readonly directoryInside: string = directoryInside;
   readonly node: string;
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
