@@ -3,7 +3,7 @@ import type { CallRule, SystemCall } from '#ports';
 import { CallMatcher } from './call-matcher.ts';
 
 const rule: CallRule = { call: 'write', files: null, nth: 1, delayMs: 0, outcome: 'EIO' };
-const write = (path: string): SystemCall => ({ kind: 'write', name: 'write', path, isLog: path === 'node.log' });
+const write = (path: string): SystemCall => ({ kinds: ['write'], name: 'write', path, isLog: path === 'node.log' });
 
 test.each<[string | null, string, boolean]>([
   [null, 'data/journal', true],
@@ -29,7 +29,7 @@ test.each<[string | null, string, boolean]>([
 });
 
 test('a rename matches by its old and by its new name', () => {
-  const rename: SystemCall = { kind: 'rename', name: 'rename', path: 'old', to: 'new', isLog: false };
+  const rename: SystemCall = { kinds: ['rename'], name: 'rename', path: 'old', to: 'new', isLog: false };
   const isMatch = (files: string): boolean =>
     new CallMatcher([{ ...rule, call: 'rename', files }]).ruleFor(rename) !== null;
   expect(['old', 'new', 'other'].map(isMatch)).toEqual([true, true, false]);
@@ -38,6 +38,6 @@ test('a rename matches by its old and by its new name', () => {
 test('each rule counts only its own calls, and the first rule that has reached its count wins', () => {
   const third: CallRule = { ...rule, files: 'a', nth: 3, outcome: 'halt-before' };
   const matcher = new CallMatcher([third, rule]);
-  const calls = [write('a'), write('b'), { ...write('a'), kind: 'sync' as const }, write('a'), write('a')];
+  const calls = [write('a'), write('b'), { ...write('a'), kinds: ['sync' as const] }, write('a'), write('a')];
   expect(calls.map((call) => matcher.ruleFor(call))).toEqual([rule, rule, null, rule, third]);
 });

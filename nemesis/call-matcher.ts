@@ -21,7 +21,7 @@ export class CallMatcher {
 
   /** Counts the call, and returns the rule that applies to it; null: it runs as usual. */
   ruleFor(call: SystemCall): CallRule | null {
-    const matching = this.#rules.filter(({ rule, files }) => rule.call === call.kind && isOn(files, call));
+    const matching = this.#rules.filter(({ rule, files }) => call.kinds.includes(rule.call) && isOn(files, call));
     for (const counted of matching) counted.seen += 1;
     return matching.find(({ rule, seen }) => seen >= rule.nth)?.rule ?? null;
   }

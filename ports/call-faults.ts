@@ -6,7 +6,8 @@ export type CallKind = 'write' | 'sync' | 'rename';
  * a node are relative to it.
  */
 export type SystemCall = Readonly<{
-  kind: CallKind;
+  /** A write to a file with `O_SYNC` or `O_DSYNC` is also a sync. */
+  kinds: readonly CallKind[];
   /** For example `fdatasync`. */
   name: string;
   path: string;

@@ -16,12 +16,14 @@ export type CallFaultType<Kind extends string> = TypeOn<
 
 type Variant = Readonly<{ call: CallKind; outcome: CallAction['outcome'] }>;
 
-/** Slows every write or sync. With an ending, the node halts before one of the delayed calls runs, so that the kill cannot miss it. */
+/** Slows every write or sync. With an ending, the node halts while one of the calls waits, so that the kill cannot miss it. */
 export const delay: CallFaultType<'delay'> = callFault('delay', {
   variants: { write: { call: 'write', outcome: 'run' }, sync: { call: 'sync', outcome: 'run' } },
   rules: (rule, hasEnding, rng) => {
-    const slow = { ...rule, delayMs: logarithmic(rng, 50, 300) };
-    return [...(hasEnding ? [{ ...slow, outcome: 'halt-before' as const }] : []), { ...slow, nth: 1 }];
+    const slow = { ...rule, nth: 1, delayMs: logarithmic(rng, 50, 300) };
+    // An answer needs some time to leave, but after a long wait another thread may have saved the same data.
+    const last: CallRule = { ...rule, delayMs: logarithmic(rng, 10, slow.delayMs), outcome: 'halt-before' };
+    return hasEnding ? [last, slow] : [slow];
   },
 });
 

@@ -15,7 +15,7 @@ import {
   SIGNAL,
 } from '#tracer';
 import type { TracerQuestion, TracerState } from './protocol.ts';
-import { numbersOfKind, stoppedCall } from './stopped-call.ts';
+import { stoppedCall } from './stopped-call.ts';
 import { TracedProcesses } from './traced-processes.ts';
 
 type Hit = Readonly<{ rule: CallRule; call: SystemCall }>;
@@ -48,7 +48,10 @@ export class CallTracer {
     this.#isHalted = false;
     this.#matcher = new CallMatcher(rules);
     this.#directory = directory;
-    this.#processes.attach(processes, [...new Set(rules.flatMap(({ call }) => numbersOfKind[call]))]);
+    this.#processes.attach(
+      processes,
+      rules.map(({ call }) => call),
+    );
     const isReady = await waitUntil(() => this.#processes.areFiltered, { timeoutMs: filterTimeoutMs, everyMs: 5 });
     if (!isReady) throw new Error(`a process did not stop for the filter within ${filterTimeoutMs} ms`);
     this.#isArmed = true;

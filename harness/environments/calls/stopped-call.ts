@@ -1,5 +1,6 @@
-import { readlinkSync } from 'node:fs';
+import { constants, readlinkSync } from 'node:fs';
 import { posix } from 'node:path';
+import { fileTextOrNull } from '#foundation';
 import type { CallKind, SystemCall } from '#ports';
 import { callName, callNumbers, type Registers, RemoteMemory } from '#tracer';
 
@@ -29,14 +30,21 @@ export function stoppedCall(tid: number, registers: Registers, directory: string
             pathAt(tid, registers.intArgument(0), registers.argument(1)),
             pathAt(tid, registers.intArgument(2), registers.argument(3)),
           ];
-    return { kind, name, path: short(from), to: short(to), isLog: false };
+    return { kinds: [kind], name, path: short(from), to: short(to), isLog: false };
   }
   const descriptor = registers.intArgument(0);
   const path = fileOf(tid, descriptor);
   if (path === null) return null;
   const isBesideData = path !== short(path) && !/^data(?:\/|$)/.test(short(path));
   const isLog = isBesideData || (path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1)));
-  return { kind, name, path: short(path), isLog };
+  const isAlsoSync = kind === 'write' && path.startsWith('/') && syncsEachWrite(tid, descriptor);
+  return { kinds: isAlsoSync ? ['write', 'sync'] : [kind], name, path: short(path), isLog };
+}
+
+/** Whether a descriptor has `O_DSYNC`, which is a part of `O_SYNC`. */
+export function syncsEachWrite(tid: number, descriptor: number): boolean {
+  const flags = /^flags:\s+(\d+)/m.exec(fileTextOrNull(`/proc/${tid}/fdinfo/${descriptor}`) ?? '')?.[1] ?? '0';
+  return (Number.parseInt(flags, 8) & constants.O_DSYNC) !== 0;
 }
 
 function pathAt(tid: number, folder: number, address: number): string {

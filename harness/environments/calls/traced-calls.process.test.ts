@@ -57,7 +57,7 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     expect([await ask(write), await ask(write)]).toEqual(['1', 'ENOSPC']);
     expect(await ask('os.system("echo y | tee -a file >/dev/null 2>&1") != 0')).toBe('True');
     expect(await calls.hits()).toEqual([
-      { count: 2, first: { kind: 'write', name: 'write', path: 'data/file', isLog: false } },
+      { count: 2, first: { kinds: ['write'], name: 'write', path: 'data/file', isLog: false } },
     ]);
     await calls.arm([{ ...rule, call: 'sync' }]);
     expect([await ask('os.fdatasync(file)'), await ask(write)]).toEqual(['EIO', '1']);
@@ -78,6 +78,13 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     await calls.disarm();
     signalProcess(pid, 'SIGKILL'); // only the shell
     expect([await answer(), content()]).toEqual([undefined, written]);
+  });
+
+  test('syncs by a write to a file with O_DSYNC', async () => {
+    const { calls, ask } = await startWriter();
+    const synced = await ask('os.open("synced", os.O_WRONLY | os.O_CREAT | os.O_DSYNC)');
+    await calls.arm([{ ...rule, call: 'sync' }]);
+    expect([await ask(write), await ask(`os.write(${String(synced)}, b"x")`)]).toEqual(['1', 'EIO']);
   });
 
   test('halts after a rename, which is reported with both names', async () => {

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { errorMessage, fileTextOrNull } from '#foundation';
+import type { CallKind } from '#ports';
 import {
   ERRNO,
   EVENT,
@@ -14,6 +15,7 @@ import {
   syscall,
 } from '#tracer';
 import { isAlive, type ProcessIdentity, readProcessStat } from '../left-overs/process-identity.ts';
+import { numbersOfKind, syncsEachWrite } from './stopped-call.ts';
 
 /** The threads of a node, and the filters that make them stop at system calls. A filter cannot be removed, so it has only what is needed. */
 export class TracedProcesses {
@@ -31,12 +33,18 @@ export class TracedProcesses {
   }
 
   /** Traces the processes and their descendants, and asks each to stop for its filter. @throws if that is not allowed */
-  attach(processes: readonly ProcessIdentity[], calls: readonly number[]): void {
-    this.#wanted = calls;
+  attach(processes: readonly ProcessIdentity[], kinds: readonly CallKind[]): void {
     this.#failure = null;
     const roots = processes.filter(isAlive).map(({ pid }) => pid);
     // Threads may be born meanwhile. Those of traced threads wait for us, so this ends.
     while (withDescendants(roots).filter((pid) => this.#seizeThreads(pid)).length > 0);
+    // Tracing writes costs more, because sockets get them too. So syncs need that only if a file syncs each write.
+    const hasSyncedFile = (pid: number): boolean =>
+      numbersIn(`/proc/${pid}/fd`).some((file) => syncsEachWrite(pid, file));
+    const needsWrites = kinds.includes('sync') && [...this.#filters.keys()].some(hasSyncedFile);
+    this.#wanted = [
+      ...new Set([...kinds.flatMap((kind) => numbersOfKind[kind]), ...(needsWrites ? numbersOfKind.write : [])]),
+    ];
     // The first thread of a process is the worst choice: if the process dies, its end is reported only after all others.
     const lastThreads = new Map([...this.#threads].map(([tid, pid]) => [pid, tid]));
     for (const [pid, tid] of lastThreads) if (this.#missing(pid).length > 0) interrupt(tid);

@@ -6,7 +6,7 @@ import type { FaultyNode } from './faulty-node.ts';
 
 const never = new AbortController().signal;
 const rule: CallRule = { call: 'sync', files: null, nth: 2, delayMs: 0, outcome: 'halt-after' };
-const first: SystemCall = { kind: 'sync', name: 'fsync', path: 'data/a\nb', isLog: false };
+const first: SystemCall = { kinds: ['sync'], name: 'fsync', path: 'data/a\nb', isLog: false };
 
 /** Begins a crash of a node that the test controls. */
 async function crashing(state: { isHit: boolean; canDie: boolean }, ending: 'kill' | 'power' = 'kill') {
