@@ -88,7 +88,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
         ? []
         : ['Crashes and restarts: the definition keeps no data, so no node was restarted.']),
       ...(can.has('persistence') && !runs.hasFailedPower
-        ? ['Power failures, which find writes that were not synced: they need containers with "data", and root.']
+        ? ['Power failures, which find writes that were not synced: they need root, and do not work with Compose.']
         : []),
       ...(testsChange
         ? []
