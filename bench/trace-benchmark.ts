@@ -32,8 +32,9 @@ export async function benchmarkTracing(say: (line: string) => void): Promise<boo
   await using children = new Children();
   using directory = temporaryDirectory();
   const start = (name: string): Promise<EtcdCluster> => {
-    mkdirSync(join(directory.path, name));
-    return startEtcdCluster(children, join(directory.path, name));
+    const data = join(directory.path, 'data', name); // other files of a node count as its log
+    mkdirSync(data, { recursive: true });
+    return startEtcdCluster(children, data);
   };
   await using plain = await start('plain');
   await using traced = await start('traced');
