@@ -1,5 +1,5 @@
 export { adminPortsOf } from './admin-ports.ts';
-export { missingTracing, TracedCalls } from './calls/index.ts';
+export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks } from './clock/index.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';

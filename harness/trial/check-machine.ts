@@ -12,6 +12,7 @@ import {
   isEngine,
   missingTunnels,
   reachContainers,
+  tryTracing,
   workingPacketFilter,
 } from '../environments/index.ts';
 import { environments } from '../runner/environment-named.ts';
@@ -32,6 +33,7 @@ export async function checkMachine(
     checkProc(),
     ...ofEngine,
     checkRelay(),
+    await checkTracer(),
     await checkCompose(),
     ...(await checkEnvironments(ofEngine, simulation)),
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
@@ -132,6 +134,13 @@ function checkRelay(): Requirement {
   return { what, state: 'ok', detail: 'link faults and --link-delay work with --system' };
 }
 
+async function checkTracer(): Promise<Requirement> {
+  const what = 'tracer';
+  const failure = await tryTracing();
+  if (failure !== null) return { what, state: 'absent', detail: failure };
+  return { what, state: 'ok', detail: 'traced a test process, as the faults delay, crash and error need' };
+}
+
 /** Only definitions with a Compose file need it. */
 async function checkCompose(): Promise<Requirement> {
   const what = 'Compose';
@@ -140,7 +149,7 @@ async function checkCompose(): Promise<Requirement> {
   return { what, state: 'ok', detail: `${[found.file, ...found.args].join(' ')} ${found.version}` };
 }
 
-/** Only one benchmark needs etcd. */
+/** Only benchmarks need etcd. */
 async function checkEtcd(): Promise<Requirement> {
   const env = { ETCD_UNSUPPORTED_ARCH: process.arch }; // without it, etcd 3.4 exits on arm64
   const version = await execa('etcd', ['--version'], { timeout: 5000, env }).catch(() => null);
@@ -148,7 +157,7 @@ async function checkEtcd(): Promise<Requirement> {
     return {
       what: 'etcd',
       state: 'absent',
-      detail: 'only needed by "npm run bench -- node"; apt-get install etcd-server',
+      detail: 'only needed by benchmarks; apt-get install etcd-server',
     };
   return { what: 'etcd', state: 'ok', detail: version.stdout.split('\n')[0] ?? '' };
 }

@@ -1,3 +1,4 @@
 export { containerProcess } from './container-process.ts';
 export { TracedCalls } from './traced-calls.ts';
 export { missingTracing } from './tracing-remedy.ts';
+export { tryTracing } from './try-tracing.ts';

@@ -8,6 +8,7 @@ import type { CallRule } from '#ports';
 import { signalProcess } from '../process/spawn-node.ts';
 import { TracedCalls } from './traced-calls.ts';
 import { missingTracing } from './tracing-remedy.ts';
+import { tryTracing } from './try-tracing.ts';
 
 const patience = { timeout: 20_000, interval: 10 };
 const rule: CallRule = { call: 'write', files: null, nth: 1, delayMs: 0, outcome: 'EIO' };
@@ -51,6 +52,10 @@ async function startWriter() {
 }
 
 describe.skipIf(missingTracing('processes') !== null)('a traced program', () => {
+  test('is what doctor tries', async () => {
+    expect(await tryTracing()).toBeNull();
+  });
+
   test('gets errors from the nth call on, also in new children, until it is disarmed', async () => {
     const { calls, ask, content } = await startWriter();
     await calls.arm([{ ...rule, nth: 2, outcome: 'ENOSPC' }]);
