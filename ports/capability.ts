@@ -12,6 +12,7 @@ export type Capability =
   | 'known-quorums'
   | 'quorum-change'
   | 'clock'
+  | 'clock-rate'
   | 'deduplication'
   | 'data'
   | 'persistence'

@@ -34,7 +34,8 @@ export type RunPlace = Readonly<{
 /** Runs the nodes of a system. */
 export interface Environment {
   readonly name: string;
-  capabilities(): Promise<Capabilities>;
+  /** Default: for the built-in node. */
+  capabilities(of?: Pick<System, 'hidesClocks'>): Promise<Capabilities>;
   /** Checks that clients could reach the nodes of `system`. `start` does so too. @throws NoRoute, OperatingError */
   reach?(system: System, signal: AbortSignal): Promise<void>;
   /** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError */

@@ -53,6 +53,8 @@ export type SystemProfile = Readonly<{
   ): SystemDrawing | null;
   /** A script that is played to steered nodes before the workload, with its number of operations; absent: there is none. */
   script?: Readonly<{ operations: number; perform(stage: PlayStage): Promise<readonly StepOutcome[]> }>;
+  /** As in `System`. */
+  hidesClocks?: boolean;
   /** The environment `sim`; absent: the system cannot be simulated. */
   simulation?(): Promise<Environment>;
 }>;

@@ -93,6 +93,8 @@ export interface System {
   readonly stopCodes?: readonly number[];
   /** Whether a node never has more than one process, which then gets all signals (default: false). */
   readonly isOneProcess?: boolean;
+  /** Whether its nodes do not report their clocks, so that clock faults patch their processes (default: false). */
+  readonly hidesClocks?: boolean;
   /**
    * The files in a node's directory in which it records its starts and its messages. The audit proves restarts and partitions with them.
    * Absent: the harness watches the data directory and the traffic on cut links.

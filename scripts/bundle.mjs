@@ -40,6 +40,7 @@ export const entryGroups = [
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],
+  ['harness/environments/clock/agent/main.ts'],
   // These are embedded in a page.
   ['harness/report/page/browser.ts'],
   ['harness/report/page/log-browser.ts'],

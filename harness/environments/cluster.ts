@@ -87,6 +87,7 @@ class NodeCluster implements Cluster {
     const { system, readyTimeoutMs } = this.#parts;
     for (const group of this.#order.firstGroups) await Promise.all(group.map((node) => this.#startFirst(node, signal)));
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
+    await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
     await withNodeLog(this, async () => system.prepare?.(this.#named(this.nodes[0] ?? '').address), { system, signal });
   }
 
@@ -117,7 +118,7 @@ class NodeCluster implements Cluster {
   }
 
   mishaps(): readonly string[] {
-    return [...this.#mishaps];
+    return [...this.#mishaps, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.mishap?.() ?? [])];
   }
 
   async collect(): Promise<readonly CollectedNode[]> {

@@ -1,5 +1,5 @@
 import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartOccasion } from '#ports';
-import type { NodeClocks } from './clock/index.ts';
+import type { NodeClocks, ServerClocks } from './clock/index.ts';
 import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
 import type { ProxyNetwork } from './links/proxy-network.ts';
@@ -21,6 +21,8 @@ export interface NodeDriver
   /** The path at which the node sees `files.directory` (default: the same). */
   readonly directoryInside?: string;
   readonly clocks: NodeClocks;
+  /** Replaces `clocks` for a system that hides its clocks; null or absent: the run does not change them in this way. */
+  readonly serverClocks?: ServerClocks | null;
   readonly address: NodeAddress;
   /** Whether the node ran before the cluster, and has to keep running (default: false). */
   readonly isAttached?: boolean;

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
 import type { FailedStart, NodeAddress, NodeOutput, StartOccasion, StatusReport, System, UnexpectedExit } from '#ports';
 import { TracedCalls } from './calls/index.ts';
-import type { NodeClocks, StatedNode } from './clock/index.ts';
+import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { NodeDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd } from './exit.ts';
@@ -88,6 +88,10 @@ export class Node implements FaultyNode, StatedNode {
 
   get disk(): NodeDisk | null {
     return this.driver.disk ?? null;
+  }
+
+  get serverClocks(): ServerClocks | null {
+    return this.driver.serverClocks ?? null;
   }
 
   get dataDirectory(): string | null {

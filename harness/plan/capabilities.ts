@@ -23,7 +23,14 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'cannot change its quorums while it runs',
     'Add "quorums" and "changeQuorums: rolling-restart" to its definition',
   ],
-  clock: ['does not report its clocks', null],
+  clock: [
+    'runs in containers that outlive the run, so its clocks are left alone',
+    'Use "dockerfile", "image", "packages", "compose" or "process" in its definition',
+  ],
+  'clock-rate': [
+    'would hang or spin if its clocks ran at another rate than the timers of the kernel',
+    'Use clock:bump, clock:back or clock:strobe',
+  ],
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
   data: [
     'does not list its data directories',

@@ -31,6 +31,7 @@ export function planFaults(
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }
     const clock = clockModeFor(specs.flatMap(partsOf), askedClock);
+    if (clock === 'rate') requireCapabilities(system, ['clock-rate'], '--nemesis clock:rate');
     const schedule = planSchedule({
       nodes,
       quorums,

@@ -30,11 +30,11 @@ export async function defaultEnvironment(): Promise<Readonly<{ name: string; rea
 export async function environmentNamed(
   name: string,
   faults: readonly string[] = [],
-  { simulation }: Pick<SystemProfile, 'simulation'> = {},
+  { simulation, hidesClocks = false }: Pick<SystemProfile, 'simulation' | 'hidesClocks'> = {},
 ): Promise<Environment> {
   const environment = name === 'sim' ? await simulation?.() : environments.find((candidate) => candidate.name === name);
   if (environment === undefined) throw new UsageError(`this version has no environment "${name}".`);
-  refuseMissingFaults(name, await environment.capabilities(), faults);
+  refuseMissingFaults(name, await environment.capabilities({ hidesClocks }), faults);
   return environment;
 }
 

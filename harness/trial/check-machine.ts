@@ -12,6 +12,7 @@ import {
   isEngine,
   missingTunnels,
   reachContainers,
+  tryClockPatch,
   tryTracing,
   workingPacketFilter,
 } from '../environments/index.ts';
@@ -34,6 +35,7 @@ export async function checkMachine(
     ...ofEngine,
     checkRelay(),
     await checkTracer(),
+    await checkClockPatch(),
     await checkCompose(),
     ...(await checkEnvironments(ofEngine, simulation)),
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
@@ -125,6 +127,12 @@ function faultWord(kind: string): string {
 function missingText(missing: Readonly<Record<string, string>>): readonly string[] {
   const byReason = Map.groupBy(Object.entries(missing), ([, reason]) => reason);
   return Array.from(byReason, ([reason, words]) => `No ${words.map(([word]) => word).join(' and ')}: ${reason}.`);
+}
+
+async function checkClockPatch(): Promise<Requirement> {
+  const [what, missing] = ['clock patch', await tryClockPatch()];
+  if (missing !== null) return { what, state: 'absent', detail: missing };
+  return { what, state: 'ok', detail: 'a test process read a wrong clock, so clock faults work with --system' };
 }
 
 function checkRelay(): Requirement {

@@ -15,6 +15,7 @@ export function definedProfile(
     name,
     title: definedTitle(system, nodes.length),
     source,
+    hidesClocks: true,
     options: [
       ['system', source],
       ['nodes', isForeign || quorums !== null ? null : nodes.length],

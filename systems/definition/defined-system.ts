@@ -82,6 +82,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     quorums: quorums === null ? neededQuorums(nodes.length, definition.needs) : quorumFamily(quorums),
     readyTimeoutMs: (definition.startSeconds ?? startSecondsDefault) * 1000,
     secrets,
+    hidesClocks: true,
     ...definedClaims(definition, nodes, secrets),
     prepare: (first) => prepareAt(at(first), parts, secrets),
     failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),

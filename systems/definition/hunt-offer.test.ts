@@ -46,6 +46,12 @@ test('nodes without data are never killed, and no setting is drawn unless it is 
   expect([workloads, set]).toEqual([['bank', 'register'], ['{}']]);
 });
 
+test('clocks are changed only if the definition offers it, and never their rate', () => {
+  const { plans, kinds } = drawn({ hunt: { faults: ['clock'] } });
+  expect(kinds).toContain('clock');
+  expect(plans.map(({ clock }) => clock)).not.toContain('rate');
+});
+
 test('capabilities add faults and targets, but no damage to data', () => {
   const { kinds, entries } = drawn({ data: ['/data'], leader: async () => true, needs: 'majority' });
   expect(kinds).toEqual(['kill', 'link', 'partition', 'pause', 'quorum', 'restart', 'starve']);
@@ -81,7 +87,7 @@ test.each<[Partial<SystemDefinition>, FixedOptions, string]>([
   [{ hunt: { faults: ['powr'] } }, {}, '"hunt.faults" of store: "powr" is unknown; did you mean "power"?'],
   [{ hunt: { without: ['bnak'] } }, {}, '"hunt.without" of store: "bnak" is unknown'],
   [{ hunt: { without: ['bank', 'register'] } }, {}, 'leaves no workload'],
-  [{}, { nemesis: 'clock' }, '--nemesis clock: store does not report its clocks'],
+  [{}, { nemesis: 'clock:rate' }, '--nemesis clock:rate: store would hang or spin'],
   [{}, { workload: 'counter' }, 'store has clients only for register, bank'],
 ])('%j with %j is refused', (added, fixed, message) => {
   expect(() => drawn(added, fixed, 0)).toThrow(message);

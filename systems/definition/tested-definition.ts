@@ -73,7 +73,8 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     name,
     options: definitionOptions,
     presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
-    hunt: definition.hunt ?? {},
+    // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
+    hunt: { ...definition.hunt, without: [...(definition.hunt?.without ?? []), 'clock'] },
     runsIn: (environment) =>
       capabilitiesOf(definition, environment).has(environment === 'docker' ? 'container' : 'process'),
     plan: (given) => planned(given, loaded),
@@ -113,6 +114,7 @@ export function capabilitiesOf(
     quorums: quorums !== undefined,
     'known-quorums': quorums !== undefined || needs === 'majority',
     'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
+    clock: definition.containers === undefined || environment === 'process',
     deduplication: definition.deduplicates === true,
     data: keepsData(definition, environment, settings),
     persistence: keepsData(definition, environment, settings),

@@ -21,6 +21,7 @@ const can: ReadonlySet<Capability> = new Set([
   'known-quorums',
   'quorum-change',
   'clock',
+  'clock-rate',
   'deduplication',
   'data',
   'persistence',

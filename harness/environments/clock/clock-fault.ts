@@ -9,6 +9,8 @@ import { clockState, measuredRate } from './clock-state.ts';
 /** A node whose clocks can be changed, and read from inside the node. */
 export interface ClockedNode {
   readonly node: string;
+  /** Whether its readings are the server's own calls for the time, which cannot be requested (default: false). */
+  readonly isOverheard?: boolean;
   turnClock(setting: ClockSetting): void;
   /** Null if the node does not respond. */
   readClocks(): Promise<ClockReading | null>;
@@ -114,7 +116,10 @@ export class ClockFault implements PreparedFault {
       const state = clockState(skew, before, readings);
       if (state !== 'undecided' || this.#clock.nowNs() >= untilNs) {
         const clock = observation(node.node, { before, readings, skew });
-        const evidence = sentence(node.node, { skew, clock, rate: measuredRate(before, readings) });
+        const evidence =
+          node.isOverheard === true
+            ? overheardSentence(node.node, skew, readings)
+            : sentence(node.node, { skew, clock, rate: measuredRate(before, readings) });
         return { inForce: state === 'skewed', healed: state === 'true', evidence, clock };
       }
       await this.#clock.sleep(readAgainMs, signal);
@@ -178,6 +183,16 @@ function sentence(
     default:
       return assertNever(skew);
   }
+}
+
+function overheardSentence(node: string, skew: ClockSkew, readings: readonly ClockReading[]): string {
+  const last = readings.at(-1);
+  if (last === undefined) return `the server of ${node} did not read its wall clock while that was wrong`;
+  if (last.reader === undefined) return `${node}'s wall clock is correct`;
+  const seen = [...new Set(readings.map(({ wallMs }) => wallMs))].sort((a, b) => a - b);
+  const asked =
+    skew.kind === 'strobe' ? skew.offsetsMs.join(' and ') : skew.kind === 'jump' ? skew.offsetMs : skew.rate;
+  return `${last.reader} on ${node} read a wall clock that was ${seen.map(aheadOrBehind).join(' and ')} (asked: ${asked})`;
 }
 
 function aheadOrBehind(ms: number): string {

@@ -11,6 +11,8 @@ export type ClockReading = Readonly<{
   monotonicMs: number;
   boundMs: number;
   leaseReads: number | null;
+  /** The program that got this time; absent: the node reported it. */
+  reader?: string;
 }>;
 
 /** Both wall clocks are read in whole milliseconds. */

@@ -2,7 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import type { ClockMode } from '#ports';
 
 /** How to install the library for clock faults. */
-export const faketimeRemedy = 'Clock faults need libfaketime: apt-get install libfaketime.';
+export const faketimeRemedy = 'Clock faults of the built-in node need libfaketime: apt-get install libfaketime.';
 
 /** Paths of the library in Debian and Ubuntu, by architecture, and in other distributions. */
 const libraryPaths: readonly string[] = [

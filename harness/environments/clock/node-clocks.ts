@@ -5,6 +5,7 @@ import type { ClockedNode } from './clock-fault.ts';
 import { ClockFile, type ClockSetting } from './clock-file.ts';
 import { readClocks } from './clock-reading.ts';
 import { faketimeVariables } from './faketime.ts';
+import type { ServerClocks } from './server-clocks.ts';
 
 /** The library that changes the clocks of a node, with its path as the node sees it, and the mode. */
 export type ClockInterposition = Readonly<{ mode: ClockMode; library: string }>;
@@ -54,12 +55,26 @@ export class NodeClocks {
 }
 
 /** A node with changeable clocks. `status` returns null if the node does not respond. */
-export type StatedNode = Readonly<{ node: string; clocks: NodeClocks; status(): Promise<unknown> }>;
+export type StatedNode = Readonly<{
+  node: string;
+  clocks: NodeClocks;
+  serverClocks?: ServerClocks | null;
+  status(): Promise<unknown>;
+}>;
 
 /** Adapts a node to clock faults. `clock`: the controller's clock. */
 export function clockedNode(stated: StatedNode, clock: Clock): ClockedNode {
+  const { node, serverClocks = null } = stated;
+  if (serverClocks !== null) {
+    return {
+      node,
+      isOverheard: true,
+      turnClock: (setting) => serverClocks.turn(setting),
+      readClocks: () => serverClocks.read(),
+    };
+  }
   return {
-    node: stated.node,
+    node,
     turnClock: (setting) => stated.clocks.turn(setting),
     readClocks: () => readClocks(clock, () => stated.status()),
   };

@@ -3,6 +3,7 @@ import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes } from '#ports';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
+import { startClockContainer } from '../docker/clock-container.ts';
 import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { clusterLabel } from '../docker/labels.ts';
@@ -54,7 +55,8 @@ export class ExternalCluster implements ClusterDriver {
     });
     const links = new ExternalLinks(networks, { ports: null });
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
-    const shared = { system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
+    const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers
+    const shared = { clockAgent, system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
     const drivers = networks.map(
       (network) =>
         new ExternalNode({ ...shared, network, files: new NodeFiles(join(place.directory, 'nodes', network.node)) }),

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
 import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#ports';
 import { containerProcess } from '../calls/index.ts';
-import { NodeClocks } from '../clock/index.ts';
+import { type ClockAgent, NodeClocks, PatchedClocks } from '../clock/index.ts';
 import { containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, exitOf, signalContainer } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
@@ -23,6 +23,8 @@ export type ExternalNodeParts = Readonly<{
   system: System;
   files: NodeFiles;
   isAttached: boolean;
+  /** Null or absent: the run changes no clocks. */
+  clockAgent?: ClockAgent | null;
   /** The prefix of this run's keys, because an attached container may hold data from earlier runs. */
   keyPrefix: string;
   /** Unix time. Earlier output of the container is left out of its log. */
@@ -41,6 +43,7 @@ export class ExternalNode implements NodeDriver {
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
   readonly processes?: NonNullable<NodeDriver['processes']>;
+  readonly serverClocks: PatchedClocks | null;
   logStamps: readonly LogMark[] = [];
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
@@ -53,6 +56,7 @@ export class ExternalNode implements NodeDriver {
     this.files = parts.files;
     if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
     this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
+    this.serverClocks = parts.clockAgent ? new PatchedClocks(this.node, parts.clockAgent) : null;
   }
 
   /** Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it. */
@@ -130,6 +134,7 @@ export class ExternalNode implements NodeDriver {
   /** The first start only takes the container over, so that a crash since `settle` stays visible. */
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
     const { container } = this.#network;
+    await this.serverClocks?.watch({ file: 'cgroup', text: container.id });
     if ((await occasion()) !== 'first') await unlessRefused([304], () => container.start());
     return { exited: containerExit(container).finally(() => this.#network.left()) };
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#ports';
 import { containerProcess } from '../calls/index.ts';
-import { faketimeInImage, NodeClocks } from '../clock/index.ts';
+import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../clock/index.ts';
 import type { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
@@ -33,6 +33,8 @@ export type ContainerDriverParts = ContainerParts &
     runDirectory: string;
     /** How the node's clocks can be changed; null: they cannot. */
     clockMode: ClockMode | null;
+    /** Changes the clocks of a system that hides them; null or absent: the run needs none. */
+    clockAgent?: ClockAgent | null;
     /** Whether the node has a dedicated disk, which can lose power. */
     hasDisk: boolean;
   }>;
@@ -52,6 +54,7 @@ export class ContainerDriver implements NodeDriver {
   readonly node: string;
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
+  readonly serverClocks: PatchedClocks | null;
   readonly disk: NodeDisk | null;
   readonly dataDirectory: string | null;
   readonly #parts: ContainerDriverParts;
@@ -70,6 +73,7 @@ export class ContainerDriver implements NodeDriver {
     this.node = parts.holder.node;
     this.files = files;
     this.clocks = clocks;
+    this.serverClocks = parts.clockAgent ? new PatchedClocks(this.node, parts.clockAgent) : null;
     this.disk = disk;
     this.dataDirectory = parts.setup.data === undefined ? files.data : (disk?.mountPoint ?? null);
     this.#container = container;
@@ -149,6 +153,7 @@ export class ContainerDriver implements NodeDriver {
   }
 
   async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
+    await this.serverClocks?.watch({ file: 'cgroup', text: this.#container.id });
     if ((await this.pid()) === null) await this.#run(scriptOf(this.#parts, await occasion()));
     // The clocks of the engine and of this machine have to agree.
     const startedAtMs = Date.parse((await containerState(this.#container))?.StartedAt ?? '');

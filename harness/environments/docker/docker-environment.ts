@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#ports';
 import { missingTracing } from '../calls/index.ts';
+import { missingClockPatch } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';
 import { ExternalCluster } from '../compose/external-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
@@ -41,7 +42,7 @@ export class DockerEnvironment implements Environment {
     this.#announce = announce;
   }
 
-  async capabilities(): Promise<Capabilities> {
+  async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
     const found = await findEngine();
     if (!isEngine(found)) return { available: false, remedies: [`${found.reason}.`, found.remedy], ...noFaults };
     const poolError = addressPoolError();
@@ -53,7 +54,11 @@ export class DockerEnvironment implements Environment {
       available: true,
       remedies: [],
       ...supportedFaults({
-        lacks: { disks: missingDisks(), calls: missingTracing('containers') },
+        lacks: {
+          clock: hidesClocks ? missingClockPatch(found.architecture) : null,
+          disks: missingDisks(),
+          calls: missingTracing('containers'),
+        },
         refuses: {
           'starve:files': isMoved ? 'a controller in a container cannot change the limits of a node' : ofUser,
         },

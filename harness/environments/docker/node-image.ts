@@ -16,6 +16,9 @@ export const installedInImage: Installation = { node: '/usr/local/bin/node', sou
 /** The agent of a holder, in the image. */
 export const holderAgent: string = `/opt/ballotproof/${fileAsRun('holder/agent.ts')}`;
 
+/** The agent that patches clocks, in the image. */
+export const clockAgentInImage: string = `/opt/ballotproof/${fileAsRun('clock-agent/main.ts')}`;
+
 /** The base image that `npm run docker:setup` builds, and the public one that is pulled if it is missing. */
 export const baseImages = { own: 'ballotproof-base:bookworm', public: 'debian:bookworm-slim' } as const;
 
@@ -118,12 +121,13 @@ async function removeOldImages(docker: Docker): Promise<void> {
   await unlessRefused([409], () => docker.pruneImages({ filters }));
 }
 
-/** The Dockerfile, the holder's agent and the node's sources. All are small, and all are hashed into the tag. */
+/** The Dockerfile, the agents and the node's sources. All are small, and all are hashed into the tag. */
 async function contextFiles(): Promise<readonly ContextFile[]> {
   const isBundled = fileAsRun('main.ts') !== 'main.ts';
   const folders = {
-    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums' }), // a bundle already includes them
+    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums', tracer: 'tracer' }), // a bundle already includes them
     'cluster-node': 'cluster-node',
+    'clock-agent': 'harness/environments/clock/agent',
     holder: 'harness/environments/docker/holder',
   };
   const sources = await Promise.all(
@@ -142,7 +146,10 @@ async function packageOfNode(): Promise<object> {
     type: string;
     imports: Record<string, string>;
   };
-  return { type, imports: { '#foundation': imports['#foundation'], '#quorums': imports['#quorums'] } };
+  return {
+    type,
+    imports: Object.fromEntries(['#foundation', '#quorums', '#tracer/vdso'].map((name) => [name, imports[name]])),
+  };
 }
 
 async function sourcesIn(folder: string, name: string): Promise<readonly ContextFile[]> {

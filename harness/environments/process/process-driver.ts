@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
 import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#ports';
-import { type ClockInterposition, NodeClocks, removeFaketimeMemory } from '../clock/index.ts';
+import {
+  type ClockAgent,
+  type ClockInterposition,
+  NodeClocks,
+  PatchedClocks,
+  removeFaketimeMemory,
+} from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
@@ -29,6 +35,8 @@ export type ProcessDriverParts = Readonly<{
   owned: OwnedProcesses;
   /** How the node's clocks can be changed; null: they cannot. */
   interposition: ClockInterposition | null;
+  /** Changes the clocks of a system that hides them; null or absent: the run needs none. */
+  clockAgent?: ClockAgent | null;
   /** Whether the node's data is on a dedicated disk. */
   hasDisk: boolean;
 }>;
@@ -58,6 +66,7 @@ export class ProcessDriver implements NodeDriver {
   readonly files: NodeFiles;
   readonly dataDirectory: string;
   readonly clocks: NodeClocks;
+  readonly serverClocks: PatchedClocks | null;
   disk: NodeDisk | null = null;
   readonly #parts: ProcessDriverParts;
   /** Identifies the processes of the node in their environment, until their pid is recorded and after they have left its session. */
@@ -72,6 +81,7 @@ export class ProcessDriver implements NodeDriver {
     this.dataDirectory = this.files.data;
     this.#dataWitness = parts.system.records === undefined ? new DataWitness(this.files) : null;
     this.clocks = new NodeClocks({ ...parts, directory: this.files.directory });
+    this.serverClocks = parts.clockAgent ? new PatchedClocks(parts.node, parts.clockAgent) : null;
   }
 
   /** The latest process if it is alive, running or stopped. */
@@ -128,6 +138,7 @@ export class ProcessDriver implements NodeDriver {
       advertised: this.#byName(({ advertised }) => advertised),
     });
     const hasSameData = this.#dataWitness?.isSame(command) ?? true;
+    await this.#watchClocks();
     const spawned = await spawnNode({
       ...command,
       node,
@@ -137,6 +148,7 @@ export class ProcessDriver implements NodeDriver {
       isGroup: system.isOneProcess !== true,
     });
     this.clocks.processBegan(0);
+    void this.#watchClocks({ session: spawned.pid });
     const identity = owned.add(node, spawned.pid);
     const latest: Process = { spawned, identity, ports: null, hasExited: false, isPortClosed: false };
     this.#latest = latest;
@@ -186,6 +198,13 @@ export class ProcessDriver implements NodeDriver {
     for (const pid of this.#parts.system.isOneProcess === true ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
   }
 
+  /** If the agent has failed, the next reading of the clocks says so. */
+  async #watchClocks(known: Readonly<{ session?: number }> = {}): Promise<void> {
+    await this.serverClocks
+      ?.watch({ file: 'environ', text: `${nodeVariable}=${this.#mark}`, ...known })
+      .catch(() => null);
+  }
+
   #byName<Value>(valueOf: (port: NamedPort) => Value): Readonly<Record<string, Value>> {
     return Object.fromEntries([...this.#parts.namedPorts].map(([name, port]) => [name, valueOf(port)]));
   }
@@ -200,6 +219,7 @@ export class ProcessDriver implements NodeDriver {
     process.hasExited = true;
     removeFaketimeMemory(process.spawned.pid);
     if (process !== this.#latest) return;
+    void this.#watchClocks(); // its pid may become the session of somebody else
     for (const { network } of [this.#parts, ...this.#parts.namedPorts.values()]) network.disconnect(this.node);
     if (this.disk === null) this.#dataWitness?.nodeEnded();
   }

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { invariant, OperatingError } from '#foundation';
 import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#ports';
 import { missingTracing } from '../calls/index.ts';
-import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary } from '../clock/index.ts';
+import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary, missingClockPatch } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
@@ -30,14 +30,15 @@ export class ProcessEnvironment implements Environment {
     this.#faketimeLibrary = faketimeLibrary;
   }
 
-  async capabilities(): Promise<Capabilities> {
+  async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
+    const noLibrary = this.#faketimeLibrary === null ? faketimeRemedy : null;
     if (!hasProc()) return { available: false, remedies: [noProc], ...noFaults };
     return {
       available: true,
       remedies: [],
       ...supportedFaults({
         lacks: {
-          clock: this.#faketimeLibrary === null ? faketimeRemedy : null,
+          clock: hidesClocks ? missingClockPatch() : noLibrary,
           disks: missingDisks(),
           calls: missingTracing('processes'),
           shell: 'custom faults work only in Docker',
@@ -50,7 +51,7 @@ export class ProcessEnvironment implements Environment {
     if (!hasProc()) throw new OperatingError('ENVIRONMENT_UNAVAILABLE', noProc);
     const { process: setup } = system;
     invariant(setup !== undefined, 'the plan has checked that the system runs as processes');
-    const interposition = this.#interposition(place.clockMode ?? null);
+    const interposition = system.hidesClocks === true ? null : this.#interposition(place.clockMode ?? null);
     await mkdir(place.directory, { recursive: true });
     const driver = new ProcessCluster({ system, setup, place, interposition });
     const { readyTimeoutMs = this.#readyTimeoutMs } = system;

@@ -1,0 +1,69 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
+import type { ClockAnswer, ClockRequest, NodeMark } from './agent/protocol.ts';
+import type { ClockAgent } from './clock-agent.ts';
+import type { ClockSetting } from './clock-file.ts';
+import type { ClockReading } from './clock-reading.ts';
+import type { ServerClocks } from './server-clocks.ts';
+
+/** How long a started node is watched for waits that the patch cannot convert. */
+const trialMs = 700;
+
+/** Why no process can be patched on this processor; null: it can. */
+export function missingClockPatch(architecture: string = process.arch): string | null {
+  return ['x64', 'amd64', 'x86_64'].includes(architecture)
+    ? null
+    : `clock faults of a defined system need x86-64, and this is ${architecture}`;
+}
+
+/** The wall clock of any program. An agent patches the vDSO of each process, and the patch notes the time that it returns. */
+export class PatchedClocks implements ServerClocks {
+  readonly #node: string;
+  readonly #agent: ClockAgent;
+  readonly #clock = new SystemClock();
+  #mishap: string | null = null;
+
+  constructor(node: string, agent: ClockAgent) {
+    this.#node = node;
+    this.#agent = agent;
+  }
+
+  /** Names the processes of the node. Call it before a start, so that they get a wrong clock at once. */
+  async watch(mark: NodeMark): Promise<void> {
+    await this.#ask({ kind: 'watch', node: this.#node, mark });
+  }
+
+  turn(setting: ClockSetting): void {
+    invariant(setting.kind === 'offset', 'the plan has refused another rate');
+    this.#ask({ kind: 'turn', node: this.#node, offsetMs: setting.offsetMs }).catch(() => null); // later requests fail too
+  }
+
+  async read(): Promise<ClockReading | null> {
+    const { isTrue, read, obstacle } = await this.#ask({ kind: 'read', node: this.#node });
+    if (obstacle !== null) throw new OperatingError('CLOCKS_LEFT_ALONE', this.#refusal(obstacle));
+    const exact = { atNs: this.#clock.nowNs(), monotonicMs: 0, boundMs: 0, leaseReads: null };
+    if (read !== null) return { ...exact, wallMs: read.aheadMs, boundMs: 1, reader: read.program };
+    return isTrue ? { ...exact, wallMs: 0 } : null;
+  }
+
+  async check(): Promise<void> {
+    await delay(trialMs);
+    const { processes, obstacle } = await this.#ask({ kind: 'read', node: this.#node });
+    const reason = obstacle ?? (processes === 0 ? 'its processes were not found' : null);
+    if (reason !== null) throw new UsageError(`--nemesis clock: ${this.#refusal(reason)}. Leave this fault out.`);
+  }
+
+  mishap(): string | null {
+    return this.#mishap;
+  }
+
+  async #ask(request: ClockRequest): Promise<ClockAnswer> {
+    const answer = await this.#agent.ask(request);
+    if (answer.isHarmed) this.#mishap ??= `the clock of ${this.#node} should not have been changed: ${answer.obstacle}`;
+    return answer;
+  }
+
+  #refusal(reason: string): string {
+    return `the clock of ${this.#node} cannot be changed: ${reason}`;
+  }
+}
