@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { suggestion, textTable, UsageError, wholeNumber } from '#foundation';
+import { durationMs, errorLine, suggestion, textTable, UsageError, VersionUnavailable, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { removeAllLeftOvers } from '#harness/runner';
 import { type FindingReport, findings, findingsVerdict, findingText, type PublishedBug, tryFinding } from '#systems';
@@ -8,13 +8,18 @@ import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `findings` as parsed by commander. */
-export type FindingsOptions = Readonly<{ tries: string; store: string; json?: boolean }>;
+export type FindingsOptions = Readonly<{ tries: string; timeLimit: string; store: string; json?: boolean }>;
 
 /** Adds options and the action to the `findings` command. */
 export function addFindings(command: Command, end: (status: number) => void): void {
   command
     .argument('[name]', 'a finding, or a system for all of its findings (default: list them)')
-    .option('--tries <n>', 'number of runs of each finding and its control', '1')
+    .option('--tries <n>', 'number of tries of each finding and its control', '1')
+    .option(
+      '--time-limit <time>',
+      'time in which a try repeats its run with new seeds, in seconds or such as 10m',
+      '5m',
+    )
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', `${jsonHelp}, one line for each finding`)
     .addHelpText('after', help)
@@ -22,17 +27,19 @@ export function addFindings(command: Command, end: (status: number) => void): vo
 }
 
 const help = `
-Each finding was published about a database. It is run as published, where the violation must be detected, and then as a control
-with the correct configuration, which must stay valid. A run that ends as unknown is inconclusive and is repeated once.
+Each finding was published about a database. A try repeats its run with new seeds until the violation is detected or the time ends.
+The control must then stay valid for as many runs. For a real bug, the control is the release that fixed it; otherwise it is the
+correct configuration. A run that ends as unknown is inconclusive and is repeated once.
 
 Exit status: 0 every finding was detected and every control valid, 1 a control was invalid, 2 a finding did not appear, or a run
-was inconclusive, 254 wrong usage, 255 Ballotproof itself failed.
-Example: ballotproof findings etcd-stale-reads`;
+was inconclusive, 254 wrong usage or a version is not available, 255 Ballotproof itself failed.
+Example: ballotproof findings postgres-serializable`;
 
 /** Lists the findings, or reproduces those that `name` selects. Returns the exit status. */
 export async function findingsCommand(name: string | undefined, options: FindingsOptions): Promise<number> {
   const { tries, store } = options;
   const count = wholeNumber('--tries', tries, 1, 1000);
+  const secondsMax = durationMs('--time-limit', options.timeLimit, { bare: 'seconds' }) / 1000;
   if (name === undefined) {
     process.stdout.write(`${listText()}\n`);
     return 0;
@@ -41,13 +48,25 @@ export async function findingsCommand(name: string | undefined, options: Finding
   await removeAllLeftOvers({ store, say });
   using runner = terminalRunner(store);
   const reports: FindingReport[] = [];
+  const refused: string[] = [];
   for (const finding of chosen) {
-    const report = await tryFinding(finding, count, runner);
-    reports.push(report);
-    printResult(options, report, () => findingText(finding, report));
+    try {
+      const report = await tryFinding(finding, { count, secondsMax }, runner);
+      reports.push(report);
+      printResult(options, report, () => findingText(finding, report));
+    } catch (error) {
+      // A version that is missing for one finding does not stop the others.
+      if (!(error instanceof VersionUnavailable)) throw error;
+      if (chosen.length === 1) throw error;
+      say(`${finding.name} cannot run: ${errorLine(error)}`);
+      refused.push(finding.name);
+    }
     if (runner.stop.aborted) break;
   }
-  return exitStatus[findingsVerdict(reports)];
+  const verdict = findingsVerdict(reports);
+  if (refused.length > 0 && verdict !== 'invalid')
+    throw new UsageError(`${refused.join(', ')} could not run; see above.`);
+  return exitStatus[verdict];
 }
 
 /** The findings that the argument names: one, or all of a system. @throws UsageError */
@@ -59,6 +78,20 @@ function findingsNamed(name: string): readonly PublishedBug[] {
 }
 
 function listText(): string {
-  const rows = findings.map(({ name, sentence }) => [name, sentence]);
-  return [...textTable(rows), '', 'Run one with its control: ballotproof findings NAME'].join('\n');
+  const lines = textTable(
+    findings.map(({ name, sentence, version, fixed }) => [
+      `  ${name}`,
+      fixed === undefined ? sentence : `${sentence} ${version}, fixed in ${fixed}.`,
+    ]),
+  );
+  const realCount = findings.filter(({ kind }) => kind === 'real bug').length;
+  return [
+    'Real bugs, which a later release fixed',
+    ...lines.slice(0, realCount),
+    '',
+    'Weak settings and known behaviour',
+    ...lines.slice(realCount),
+    '',
+    'Run one with its control: ballotproof findings NAME',
+  ].join('\n');
 }

@@ -19,6 +19,9 @@ export class UsageError extends OperatingError {
   }
 }
 
+/** No source has the version that a run asks for. Another try would not help. */
+export class VersionUnavailable extends UsageError {}
+
 /**
  * This machine has no route to containers. It is no `OperatingError`, so that it ends the whole command and not one run. The command
  * then starts again in a container.

@@ -45,6 +45,8 @@ export type ClusterNode = Readonly<{
   advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** For clients: all nodes that have an address now, including this one. */
   cluster?: readonly ClusterNode[];
+  /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
+  hasShell?: boolean;
   all: readonly string[];
 }>;
 

@@ -1,6 +1,6 @@
 import type { RunOutcome } from '#harness/judge';
 import { type PublishedBug } from './findings.ts';
-import { type FindingReport } from './reproduce-finding.ts';
+import type { FindingReport, Try } from './reproduce-finding.ts';
 
 /** The tries of a finding as text. */
 export function findingText(finding: PublishedBug, { name, shown, controls }: FindingReport): string {
@@ -10,7 +10,9 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
   const lines = [
     `${name}: detected in ${convicted.length} of ${shown.length}, control valid in ${valid.length} of ${controls.length}`,
     `  ${finding.sentence}`,
-    ...(first === undefined ? [] : [`  ${first.sentence}`]),
+    ...(first === undefined
+      ? []
+      : [`  ${first.sentence}`, `  Detected after ${convicted.map(effortText).join(', ')}.`]),
     `  Control: ${finding.controlSentence}`,
     ...[
       ...shown.filter(({ verdict }) => verdict !== 'invalid'),
@@ -23,6 +25,10 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
     ),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+function effortText({ seconds, runs = 1 }: Try): string {
+  return `${Math.round(seconds)} s (run ${runs})`;
 }
 
 /** `valid`: every finding was detected and every control was valid. `invalid`: a control was invalid. */

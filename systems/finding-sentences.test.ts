@@ -28,6 +28,7 @@ const writeSkew: Shape = {
 };
 
 const shapes: Readonly<Record<string, Shape>> = {
+  'etcd-lost-write': staleRead,
   'etcd-stale-reads': staleRead,
   'etcd-watch': {
     anomaly: 'Watch went back in time',

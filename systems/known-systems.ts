@@ -12,5 +12,6 @@ export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinitio
   postgres: async () => (await import('./postgres/postgres.ts')).postgres,
   rabbitmq: async () => (await import('./rabbitmq/rabbitmq.ts')).rabbitmq,
   redis: async () => (await import('./redis/redis.ts')).redis,
+  valkey: async () => (await import('./valkey/valkey.ts')).valkey,
   zookeeper: async () => (await import('./zookeeper/zookeeper.ts')).zookeeper,
 };

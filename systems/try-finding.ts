@@ -1,14 +1,18 @@
-import { errorLine, OperatingError, shellQuoted, UsageError } from '#foundation';
+import { errorLine, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
 import { verdictSentence } from '#harness/report';
 import { planTests, type TestRequest, type TestRunner } from '#harness/runner';
 import { findingArguments, findingOptions, type PublishedBug } from './findings.ts';
 import { loadSystem } from './load-system.ts';
-import { type FindingReport, reproduceFinding, type Try } from './reproduce-finding.ts';
+import { type FindingReport, type Reproduction, reproduceFinding, type Try } from './reproduce-finding.ts';
 
-/** Runs a published finding and its control `count` times each, in Docker. */
-export function tryFinding(finding: PublishedBug, count: number, runner: TestRunner): Promise<FindingReport> {
+/** Tries a published finding and its control `count` times each, in Docker. @throws VersionUnavailable */
+export function tryFinding(
+  finding: PublishedBug,
+  limits: Pick<Reproduction, 'count' | 'secondsMax'>,
+  runner: TestRunner,
+): Promise<FindingReport> {
   return reproduceFinding(finding.name, {
-    count,
+    ...limits,
     signal: runner.stop,
     say: (attempt, isControl) => runner.say(`${finding.name}, ${attempt}: ${commandText(finding, isControl)}`),
     tryOnce: async (isControl) => {
@@ -30,7 +34,7 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRu
     const { verdict } = judgement;
     return { verdict, sentence: verdictSentence(judgement), seconds: sinceStart(), directory: files.directory };
   } catch (error) {
-    if (!(error instanceof OperatingError)) throw error;
+    if (!(error instanceof OperatingError) || error instanceof VersionUnavailable) throw error;
     return { verdict: 'failed', sentence: errorLine(error), seconds: sinceStart(), directory: null };
   }
 }

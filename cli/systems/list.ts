@@ -13,8 +13,9 @@ export async function listSystems(): Promise<number> {
 
 async function describe(load: () => Promise<SystemDefinition>): Promise<string> {
   try {
-    const { nodes, workloads, settings = {} } = await load();
+    const { nodes, workloads, versions, settings = {} } = await load();
     const chosen = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+    if (versions !== undefined && settings['version'] === undefined) chosen.push('version=');
     const count = nodes === 1 ? '1 node' : `${nodes} nodes`;
     return [
       count,

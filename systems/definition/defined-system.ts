@@ -22,7 +22,7 @@ import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
-import { imageSource } from './versions.ts';
+import { hasDefaultVersion, imageSource } from './versions.ts';
 import { type WitnessedSession, witnessed } from './witnessed-session.ts';
 
 export type DefinedSystemParts = Readonly<{
@@ -248,8 +248,11 @@ async function prepareAt(
 
 /** Whether a definition specifies the source of its image or its containers. */
 export function canRunInContainers(definition: SystemDefinition): boolean {
-  const { packages, versions, image, dockerfile, compose, containers } = definition;
-  return [packages, versions, image, dockerfile, compose, containers].some((origin) => origin !== undefined);
+  const { packages, image, dockerfile, compose, containers } = definition;
+  return (
+    hasDefaultVersion(definition) ||
+    [packages, image, dockerfile, compose, containers].some((origin) => origin !== undefined)
+  );
 }
 
 /** The externally defined nodes of a definition; null if it provides an image. */

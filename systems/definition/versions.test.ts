@@ -31,7 +31,6 @@ test.each([
 test.each([
   [{ versions }, 'needs a default'],
   [{ versions, settings: { version: 'latest' } }, 'takes a number'],
-  [{ versions, compose: 'compose.yaml' }, 'defined elsewhere'],
   [{ versions: { conda: ['other::kv'] }, image: 'kv' }, 'takes names of packages'],
   [{ versions: { conda: [] }, image: 'kv' }, 'takes names of packages'],
 ] satisfies [Partial<SystemDefinition>, string][])('a definition with %j is refused', (keys, message) => {

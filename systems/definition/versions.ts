@@ -29,20 +29,22 @@ export function versionsObjection(definition: Partial<SystemDefinition>): string
   if (lists.length === 0 || !lists.every(isList)) {
     return '"versions" takes names of packages for "conda", "debian" or both, such as { conda: ["etcd"], debian: ["etcd-server"] }.';
   }
-  if (compose !== undefined || containers !== undefined) {
-    return '"versions" has no effect on nodes that are defined elsewhere; remove it.';
-  }
   if (version !== '') {
     return versionNumber.test(version) ? null : `the setting "version" takes a number such as 12.3, not "${version}".`;
   }
-  return (packages ?? image ?? dockerfile) === undefined
+  return (packages ?? image ?? dockerfile ?? compose ?? containers ?? definition.process) === undefined
     ? '"versions" needs a default; add a "version" to "settings", or add "packages", "image" or "dockerfile".'
     : null;
 }
 
+/** Whether `versions` provides the image of a run without `--set version`. */
+export function hasDefaultVersion({ versions, settings: { version = '' } = {} }: Partial<SystemDefinition>): boolean {
+  return versions !== undefined && version !== '';
+}
+
 /** Refuses a `--set version` that is no number, or that the nodes would not run. @throws UsageError */
 export function refuseVersion(
-  { versions }: SystemDefinition,
+  { versions, compose, containers }: SystemDefinition,
   { version }: Settings,
   { image, environment }: Readonly<{ image?: string | undefined; environment: string }>,
 ): void {
@@ -50,6 +52,8 @@ export function refuseVersion(
   if (!versionNumber.test(version))
     throw new UsageError(`--set version takes a number such as 12.3, not "${version}".`);
   if (image !== undefined) throw new UsageError('--set version and --image cannot be combined; remove one of them.');
+  if ((compose ?? containers) !== undefined)
+    throw new UsageError('--set version does not work for nodes that are defined elsewhere.');
   if (environment !== 'docker') throw new UsageError('--set version selects an image; use --environment docker.');
 }
 

@@ -20,16 +20,20 @@ export const etcd: SystemDefinition = defineSystem({
   choices: { 'snapshot-count': 'number' },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: { without: ['lock'] },
-  command: ({ name, all }, settings, occasion) =>
-    [
-      ...(occasion === 'replacement' ? ['rm -rf /var/lib/etcd/data;'] : []),
-      `exec etcd --name ${name} --data-dir /var/lib/etcd/data`,
+  command: ({ name, all, hasShell }, { 'snapshot-count': snapshots }, occasion) => {
+    const command = [
+      `etcd --name ${name} --data-dir /var/lib/etcd/data`,
       '--listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379',
       `--advertise-client-urls http://${name}:2379 --initial-advertise-peer-urls http://${name}:2380`,
       `--initial-cluster ${all.map((node) => `${node}=http://${node}:2380`).join(',')}`,
-      `--snapshot-count ${settings['snapshot-count']}`,
-      ...(occasion === 'replacement' ? ['--initial-cluster-state existing'] : []),
-    ].join(' '),
+      // A definition that extends this one may replace its settings.
+      ...(snapshots === undefined ? [] : [`--snapshot-count ${snapshots}`]),
+    ].join(' ');
+    if (hasShell === false) return command.split(' ');
+    if (occasion === 'replacement')
+      return `rm -rf /var/lib/etcd/data; exec ${command} --initial-cluster-state existing`;
+    return `exec ${command}`;
+  },
   data: ['/var/lib/etcd'],
   ready: (at) => askEtcd(at, 'kv/range', { key: encoded('ready') }),
   leader: async (at) => {

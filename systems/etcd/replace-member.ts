@@ -12,8 +12,9 @@ const patienceMs = 20_000;
  * new one without data takes its name and address. While the fault is in force, the new member has not started.
  */
 export const replaceMember: CustomFault = {
-  inject: async ({ nodes, kill }, victims) => {
+  inject: async ({ nodes, kill, run }, victims) => {
     for (const victim of victims) {
+      await run(victim, 'true'); // refuses an image without a shell, in which the old data could not be removed
       await kill(victim);
       const helper = nodes.find((node) => !victims.includes(node));
       if (helper === undefined) throw new Error('one member must remain');

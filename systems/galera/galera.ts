@@ -1,25 +1,31 @@
 import type { Connection } from 'mariadb';
 import type { ClusterNode } from '#ports';
 import { DefiniteFailure, defineSystem, type Session, type SystemDefinition } from '../definition/definition.ts';
-import { isolationLevels, mariadbPackages, promiseOf, serverCommand } from '../mariadb/mariadb.ts';
+import {
+  createDirectories,
+  dataDirectory,
+  isolationLevels,
+  mariadbImages,
+  promiseOf,
+  serverCommand,
+} from '../mariadb/mariadb.ts';
 import { appendSession, connect, initialStatements, isUndone, withConnection } from '../mariadb/mariadb-client.ts';
 
 type ServerSettings = Readonly<Record<string, string>>;
 
-const dataDirectory = '/var/lib/mysql';
+/** Distributions install the library in different folders. */
+const provider = '$(ls /usr/lib*/galera*/libgalera_smm.so | head -n 1)';
 
 /** A server that joins the cluster of `all`, or bootstraps one. */
 function nodeCommand({ name, all }: ClusterNode, settings: ServerSettings, options: readonly string[] = []): string {
   return serverCommand(settings, [
     '--binlog-format=ROW --innodb-autoinc-lock-mode=2',
-    '--wsrep-on=ON --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-sst-method=rsync',
+    `--wsrep-on=ON --wsrep-provider=${provider} --wsrep-sst-method=rsync`,
     `--wsrep-cluster-name=ballotproof --wsrep-cluster-address=gcomm://${all.join(',')} --wsrep-node-name=${name}`,
     `--wsrep-sync-wait=${settings['sync-wait']} --innodb-flush-log-at-trx-commit=${settings['flush']}`,
     ...options,
   ]);
 }
-
-const makeRunDirectory = 'mkdir -p /run/mysqld && chown mysql /run/mysqld';
 
 /** Prints the last transaction in the data of a stopped node, as `cluster:number`. */
 function recoverPosition(at: ClusterNode, settings: ServerSettings): string {
@@ -31,7 +37,7 @@ const allowToBegin = `sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' ${d
 
 /** https://mariadb.com/docs/galera-cluster */
 export const galera: SystemDefinition = defineSystem({
-  packages: mariadbPackages,
+  ...mariadbImages,
   nodes: 3,
   settings: { isolation: 'repeatable read', snapshot: 'off', 'sync-wait': '0', flush: '1' },
   choices: {
@@ -53,13 +59,13 @@ export const galera: SystemDefinition = defineSystem({
       ...(isNew ? [] : ['--wsrep-start-position="$position"']),
     ];
     return [
-      makeRunDirectory,
+      createDirectories,
       ...(isNew ? [] : [`position=$(${recoverPosition(at, settings)})`]),
       ...(occasion === 'after-all-died' ? [allowToBegin] : []),
       `exec ${nodeCommand(at, settings, options)}`,
     ].join('\n');
   },
-  progress: (at, settings) => `${makeRunDirectory}\n${recoverPosition(at, settings)} | sed 's/.*://'`,
+  progress: (at, settings) => `${createDirectories}\n${recoverPosition(at, settings)} | sed 's/.*://'`,
   data: [dataDirectory],
   start: 'first-alone',
   startSeconds: 120,

@@ -1,8 +1,21 @@
 import { defineSystem, type Settings, type SystemDefinition } from '../definition/definition.ts';
 import { appendSession, initialStatements, withConnection } from './mariadb-client.ts';
 
-/** The packages of one image, which Galera uses too. */
-export const mariadbPackages: readonly string[] = ['mariadb-server', 'galera-4', 'rsync'];
+const packages = ['mariadb-server', 'galera-4', 'rsync'];
+
+/** The default image, and the packages of other versions. Galera uses the same. */
+export const mariadbImages: Pick<SystemDefinition, 'packages' | 'versions'> = {
+  packages,
+  versions: { debian: packages },
+};
+
+export const dataDirectory = '/var/lib/mysql';
+
+/** Shell lines that create the directory of the socket, and the system tables if the image has none. */
+export const createDirectories: string = [
+  'mkdir -p /run/mysqld && chown mysql /run/mysqld',
+  `[ -d ${dataDirectory}/mysql ] || mariadb-install-db --user=mysql --datadir=${dataDirectory} --skip-test-db >&2 || exit`,
+].join('\n');
 
 /** The isolation levels, each with the consistency model that it is documented to have. */
 export const isolationLevels: Readonly<Record<string, string>> = {
@@ -21,22 +34,22 @@ export function promiseOf({ isolation = '', snapshot }: Settings): string {
 export function serverCommand({ snapshot }: Settings, options: readonly string[] = []): string {
   return [
     'mariadbd --user=mysql --bind-address=0.0.0.0 --skip-name-resolve --init-file=/etc/init.sql',
-    `--innodb-snapshot-isolation=${snapshot}`,
+    `--datadir=${dataDirectory} --innodb-snapshot-isolation=${snapshot}`,
     ...options,
   ].join(' ');
 }
 
 /** https://mariadb.org */
 export const mariadb: SystemDefinition = defineSystem({
-  packages: mariadbPackages,
+  ...mariadbImages,
   nodes: 1,
   settings: { isolation: 'repeatable read', snapshot: 'off' },
   choices: { isolation: Object.keys(isolationLevels), snapshot: ['off', 'on'] },
   promises: promiseOf,
   load: { concurrency: '10', rate: '500', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
   files: () => ({ '/etc/init.sql': initialStatements }),
-  command: (_at, settings) => `mkdir -p /run/mysqld && chown mysql /run/mysqld && exec ${serverCommand(settings)}`,
-  data: ['/var/lib/mysql'],
+  command: (_at, settings) => `${createDirectories}\nexec ${serverCommand(settings)}`,
+  data: [dataDirectory],
   ready: (at) => withConnection(at, async () => true),
   prepare: (at) =>
     withConnection(at, (connection) =>

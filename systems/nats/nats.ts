@@ -5,12 +5,14 @@ import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
 
 const directory = '/data';
+const server = ['nats-server', '-c', '/etc/nats.conf'];
 const createAttemptsMax = 40;
 const createAgainAfterMs = 500;
 
 /** NATS with JetStream, which keeps messages on every node. https://docs.nats.io/nats-concepts/jetstream */
 export const nats: SystemDefinition = defineSystem({
   packages: ['nats-server'],
+  versions: { debian: ['nats-server'] },
   nodes: 3,
   files: ({ name, all }) => ({
     '/etc/nats.conf': [
@@ -20,7 +22,7 @@ export const nats: SystemDefinition = defineSystem({
       '',
     ].join('\n'),
   }),
-  command: () => `mkdir -p ${directory} && exec nats-server -c /etc/nats.conf`,
+  command: ({ hasShell }) => (hasShell === false ? server : `exec ${server.join(' ')}`),
   data: [directory],
   ready: (at) => withStream(at, (stream) => stream.isReady()),
   prepare: (at) =>

@@ -8,13 +8,16 @@ const silenceMaxSeconds = 5;
 /** https://www.rabbitmq.com */
 export const rabbitmq: SystemDefinition = defineSystem({
   packages: ['rabbitmq-server'],
+  versions: { conda: ['rabbitmq-server'], debian: ['rabbitmq-server'] },
   nodes: 3,
   settings: { queue: 'quorum' },
   choices: { queue: ['quorum', 'classic'] },
   files: ({ all }, { queue }) => ({
     '/etc/rabbitmq/enabled_plugins': '[rabbitmq_management].\n',
+    // The vendor's image turns off the statistics from which the management API answers.
+    '/etc/rabbitmq/conf.d/99-statistics.conf': 'management_agent.disable_metrics_collector = false\n',
     '/etc/rabbitmq/rabbitmq.conf': [
-      'loopback_users = none',
+      'loopback_users.guest = false',
       'log.console = true',
       'log.file = false',
       `cluster_partition_handling = ${queue === 'quorum' ? 'pause_minority' : 'autoheal'}`,
@@ -26,9 +29,13 @@ export const rabbitmq: SystemDefinition = defineSystem({
   environment: (_settings, { name }) => ({
     RABBITMQ_NODENAME: `rabbit@${name}`,
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-setcookie ballotproof -kernel net_ticktime ${silenceMaxSeconds}`,
+    RABBITMQ_CONFIG_FILE: '/etc/rabbitmq/rabbitmq.conf',
+    RABBITMQ_ENABLED_PLUGINS_FILE: '/etc/rabbitmq/enabled_plugins',
+    RABBITMQ_MNESIA_BASE: '/var/lib/rabbitmq/mnesia',
     HOME: '/var/lib/rabbitmq',
   }),
-  command: () => 'exec /usr/lib/rabbitmq/bin/rabbitmq-server',
+  // Where the folder exists, the program on the PATH is only a wrapper, which drops the environment and the output.
+  command: () => 'mkdir -p $HOME; PATH=/usr/lib/rabbitmq/bin:$PATH; exec rabbitmq-server',
   data: ['/var/lib/rabbitmq'],
   startSeconds: 120,
   ready: ({ address, all }) => seesWholeCluster(address, all.length),

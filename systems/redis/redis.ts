@@ -7,7 +7,6 @@ import { ports, primaryName } from './sentinel.ts';
 
 const directory = '/data';
 const templates = '/etc/redis-templates';
-const toSentinel = `redis-cli -p ${ports.sentinel}`;
 const acknowledgeTimeoutMs = 2_000;
 /** Sets a key if it has the expected value. An empty string stands for a key that does not exist. */
 const exchange = `
@@ -15,86 +14,95 @@ const exchange = `
   redis.call('SET', KEYS[1], ARGV[2])
   return 1`;
 
-/** Redis with a sentinel beside each server. https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
+/** https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
 export const redis: SystemDefinition = defineSystem({
-  packages: ['redis-server', 'redis-sentinel'],
-  nodes: 3,
-  // `wait`: how many replicas have to acknowledge a write.
-  settings: { wait: '0', appendonly: 'no', 'down-after-milliseconds': '2000' },
-  choices: { wait: 'number', appendonly: ['yes', 'no'], 'down-after-milliseconds': 'number' },
-  files: ({ index, all: [first = ''], all }, { appendonly, 'down-after-milliseconds': downAfterMs }) => ({
-    [`${templates}/redis.conf`]: lines(
-      `port ${ports.server}`,
-      'protected-mode no',
-      `dir ${directory}`,
-      `appendonly ${appendonly}`,
-      'appendfsync always',
-      'repl-diskless-sync-delay 0',
-      ...(index === 0 ? [] : [`replicaof ${first} ${ports.server}`]),
-    ),
-    [`${templates}/sentinel.conf`]: lines(
-      `port ${ports.sentinel}`,
-      'protected-mode no',
-      `dir ${directory}`,
-      'sentinel resolve-hostnames yes',
-      `sentinel monitor ${primaryName} ${first} ${ports.server} ${Math.floor(all.length / 2) + 1}`,
-      `sentinel down-after-milliseconds ${primaryName} ${downAfterMs}`,
-      `sentinel failover-timeout ${primaryName} 6000`,
-    ),
-  }),
-  command: () => serverScript('redis-server', 'redis.conf'),
-  processes: {
-    sentinel: () =>
-      lines(
-        // Sentinels poll the replicas every 10 s, and promote none that they have not seen for 5 s.
-        `timeout 20 sh -c 'until ${toSentinel} ping; do sleep 0.1; done' && ${toSentinel} sentinel debug info-period 1000 &`,
-        serverScript('redis-sentinel', 'sentinel.conf'),
-      ),
-  },
-  data: [directory],
-  ready: async (at) => (await hasAllSentinels(at)) && (await hasItsRole(at)),
-  leader: async (at) => (await replicationOf(at)).role === 'master',
-  workloads: {
-    register: (at, { wait = '0' }) => {
-      const client = new PrimaryClient(at.address);
-      return {
-        close: () => client.close(),
-        perform: async (f, value, key = '') => {
-          const primary = await client.primary();
-          if (f === 'read') return decoded(await primary.ask('GET', key));
-          if (f === 'write') await primary.ask('SET', key, encoded(value));
-          else {
-            const [from, to] = value as readonly [unknown, unknown];
-            const isDone = await primary.ask('EVAL', exchange, 1, key, encoded(from), encoded(to));
-            if (isDone !== 1) throw new DefiniteFailure('another value');
-          }
-          await acknowledged(primary, Number(wait));
-          return value;
-        },
-      };
-    },
-    set: (at, { wait = '0' }) => {
-      const client = new PrimaryClient(at.address);
-      return {
-        close: () => client.close(),
-        perform: async (f, value) => {
-          const primary = await client.primary();
-          if (f === 'read') return asList(await primary.ask('SMEMBERS', 'set')).map(Number);
-          await primary.ask('SADD', 'set', value);
-          await acknowledged(primary, Number(wait));
-          return value;
-        },
-      };
-    },
-  },
+  ...withSentinels('redis'),
+  packages: ['redis-server'],
+  versions: { conda: ['redis-server'], debian: ['redis-server'] },
 });
 
+/** A definition without an image, with a sentinel beside each server. The names of the programs begin with `family`. */
+export function withSentinels(family: 'redis' | 'valkey'): SystemDefinition {
+  const toSentinel = `${family}-cli -p ${ports.sentinel}`;
+  return {
+    nodes: 3,
+    // `wait`: how many replicas have to acknowledge a write.
+    settings: { wait: '0', appendonly: 'no', 'down-after-milliseconds': '2000' },
+    choices: { wait: 'number', appendonly: ['yes', 'no'], 'down-after-milliseconds': 'number' },
+    files: ({ index, all: [first = ''], all }, { appendonly, 'down-after-milliseconds': downAfterMs }) => ({
+      [`${templates}/redis.conf`]: lines(
+        `port ${ports.server}`,
+        'protected-mode no',
+        `dir ${directory}`,
+        `appendonly ${appendonly}`,
+        'appendfsync always',
+        'repl-diskless-sync-delay 0',
+        ...(index === 0 ? [] : [`replicaof ${first} ${ports.server}`]),
+      ),
+      [`${templates}/sentinel.conf`]: lines(
+        `port ${ports.sentinel}`,
+        'protected-mode no',
+        `dir ${directory}`,
+        'sentinel resolve-hostnames yes',
+        `sentinel monitor ${primaryName} ${first} ${ports.server} ${Math.floor(all.length / 2) + 1}`,
+        `sentinel down-after-milliseconds ${primaryName} ${downAfterMs}`,
+        `sentinel failover-timeout ${primaryName} 6000`,
+      ),
+    }),
+    command: () => serverScript(`${family}-server`, 'redis.conf'),
+    processes: {
+      sentinel: () =>
+        lines(
+          // Sentinels poll the replicas every 10 s, and promote none that they have not seen for 5 s.
+          `timeout 20 sh -c 'until ${toSentinel} ping; do sleep 0.1; done' && ${toSentinel} sentinel debug info-period 1000 &`,
+          serverScript(`${family}-server`, 'sentinel.conf', '--sentinel'),
+        ),
+    },
+    data: [directory],
+    ready: async (at) => (await hasAllSentinels(at)) && (await hasItsRole(at)),
+    leader: async (at) => (await replicationOf(at)).role === 'master',
+    workloads: {
+      register: (at, { wait = '0' }) => {
+        const client = new PrimaryClient(at.address);
+        return {
+          close: () => client.close(),
+          perform: async (f, value, key = '') => {
+            const primary = await client.primary();
+            if (f === 'read') return decoded(await primary.ask('GET', key));
+            if (f === 'write') await primary.ask('SET', key, encoded(value));
+            else {
+              const [from, to] = value as readonly [unknown, unknown];
+              const isDone = await primary.ask('EVAL', exchange, 1, key, encoded(from), encoded(to));
+              if (isDone !== 1) throw new DefiniteFailure('another value');
+            }
+            await acknowledged(primary, Number(wait));
+            return value;
+          },
+        };
+      },
+      set: (at, { wait = '0' }) => {
+        const client = new PrimaryClient(at.address);
+        return {
+          close: () => client.close(),
+          perform: async (f, value) => {
+            const primary = await client.primary();
+            if (f === 'read') return asList(await primary.ask('SMEMBERS', 'set')).map(Number);
+            await primary.ask('SADD', 'set', value);
+            await acknowledged(primary, Number(wait));
+            return value;
+          },
+        };
+      },
+    },
+  };
+}
+
 /** Servers and sentinels rewrite their file when the primary changes, and have to find it again after a restart. */
-function serverScript(program: string, file: string): string {
+function serverScript(program: string, file: string, ...options: readonly string[]): string {
   return lines(
     `mkdir -p ${directory}`,
     `[ -s ${directory}/${file} ] || cp ${templates}/${file} ${directory}/`,
-    `exec ${program} ${directory}/${file}`,
+    ['exec', program, `${directory}/${file}`, ...options].join(' '),
   );
 }
 

@@ -6,6 +6,7 @@ const directory = '/data';
 /** https://zookeeper.apache.org */
 export const zookeeper: SystemDefinition = defineSystem({
   packages: ['zookeeper'],
+  versions: { debian: ['zookeeper'] },
   nodes: 3,
   // A node answers reads alone and may lag behind. `sync` makes it catch up first.
   settings: { sync: 'no' },
@@ -26,7 +27,9 @@ export const zookeeper: SystemDefinition = defineSystem({
   command: ({ index }) =>
     [
       `mkdir -p ${directory} && echo ${index + 1} >${directory}/myid`,
-      "exec java -Xmx256m -cp '/etc/zookeeper/conf:/usr/share/java/*' " +
+      // The vendor's archive has its libraries beside its scripts. A distribution has them with those of other programs.
+      'if script=$(command -v zkServer.sh); then jars=${script%/*}/../lib; else jars=/usr/share/java; fi',
+      'exec java -Xmx256m -cp "${ZOOCFGDIR:-/etc/zookeeper/conf}:$jars/*" ' +
         'org.apache.zookeeper.server.quorum.QuorumPeerMain /etc/zookeeper.cfg',
     ].join('\n'),
   data: [directory],

@@ -1,4 +1,4 @@
-import { UsageError } from '#foundation';
+import { VersionUnavailable } from '#foundation';
 import type { VersionSource } from '#ports';
 import { buildImage, imageId } from '../build-image.ts';
 import type { Engine } from '../engine.ts';
@@ -21,7 +21,7 @@ const repository = 'ballotproof-version';
 
 /**
  * The image with one version of a system, from conda-forge or else from Debian. It is built once, and then needs no network.
- * @throws UsageError if no source has the version
+ * @throws VersionUnavailable if no source has the version
  */
 export function versionImage(
   { docker, architecture }: Engine,
@@ -44,7 +44,7 @@ export function versionImage(
       if (reason === null) return;
       reasons.push(reason);
     }
-    throw new UsageError(
+    throw new VersionUnavailable(
       `${system} ${version} is not available: ${reasons.join('; ')}. Choose another version, or name an image with --image.`,
     );
   });
