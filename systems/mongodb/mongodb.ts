@@ -34,7 +34,7 @@ export const mongodb: SystemDefinition = defineSystem({
   ready: (at) => joinSet(at, setOf(at)),
   prepare: createCollections,
   leader: async (at) => (await askServer(at, clientPort, { isMaster: 1 }))['ismaster'] === true,
-  needs: 'majority',
+  // No `needs`: a secondary may keep fetching from a primary that is cut off, and majority writes then wait for it.
   workloads: sessions({ replicaSet: setName }),
 });
 
