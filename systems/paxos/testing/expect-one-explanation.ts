@@ -2,8 +2,7 @@ import { expect } from 'vitest';
 import { explanationForms, type Operation, operationOfRow } from '#checker';
 import { hasOrderWithOthersFree } from '#checker/testing';
 import { factsOfAGoodRun } from '../../../harness/judge/facts-of-a-good-run.ts';
-import { combinedVerdict, findings } from '../../../harness/judge/verdict-table.ts';
-import { verdictSentence } from '../../../harness/report/summary.ts';
+import { findings } from '../../../harness/judge/verdict-table.ts';
 import type { ConvictedRun } from './convicted-runs.ts';
 
 /**
@@ -12,8 +11,8 @@ import type { ConvictedRun } from './convicted-runs.ts';
  */
 export function expectOneExplanation({ name, history, verdict }: ConvictedRun): void {
   const facts = factsOfAGoodRun({ verdicts: [{ checker: 'linearizability', verdict }] });
-  const found = findings(facts);
-  const sentence = verdictSentence({ verdict: combinedVerdict(found), findings: found, facts });
+  // The first sentence of the summary names the anomaly. The positions follow under "Violations found".
+  const sentence = findings(facts).find((found) => found.verdict === 'invalid')?.sentence ?? '';
   const named = positionsIn(sentence);
   const { html, minimal } = explanationForms(verdict.explanations ?? []) ?? { html: '', minimal: [] };
 
