@@ -10,6 +10,8 @@ export class PatchedNode {
   #processes: ReadonlyMap<number, PatchedProcess> = new Map();
   /** The Unix time at which all processes had the first wrong offset; null: not yet, or the clock is true. */
   #wrongSinceMs: number | null = null;
+  /** The Unix time at which the clock last became wrong or true. */
+  #turnedAtMs = 0;
   #wasEverWrong = false;
   /** It outlives its process, which another fault may kill. */
   #read: ServerRead | null = null;
@@ -21,6 +23,7 @@ export class PatchedNode {
     if (this.offsetMs === 0 || offsetMs === 0) {
       this.#inspect();
       this.#wrongSinceMs = null;
+      this.#turnedAtMs = Date.now();
       this.#read = null;
     }
     this.offsetMs = this.#stranded === null ? offsetMs : 0;
@@ -65,7 +68,10 @@ export class PatchedNode {
     if (sinceMs === null) return;
     const notes = [...this.#processes.values()].flatMap((one) => {
       const note = one.note();
-      return note !== null && note.atMs > sinceMs ? [{ ...note, one }] : [];
+      if (note === null) return [];
+      // A process may read the wrong time before the last process of the node has got it.
+      const isEarly = note.atMs >= this.#turnedAtMs && note.aheadMs !== 0;
+      return note.atMs > sinceMs || isEarly ? [{ ...note, one }] : [];
     });
     if (notes.length === 0) return;
     const servers = serverPids(notes.map(({ one }) => one.pid));
