@@ -12,9 +12,11 @@ function note(name) {
   heard[name] = (heard[name] ?? 0) + 1;
 }
 
-for (const peer of peers.split(',')) {
-  setInterval(
-    () => get(`http://${peer}`, (answer) => void text(answer).then(note, () => {})).on('error', () => {}),
-    100,
-  );
+// One request for each peer at a time: on a busy machine, a fixed rate would open connections faster than the controller passes them on.
+function ask(peer) {
+  get(`http://${peer}`, { signal: AbortSignal.timeout(3000) }, (answer) => void text(answer).then(note, () => {}))
+    .on('error', () => {})
+    .on('close', () => setTimeout(ask, 100, peer));
 }
+
+for (const peer of peers.split(',')) ask(peer);
