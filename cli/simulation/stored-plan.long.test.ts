@@ -38,8 +38,9 @@ test('a simulated run of bank shrinks to a plan without faults, and the printed 
 
 test('a run of bank on processes is shrunk as a plan, and the printed command runs it again', async () => {
   const { latest, call } = inNewStore();
-  const options =
-    '--environment process --mutant no-rollback --nodes 1 --concurrency 1 --nemesis none --time-limit 1 --seed 1';
+  // A plan with a fault has a warm-up, and its shrunk plans keep it. Without one, the first election may take the whole of a short run.
+  const faults = '--nemesis pause --nemesis-interval 2 --time-limit 2';
+  const options = `--environment process --mutant no-rollback --nodes 1 --concurrency 1 ${faults} --seed 1`;
   expect((await call('run', 'bank', ...options.split(' '))).status).toBe(1);
   const { status, stdout } = await call('shrink', latest, '--tries', '1');
   expect([status, stdout]).toEqual([1, expect.stringContaining('no fault is needed')]);
