@@ -10,6 +10,7 @@ const computing = [
   'cli/{documented-output,quorum-fault-runs,repeatable-runs,transaction-runs}',
   'cli/simulation/simulation',
   'harness/environments/compose/read-project',
+  'harness/environments/supervised/system-calls',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/report/page/instance-drawing',
   'harness/run/data-bugs',

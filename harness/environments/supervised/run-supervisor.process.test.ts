@@ -1,0 +1,69 @@
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { firstDifference } from '#supervisor';
+import { isSupervisorAbsent, nodes, type Options, type Simulated, simulate } from './testing/simulate.ts';
+
+function call(words: readonly string[], options: Options = {}): Promise<Simulated> {
+  return simulate('whole_runs.py', { ...options, args: ['--call', ...words] });
+}
+
+describe.skipIf(isSupervisorAbsent)('a simulation', () => {
+  test('has another hash if one byte of a packet differs, and another order and random bytes with another seed', async () => {
+    using first = await call(['race', 'word']);
+    using changed = await call(['race', 'work']);
+    expect(changed.logs).toEqual(first.logs);
+    expect(changed.end.hash).not.toBe(first.end.hash);
+    expect(firstDifference(first.trace, changed.trace, nodes)?.one).toMatch(/4 bytes \(checksum \w+\) from n1 to n1$/);
+
+    using other = await call(['race', 'word'], { seed: 2 });
+    const [order, bytes] = first.logs[0]?.split(' ') ?? [];
+    expect(other.logs[0]).toMatch(/^[a-d]{40} \w{16}\n$/);
+    expect(other.logs[0]).not.toContain(order);
+    expect(other.logs[0]).not.toContain(bytes);
+  });
+
+  test('hides a secret in the log, also if it is written in parts, and tells how a node ended', async () => {
+    using run = await call(['leak', 'open-sesame'], { secrets: { PASSWORD: 'open-sesame' } });
+    expect(run.logs[0]).toMatch(/^first .+\nlast .+$/);
+    expect(run.logs[0]).not.toMatch(/open|sesame/);
+    expect(run.events).toEqual([{ kind: 'exited', node: 'n1', exit: { signal: 'SIGABRT' } }]);
+  });
+
+  test('keeps its memory when nobody reads a connection, and leaves the files of the moment at which it ends', async () => {
+    using run = await call(['flood'], { untilNs: 630e9 });
+    const { reason, memoryBytes } = run.end;
+    expect(reason).toEqual({ kind: 'until' });
+    expect(readFileSync(join(run.directory, 'nodes/n1/data/minute'), 'utf8')).toBe('10');
+    expect(Math.max(...memoryBytes) - Number(memoryBytes[0])).toBeLessThan(100e6); // of 1000 MB on offer
+  });
+
+  test('refuses UDP', async () => {
+    using run = await call(['send_datagram']);
+    expect(run.end.reason).toEqual({ kind: 'refused', sentence: expect.stringMatching(/^python\S* on n1 uses UDP/) });
+  });
+
+  test('refuses a unix socket of the real machine', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-outside-'));
+    const path = join(folder, 'socket');
+    let connections = 0;
+    const server = createServer((socket) => {
+      connections += 1;
+      socket.destroy();
+    }).listen(path);
+    onTestFinished(() => {
+      server.close();
+      rmSync(folder, { recursive: true });
+    });
+    await once(server, 'listening');
+    using run = await call(['dial_unix', path]);
+    expect(run.end.reason).toEqual({
+      kind: 'refused',
+      sentence: expect.stringContaining(`connects to "${path}", which is outside the simulated cluster`),
+    });
+    expect(connections).toBe(0);
+  });
+});

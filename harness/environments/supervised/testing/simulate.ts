@@ -1,0 +1,69 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { programRoot, type Secrets } from '#foundation';
+import type { SimulationEnd } from '#supervisor';
+import { nodeVariables } from '../fixed-variables.ts';
+import { runSupervisor } from '../run-supervisor.ts';
+import { missingSupervision } from '../supervised-environment.ts';
+
+const testing = join(fileURLToPath(programRoot), 'supervisor/testing');
+export const programs: string = join(testing, 'programs');
+export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
+
+/** Whether tests of the supervisor are skipped: it cannot work here, and `BALLOTPROOF_SUPERVISOR` is not `required`. */
+export const isSupervisorAbsent: boolean =
+  process.env['BALLOTPROOF_SUPERVISOR'] !== 'required' && missingSupervision() !== null;
+
+export type Simulated = Disposable &
+  Readonly<{
+    end: SimulationEnd;
+    /** Of each node. */
+    logs: readonly string[];
+    /** The events that the controller got. */
+    events: readonly unknown[];
+    directory: string;
+    trace: string;
+  }>;
+
+export type Options = Readonly<{ seed?: number; secrets?: Secrets; untilNs?: number; args?: readonly string[] }>;
+
+let python: string | undefined;
+
+/** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
+export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
+  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [] } = options;
+  const missing = missingSupervision();
+  if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
+  // `python3` may be a slow script that chooses a version.
+  python ??= execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
+  const [file = '', ...flags] = program.endsWith('.py') ? [python, '-S'] : ['/bin/sh'];
+  const command = { file, args: [...flags, join(programs, program), ...args], env: {} };
+  const begin = [{ n1: [20_100], n2: [20_200], n3: [20_300] }, [[0, 0, 100]]];
+  const plan = JSON.stringify([begin, { ...command, env: nodeVariables('n1', command) }]);
+  const controller = {
+    file: process.execPath,
+    args: ['--single-threaded', join(testing, 'controller.ts'), plan],
+    env: process.env as Record<string, string>,
+  };
+  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-supervised-'));
+  const remove = (): void => rmSync(directory, { recursive: true, force: true });
+  const events: unknown[] = [];
+  try {
+    const end = await runSupervisor(
+      { seed, nodes, directory, home: homedir(), trace: 'trace.gz', controller, secrets, untilNs },
+      {
+        onMessage: (event) => void events.push(event),
+        stop: new AbortController().signal,
+        abandon: AbortSignal.timeout(300_000),
+      },
+    );
+    const logs = nodes.map((node) => readFileSync(join(directory, 'nodes', node, 'node.log'), 'utf8'));
+    return { end, logs, events, directory, trace: join(directory, 'trace.gz'), [Symbol.dispose]: remove };
+  } catch (error) {
+    remove();
+    throw error;
+  }
+}

@@ -1,0 +1,108 @@
+"""The machine that programs see, and its files. What a case prints has to be the same in a second run."""
+import fcntl, mmap, resource, tempfile
+from bed import *
+
+
+def randomness():
+    libc.getauxval.restype = ctypes.c_void_p
+    with open('/dev/urandom', 'rb', 0) as device:
+        say(os.urandom(8).hex(), device.read(8).hex(), ctypes.string_at(libc.getauxval(25), 8).hex())
+
+
+@simulated
+def test_random_bytes_differ_by_source_node_and_start():
+    for node in ['n2', 'n2', 'n3']:
+        start(node, randomness)
+        time.sleep(0.5)
+    equal(len(set((log_of('n2') + log_of('n3')).split())), 9)
+
+
+def draw_from_cpp():
+    library, device = ctypes.CDLL('libstdc++.so.6'), ctypes.create_string_buffer(8192)
+    token = words(0, 7, int.from_bytes(b'default', 'little'), 0)  # a short std::string, which points into itself
+    token[0] = ctypes.addressof(token) + 16
+    library._ZNSt13random_device7_M_initERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE(device, token)
+    return [library._ZNSt13random_device9_M_getvalEv(device) for _ in range(4)]
+
+
+def test_the_random_device_of_cpp_gives_different_numbers():
+    numbers = draw_from_cpp()
+    say(numbers)
+    equal(len(set(numbers)), 4)
+
+
+@simulated
+def test_there_is_one_processor_and_one_user():
+    equal([os.cpu_count(), os.sched_getaffinity(0), libc.sched_getcpu(), text_of('/proc/cpuinfo').count('processor')], [1, {0}, 0, 1])
+    equal([os.getuid(), os.getegid(), os.stat('data').st_uid], [1000] * 3)
+    equal(os.sysconf('SC_PHYS_PAGES') * 4096, 4 << 30)
+
+
+@simulated
+def test_nothing_tells_about_the_real_machine():
+    for path in ['self/stat', 'self/status', f'{os.getpid()}/statm', 'meminfo', 'loadavg', 'uptime', 'stat']:
+        say(text_of(f'/proc/{path}'))
+    say(os.uname(), os.times(), resource.getrusage(resource.RUSAGE_SELF), os.getpid(), id(object()), os.stat('data'))
+    say(os.wait4(fork(lambda: sum(range(300000))), 0), time.time_ns(), time.process_time_ns())
+    for path in ['/proc/self/smaps', '/proc/interrupts', '/sys/fs/cgroup', '/proc//self/../diskstats']:
+        equal([error_of(open, path), error_of(os.stat, path)], ['ENOENT'] * 2)
+    equal(os.readlink('/proc/self/exe'), os.path.realpath(sys.executable))
+
+
+@simulated
+def test_the_time_stamp_counter_is_virtual():
+    code = mmap.mmap(-1, 4096, prot=7)
+    code.write(bytes.fromhex('0f31' '48c1e220' '4809d0' 'c3'))  # rdtsc; shl rdx,32; or rax,rdx; ret
+    ticks = ctypes.CFUNCTYPE(ctypes.c_long)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+    before = ticks()
+    time.sleep(5)
+    near((ticks() - before) / 1e9, 5)
+
+
+@simulated
+def test_calls_with_a_fallback_get_an_error():
+    equal([call(number, 0, 0, 0, 0) for number in [334, 425, 435]], ['ENOSYS'] * 3)  # rseq, io_uring_setup, clone3
+    equal(error_of(socket.socket, socket.AF_INET6), 'EAFNOSUPPORT')
+
+
+@simulated
+def test_a_file_has_the_virtual_time_of_its_last_change():
+    time.sleep(20)
+    with open('data/stamped', 'wb', 0) as file:
+        for change in [lambda: None, lambda: file.write(b'x'), lambda: file.truncate(0)]:
+            change()
+            time.sleep(10)
+            near(os.stat('data/stamped').st_mtime, time.time() - 10)
+    os.utime('data/stamped', (5, 5))
+    equal(os.stat('data/stamped').st_mtime, 5)
+
+
+def test_a_lock_waits_for_its_holder():
+    for lock in [fcntl.flock, fcntl.lockf]:
+        with tempfile.NamedTemporaryFile() as file:
+            holder = fork(lambda: (lock(os.open(file.name, os.O_RDWR), fcntl.LOCK_EX), time.sleep(0.4)))
+            time.sleep(0.2)
+            equal(error_of(lock, file, fcntl.LOCK_EX | fcntl.LOCK_NB), 'EAGAIN')
+            lock(file, fcntl.LOCK_EX)
+            equal(status_of(holder), 0)
+            file.write(b'x')
+            file.flush()
+            os.fsync(file.fileno())
+            equal(status_of(fork(lambda: equal(error_of(lock, os.open(file.name, os.O_RDWR), fcntl.LOCK_EX | fcntl.LOCK_NB), 'EAGAIN'))), 0)
+
+
+def by_name():
+    say('a long first line')
+    time.sleep(1)
+    os.system('echo second >/dev/stderr; echo third >/dev/stdout; echo fourth')
+
+
+@simulated
+def test_opening_the_output_by_name_does_not_cut_the_log():
+    before = log_of('n2')
+    start('n2', by_name)
+    time.sleep(2)
+    equal(log_of('n2'), before + 'a long first line\nsecond\nthird\nfourth\n')
+
+
+run(globals())

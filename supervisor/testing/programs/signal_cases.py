@@ -1,0 +1,205 @@
+"""Signals, and the calls that they interrupt."""
+import fcntl, select
+from bed import *
+
+READ, POLL, NANOSLEEP, WAIT4, FLOCK, SIGSUSPEND, FUTEX, PSELECT, PPOLL, EPOLL_PWAIT = 0, 7, 35, 61, 73, 130, 202, 270, 271, 281
+USR1, USR2 = signal.SIGUSR1, signal.SIGUSR2
+
+
+def catch(number=USR1, restarts=False):
+    caught = []
+    signal.signal(number, lambda *_: caught.append(number))
+    signal.siginterrupt(number, not restarts)
+    return caught
+
+
+def send_later(seconds=0.1, number=USR1):
+    parent = os.getpid()
+    return fork(lambda: (time.sleep(seconds), os.kill(parent, number)))
+
+
+def slow_calls():
+    """Calls that end after 0.4 s. SA_RESTART restarts them."""
+
+    def read():
+        source, sink = os.pipe()
+        fork(lambda: (time.sleep(0.4), os.write(sink, b'x')))
+        return call(READ, source, words(0), 1)
+
+    def futex():
+        word = words(0)
+        later(0.4, call, FUTEX, word, 129, 1)
+        return call(FUTEX, word, 128, 0, 0)
+
+    def flock():
+        held = os.memfd_create('lock')
+        fcntl.flock(held, fcntl.LOCK_EX)
+        later(0.4, os.close, held)
+        return call(FLOCK, os.open(f'/proc/self/fd/{held}', os.O_RDONLY), fcntl.LOCK_EX)
+
+    def wait4():
+        return call(WAIT4, fork(lambda: time.sleep(0.4)), 0, 0, 0)
+
+    return [read, wait4, futex, flock]
+
+
+def test_a_handler_interrupts_slow_calls():
+    caught = catch()
+    for slow in slow_calls():
+        send_later()
+        with takes(0.1):
+            equal((slow.__name__, slow()), (slow.__name__, 'EINTR'))
+    equal(len(caught), 4)
+
+
+def test_sa_restart_restarts_slow_calls():
+    caught = catch(restarts=True)
+    for slow in slow_calls():
+        send_later()
+        with takes(0.4):
+            assert slow() != 'EINTR', slow.__name__
+    equal(len(caught), 4)
+
+
+def test_sleeps_and_polls_are_never_restarted():
+    catch(restarts=True)
+    left = timespec(0)
+    for wait in [lambda: call(NANOSLEEP, timespec(5.5), left), lambda: call(POLL, 0, 0, 5000)]:
+        send_later()
+        with takes(0.1):
+            equal(wait(), 'EINTR')
+    equal(left[0], 5)
+
+
+def test_ignored_and_blocked_signals_interrupt_nothing():
+    caught = catch()
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
+    signal.signal(USR2, signal.SIG_IGN)
+    for number in [USR1, USR2, signal.SIGWINCH]:
+        send_later(0.1, number)
+    with takes(0.3):
+        equal((call(NANOSLEEP, timespec(0.3), 0), caught), (0, []))
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, [USR1])
+    equal(caught, [USR1])
+
+
+def masked_waits(mask, seconds):
+    poller = select.epoll()
+    return [
+        lambda: call(PPOLL, 0, 0, timespec(seconds), mask, 8),
+        lambda: call(PSELECT, 0, 0, 0, 0, timespec(seconds), words(ctypes.addressof(mask), 8)),
+        lambda: call(EPOLL_PWAIT, poller.fileno(), words(0, 0), 1, int(seconds * 1000), mask, 8),
+    ]
+
+
+def test_the_mask_of_a_wait_lets_a_blocked_signal_in():
+    caught, none = catch(), words(0)
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
+    for wait in [*masked_waits(none, 5), lambda: call(SIGSUSPEND, none, 8)]:
+        os.kill(os.getpid(), USR1)
+        with takes(0):
+            equal(wait(), 'EINTR')
+        send_later()
+        with takes(0.1):
+            equal(wait(), 'EINTR')
+    equal((len(caught), signal.pthread_sigmask(signal.SIG_BLOCK, [])), (8, {USR1}))
+
+
+def test_the_mask_of_a_wait_keeps_a_signal_out_until_its_end():
+    caught = catch()
+    for count, wait in enumerate(masked_waits(words(1 << USR1 - 1), 0.3), 1):
+        send_later()
+        with takes(0.3):
+            equal(wait(), 0)
+        equal(len(caught), count)
+
+
+def test_sigtimedwait_takes_a_signal_or_times_out():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1, signal.SIGCHLD])
+    with takes(0.2):
+        equal(signal.sigtimedwait([USR1], 0.2), None)
+    send_later()
+    with takes(0.1):
+        equal(signal.sigtimedwait([USR1], 5).si_signo, USR1)
+        equal(signal.sigtimedwait([signal.SIGCHLD], 5).si_signo, signal.SIGCHLD)
+
+
+def test_the_thread_that_does_not_block_a_signal_gets_it():
+    catch()
+    results = []
+    sleeper = thread(lambda: results.append(call(NANOSLEEP, timespec(5), 0)))
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
+    send_later()
+    sleeper.join()
+    equal(results, ['EINTR'])
+
+
+def test_one_signal_interrupts_one_thread():
+    catch()
+    results = []
+    sleep = lambda: results.append(call(NANOSLEEP, timespec(0.4), 0))
+    threads = [thread(sleep) for _ in range(3)]
+    later(0.1, signal.pthread_kill, threads[1].ident, USR1)
+    send_later(0.2)
+    sleep()
+    for one in threads:
+        one.join()
+    equal(results, ['EINTR', 'EINTR', 0, 0])
+
+
+def test_two_signals_reach_the_two_threads_that_wait_for_them():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1, USR2])
+    threads = [thread(signal.sigwait, [number]) for number in [USR1, USR2]]
+    parent = os.getpid()
+    fork(lambda: (time.sleep(0.1), os.kill(parent, signal.SIGSTOP), [os.kill(parent, one) for one in [USR1, USR2, signal.SIGCONT]]))
+    with takes(0.1):
+        for one in threads:
+            one.join()
+
+
+def test_a_fatal_signal_ends_a_process_with_many_threads():
+    def crowd():
+        source, _ = os.pipe()
+        for wait in [lambda: time.sleep(10), lambda: os.read(source, 1), threading.Event().wait] * 4:
+            thread(wait)
+        time.sleep(10)
+
+    for number in [signal.SIGTERM, signal.SIGKILL, signal.SIGQUIT]:
+        child = fork(crowd)
+        time.sleep(0.2)
+        with takes(0):
+            os.kill(child, number)
+            equal(status_of(child), -number)
+
+
+def test_sigstop_holds_a_process_until_sigcont():
+    source, sink = os.pipe()
+    child = fork(lambda: (time.sleep(0.2), os.write(sink, b'x')))
+    time.sleep(0.1)
+    os.kill(child, signal.SIGSTOP)
+    equal(select.select([source], [], [], 0.4)[0], [])
+    with takes(0):
+        os.kill(child, signal.SIGCONT)
+        equal((os.read(source, 1), status_of(child)), (b'x', 0))
+
+
+def test_a_stopped_process_dies_of_sigkill_but_keeps_sigterm_for_later():
+    first, second = (fork(lambda: (signal.signal(signal.SIGTERM, lambda *_: os._exit(7)), os.kill(os.getpid(), signal.SIGSTOP), time.sleep(5))) for _ in range(2))
+    time.sleep(0.2)
+    os.kill(first, signal.SIGKILL)
+    os.kill(second, signal.SIGTERM)
+    time.sleep(0.2)
+    equal((status_of(first), os.waitpid(second, os.WNOHANG)), (-signal.SIGKILL, (0, 0)))
+    os.kill(second, signal.SIGCONT)
+    equal(status_of(second), 7)
+
+
+def test_writing_to_a_closed_pipe_raises_sigpipe():
+    source, sink = os.pipe()
+    os.close(source)
+    for size in [1, 1 << 20]:
+        equal(error_of(os.write, sink, bytes(size)), 'EPIPE')
+        equal(status_of(fork(lambda: (signal.signal(signal.SIGPIPE, signal.SIG_DFL), os.write(sink, bytes(size))))), -signal.SIGPIPE)
+
+
+run(globals())

@@ -1,0 +1,216 @@
+"""TCP on one node. Every port is one that the case itself has opened."""
+import select, struct
+from bed import *
+
+LARGE = bytes(range(251)) * 12000
+
+
+def listener():
+    server = socket.socket()
+    server.bind(('127.0.0.1', 0))
+    server.listen()
+    return server
+
+
+def pair():
+    with listener() as server:
+        client = socket.socket()
+        client.connect(server.getsockname())
+        return client, server.accept()[0]
+
+
+def closed_address():
+    with listener() as server:
+        return server.getsockname()
+
+
+def test_both_ends_know_both_addresses():
+    server, client = listener(), socket.socket()
+    equal(error_of(client.getpeername), 'ENOTCONN')
+    client.connect(server.getsockname())
+    accepted, address = server.accept()
+    equal([address, accepted.getpeername()], [client.getsockname()] * 2)
+    equal([client.getpeername(), accepted.getsockname()], [server.getsockname()] * 2)
+    equal(error_of(client.connect, server.getsockname()), 'EISCONN')
+
+
+def test_a_socket_tells_its_kind_and_its_options():
+    server = listener()
+    server.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    names = [socket.SO_DOMAIN, socket.SO_TYPE, socket.SO_PROTOCOL, socket.SO_ACCEPTCONN, socket.SO_ERROR]
+    equal([server.getsockopt(socket.SOL_SOCKET, name) for name in names], [socket.AF_INET, socket.SOCK_STREAM, 6, 1, 0])
+    client = socket.socket()
+    client.connect(server.getsockname())
+    equal([one.getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY) for one in [server, server.accept()[0], client]], [1, 1, 0])
+
+
+def test_connections_are_accepted_in_order():
+    server, clients = listener(), [socket.socket() for _ in range(5)]
+    for client in clients:
+        client.connect(server.getsockname())
+        client.send(str(client.getsockname()).encode())
+    for client in clients:
+        accepted, address = server.accept()
+        equal((address, accepted.recv(99).decode()), (client.getsockname(), str(address)))
+
+
+def test_a_port_is_in_use_until_its_listener_closes():
+    server = listener()
+    address = server.getsockname()
+    equal(error_of(socket.socket().bind, address), 'EADDRINUSE')
+    server.close()
+    again = socket.socket()
+    again.bind(address)
+    again.listen()
+
+
+def test_a_closed_port_refuses():
+    address = closed_address()
+    equal(error_of(socket.socket().connect, address), 'ECONNREFUSED')
+    client = socket.socket()
+    client.setblocking(False)
+    equal(error_of(client.connect, address), 'EINPROGRESS')
+    equal(select.select([], [client], [], 5)[1], [client])
+    equal([client.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR) for _ in range(2)], [errno.ECONNREFUSED, 0])
+
+
+def test_a_socket_can_try_again_after_a_refusal():
+    address, client, server = closed_address(), socket.socket(), socket.socket()
+    equal([error_of(client.connect, address) for _ in range(2)], ['ECONNREFUSED'] * 2)
+    server.bind(address)
+    server.listen()
+    client.connect(address)
+    client.send(b'x')
+    equal(server.accept()[0].recv(9), b'x')
+
+
+def test_a_connect_without_blocking_completes():
+    server, client = listener(), socket.socket()
+    client.setblocking(False)
+    equal(error_of(client.connect, server.getsockname()), 'EINPROGRESS')
+    equal(select.select([client], [client], [], 5)[:2], ([], [client]))
+    equal([error_of(client.connect, server.getsockname()) for _ in range(2)], [None, 'EISCONN'])
+    equal(error_of(client.recv, 1), 'EAGAIN')
+
+
+def test_a_half_close_leaves_the_other_direction_open():
+    client, server = pair()
+    client.send(b'question')
+    client.shutdown(socket.SHUT_WR)
+    equal(read_all(server.fileno()), b'question')
+    server.send(b'answer')
+    server.close()
+    equal(read_all(client.fileno()), b'answer')
+
+
+def test_a_close_with_unread_data_resets():
+    client, server = pair()
+    client.send(b'unread')
+    time.sleep(0.1)
+    server.close()
+    equal([error_of(client.recv, 1), client.recv(1), error_of(client.send, b'x')], ['ECONNRESET', b'', 'EPIPE'])
+
+
+def test_a_close_without_lingering_resets():
+    client, server = pair()
+    server.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack('ii', 1, 0))
+    server.close()
+    equal(error_of(client.recv, 1), 'ECONNRESET')
+
+
+def test_the_second_write_to_a_closed_connection_fails():
+    client, server = pair()
+    server.send(b'bye')
+    server.close()
+    time.sleep(0.1)
+    equal(client.send(b'x'), 1)
+    time.sleep(0.1)
+    equal([read_all(client.fileno()), error_of(client.send, b'x')], [b'bye', 'EPIPE'])
+
+
+def test_the_close_of_a_listener_resets_those_who_wait():
+    server, client = listener(), socket.socket()
+    client.connect(server.getsockname())
+    server.close()
+    equal(error_of(client.recv, 1), 'ECONNRESET')
+
+
+def test_a_shutdown_ends_the_wait_of_another_thread():
+    server = listener()
+    later(0.1, server.shutdown, socket.SHUT_RDWR)
+    equal(error_of(server.accept), 'EINVAL')
+    client, _ = pair()
+    later(0.1, client.shutdown, socket.SHUT_RDWR)
+    equal(client.recv(1), b'')
+
+
+def test_the_time_limits_of_a_socket_end_its_waits():
+    server, (client, _) = listener(), pair()
+    for one in [server, client]:
+        for name in [socket.SO_RCVTIMEO, socket.SO_SNDTIMEO]:
+            one.setsockopt(socket.SOL_SOCKET, name, struct.pack('ll', 0, 200000))
+    for wait in [server.accept, lambda: client.recv(1)]:
+        with takes(0.2):
+            equal(error_of(wait), 'EAGAIN')
+    equal(error_of(client.sendall, LARGE * 10), 'EAGAIN')
+
+
+def test_all_that_was_written_before_a_close_arrives():
+    client, server = pair()
+    thread(lambda: (client.sendall(LARGE), client.close()))
+    time.sleep(0.3)
+    assert read_all(server.fileno()) == LARGE
+
+
+def fill(one):
+    sent = 0
+    while select.select([], [one], [], 0.3)[1]:
+        sent += one.send(LARGE, socket.MSG_DONTWAIT)
+        assert sent < 30e6, 'there is no back pressure'
+    return sent
+
+
+def test_a_writer_waits_for_a_slow_reader():
+    client, server = pair()
+    sent = fill(client)
+    client.close()
+    equal(len(read_all(server.fileno())), sent)
+
+
+def test_a_reset_overtakes_data_for_which_there_is_no_room():
+    client, server = pair()
+    fill(client)
+    fill(server)
+    server.close()
+    time.sleep(0.1)
+    error = error_of(client.sendall, LARGE)
+    assert error in ['ECONNRESET', 'EPIPE'], error
+
+
+def test_a_connection_lasts_while_a_child_has_it():
+    client, server = pair()
+    fork(lambda: (time.sleep(0.2), server.send(b'late')))
+    server.close()
+    equal(read_all(client.fileno()), b'late')
+
+
+@simulated
+def test_a_connection_outlasts_a_thousand_others():
+    client, server = pair()
+    for _ in range(1100):
+        socket.socket().close()
+    equal(client.getpeername(), server.getsockname())
+
+
+@simulated
+def test_programs_can_use_their_own_unix_sockets():
+    server, client = socket.socket(socket.AF_UNIX), socket.socket(socket.AF_UNIX)
+    equal(error_of(client.connect, 'data/socket'), 'ENOENT')
+    server.bind('data/socket')
+    server.listen()
+    later(0.1, lambda: (client.connect('data/socket'), client.send(b'x')))
+    equal(server.accept()[0].recv(1), b'x')
+    os.unlink('data/socket')
+
+
+run(globals())

@@ -1,0 +1,124 @@
+"""Threads and futexes."""
+import mmap
+from bed import *
+
+EXIT, FUTEX = 60, 202
+WAIT, WAKE, REQUEUE, WAIT_BITSET, WAKE_BITSET, PRIVATE = 0, 1, 4, 9, 10, 128
+
+
+def waiters(word, count, operation=WAIT, bits=0):
+    """Returns the list to which the threads add their results."""
+    results = []
+    for _ in range(count):
+        thread(lambda: results.append(call(FUTEX, word, operation | PRIVATE, 0, 0, 0, bits)))
+    time.sleep(0.1)
+    return results
+
+
+def settled(results):
+    time.sleep(0.1)
+    return results
+
+
+def test_a_wait_needs_the_expected_value_and_can_time_out():
+    equal(call(FUTEX, words(1), WAIT | PRIVATE, 0, 0), 'EAGAIN')
+    word = words(0)
+    with takes(0.2):
+        equal(call(FUTEX, word, WAIT | PRIVATE, 0, timespec(0.2)), 'ETIMEDOUT')
+    equal(call(FUTEX, word, WAKE | PRIVATE, 1), 0)
+
+
+def test_a_wake_releases_as_many_as_it_names():
+    word = words(0)
+    results = waiters(word, 3)
+    equal(call(FUTEX, word, WAKE | PRIVATE, 2), 2)
+    equal(settled(results), [0, 0])
+    equal(call(FUTEX, word, WAKE | PRIVATE, 2**31 - 1), 1)
+    equal(settled(results), [0, 0, 0])
+
+
+def test_a_wake_with_bits_releases_only_waiters_that_share_one():
+    word = words(0)
+    low, high = waiters(word, 2, WAIT_BITSET, 1), waiters(word, 1, WAIT_BITSET, 6)
+    equal(call(FUTEX, word, WAKE_BITSET | PRIVATE, 9, 0, 0, 2), 1)
+    equal((settled(low), high), ([], [0]))
+    equal(call(FUTEX, word, WAKE | PRIVATE, 9), 2)
+
+
+def test_a_requeue_moves_waiters():
+    first, second = words(0), words(0)
+    results = waiters(first, 4)
+    equal(call(FUTEX, first, REQUEUE | PRIVATE, 1, 2, second, 7), 'EAGAIN')
+    equal(call(FUTEX, first, REQUEUE | PRIVATE, 1, 2, second, 0), 3)
+    equal(settled(results), [0])
+    equal([call(FUTEX, word, WAKE | PRIVATE, 9) for word in [first, second]], [1, 2])
+
+
+def test_processes_share_a_futex_in_shared_memory():
+    word = ctypes.byref(ctypes.c_int.from_buffer(mmap.mmap(-1, 4096), 64))
+    killed, woken = (fork(lambda: equal(call(FUTEX, word, WAIT, 0, 0), 0)) for _ in range(2))
+    time.sleep(0.2)
+    os.kill(killed, signal.SIGKILL)
+    status_of(killed)
+    equal(call(FUTEX, word, WAKE, 9), 1)
+    equal(status_of(woken), 0)
+
+
+def test_a_fork_does_not_share_a_futex_in_private_memory():
+    word = words(0)
+    child = fork(lambda: equal(call(FUTEX, word, WAIT, 0, timespec(0.3)), 'ETIMEDOUT'))
+    time.sleep(0.1)
+    equal(call(FUTEX, word, WAKE, 9), 0)
+    equal(status_of(child), 0)
+
+
+def test_a_lock_excludes_other_threads():
+    lock, total = threading.Lock(), [0]
+
+    def add():
+        for _ in range(20):
+            with lock:
+                seen = total[0]
+                os.sched_yield()
+                total[0] = seen + 1
+
+    for one in [thread(add) for _ in range(4)]:
+        one.join()
+    equal(total, [80])
+
+
+def test_a_join_waits_for_the_end_of_the_thread():
+    handle, result = words(0), words(0)
+    body = ctypes.CFUNCTYPE(ctypes.c_long, ctypes.c_void_p)(lambda _: time.sleep(0.2) or 7)
+    with takes(0.2):
+        libc.pthread_create(handle, None, body, None)
+        equal(libc.pthread_join(ctypes.c_long(handle[0]), result), 0)
+    equal(result[0], 7)
+
+
+def test_the_process_outlives_its_main_thread():
+    with takes(0.2):
+        equal(status_of(fork(lambda: (later(0.2, os._exit, 5), call(EXIT, 0)))), 5)
+        equal(status_of(fork(lambda: (later(0.01, call, EXIT, 0), call(EXIT, 0)))), 0)
+
+
+def test_a_signal_ends_a_process_without_a_main_thread():
+    child = fork(lambda: (thread(time.sleep, 10), call(EXIT, 0)))
+    time.sleep(0.2)
+    with takes(0):
+        os.kill(child, signal.SIGTERM)
+        equal(status_of(child), -signal.SIGTERM)
+
+
+def test_any_thread_can_end_all():
+    def crowd():
+        for _ in range(5):
+            thread(time.sleep, 10)
+        later(0.1, os._exit, 3)
+        time.sleep(10)
+
+    with takes(0.1):
+        equal(status_of(fork(crowd)), 3)
+
+
+run(globals())

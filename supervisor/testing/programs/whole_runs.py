@@ -1,0 +1,51 @@
+"""Programs for tests that look at a run from outside: `whole_runs.py --call NAME ARGUMENT`."""
+from bed import *
+
+
+def race(word):
+    """Prints the order of four threads and random bytes, and sends `word` over TCP."""
+    order = []
+
+    def step(name):
+        for _ in range(10):
+            order.append(name)
+            call(202, words(0), 129, 1)  # a futex call that wakes nobody
+
+    for one in [thread(step, name) for name in 'abcd']:
+        one.join()
+    say(''.join(order), os.urandom(8).hex())
+    server = socket.create_server(('127.0.0.1', 0))
+    socket.create_connection(server.getsockname()).send(word.encode())
+    server.accept()[0].recv(99)
+
+
+def leak(secret):
+    """Writes the secret in two parts, and again without a line end. The main process then dies of a signal."""
+    os.write(1, f'first {secret[:4]}'.encode())
+    time.sleep(1)
+    ask('saveLog', 'n1')
+    os.write(2, f'{secret[4:]}\nlast {secret}'.encode())
+    os.abort()
+
+
+def flood():
+    """Offers a connection 100 MB a minute, which nobody reads. Says the minutes."""
+    server = socket.create_server(('127.0.0.1', 0))
+    link, megabyte = socket.create_connection(server.getsockname()), bytes(1 << 20)
+    for minute in range(1, 100):
+        for _ in range(100):
+            error_of(link.send, megabyte, socket.MSG_DONTWAIT)
+            time.sleep(0.6)
+        with open('data/minute', 'w') as file:
+            file.write(str(minute))
+
+
+def dial_unix(path):
+    socket.socket(socket.AF_UNIX).connect(path)
+
+
+def send_datagram():
+    socket.socket(type=socket.SOCK_DGRAM).bind(('127.0.0.1', 0))
+
+
+run(globals())
