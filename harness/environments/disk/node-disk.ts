@@ -95,6 +95,11 @@ export class NodeDisk {
     return found === null || found.size === 0;
   }
 
+  /** Makes all that was written so far survive a power failure. */
+  async sync(): Promise<void> {
+    await runProgram('sync', '--file-system', this.mountPoint);
+  }
+
   /** From now on every access fails, until `repair`. */
   async breakDown(): Promise<void> {
     await this.requireMounted();

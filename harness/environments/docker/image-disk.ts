@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdir } from 'node:fs/promises';
+import { chmod, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -14,35 +14,40 @@ export function diskBinds({ mountPoint }: NodeDisk, data: readonly string[]): re
   return data.map((path, place) => `${folderOf(mountPoint, place)}:${path}`);
 }
 
-/** Copies the data directories of an image to a disk, with their owners and permissions. Missing directories are created. */
+/**
+ * Copies the data directories of an image to a disk, with their owners and permissions. A missing directory is created for any user.
+ * The copy is synced, because a power failure may only lose what the node has written.
+ */
 export async function fillFromImage(
-  { mountPoint }: NodeDisk,
+  disk: NodeDisk,
   { docker, image, data }: Readonly<{ docker: Docker; image: string; data: readonly string[] }>,
 ): Promise<void> {
   const container = await docker.createContainer({ Image: image, Cmd: ['true'], NetworkDisabled: true });
   try {
     for (const [place, path] of data.entries()) {
-      const folder = folderOf(mountPoint, place);
+      const folder = folderOf(disk.mountPoint, place);
       await mkdir(folder);
       try {
-        const archive = (await container.getArchive({ path })) as Readable;
+        // With the dot, the archive's first entry is the directory itself, under the name `.`.
+        const archive = (await container.getArchive({ path: `${path}/.` })) as Readable;
         await extract(archive, folder);
       } catch (error) {
         if (refusalStatus(error) !== 404) throw error;
+        await chmod(folder, 0o777);
       }
     }
   } finally {
     await removeContainer(docker, container.id);
   }
+  await disk.sync();
 }
 
 function folderOf(mountPoint: string, place: number): string {
   return join(mountPoint, String(place));
 }
 
-/** Unpacks an archive of one directory into `folder`, without the directory's own name. */
 async function extract(archive: Readable, folder: string): Promise<void> {
-  const options = ['--extract', '--same-owner', '--numeric-owner', '--preserve-permissions', '--strip-components=1'];
+  const options = ['--extract', '--same-owner', '--numeric-owner', '--preserve-permissions'];
   const tar = spawn('tar', [...options, '--directory', folder], { stdio: ['pipe', 'ignore', 'inherit'] });
   const ended = new Promise<number | null>((resolve) => tar.on('close', resolve));
   invariant(tar.stdin !== null, 'tar reads from a pipe');
