@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { missingTracing } from '../harness/environments/calls/index.ts';
 import { buildImage } from '../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { systemImage } from '../harness/environments/docker/system-image.ts';
@@ -50,6 +51,21 @@ describe.skipIf(isDockerAbsent)('a named process', () => {
     expect(stdout, stderr).toContain('ended by itself: agent, with status 4');
     expect(kept('nodes/n1/node.log').match(/agent has \[AGENT_KEY\]/g)).toHaveLength(2);
   });
+
+  test.skipIf(missingTracing('containers') !== null)(
+    'may exit after an injected error, but not after the heal',
+    async () => {
+      const writer = 'while echo line >>/agent.log; do sleep 0.02; done; exit 5';
+      const system = storeWithAgent(
+        `mkdir /began && { ${writer}; }; while [ -e /node/may-end ]; do sleep 0.1; done; exit 6`,
+      );
+      const { stdout, stderr } = await run(system, '--nemesis error:write-eio=agent.log@n1 --time-limit 8');
+      expect(kept('nodes/n1/node.log'), `${stdout}${stderr}`).toContain('agent ended during a fault, with status 5');
+      expect(stdout.match(/(?<=^ {2}- )n\d raised an alarm.*/gm)).toEqual([
+        expect.stringMatching(/^n1.*agent, with status 6$/),
+      ]);
+    },
+  );
 
   test('that exits unexpectedly makes the run invalid', async () => {
     const { status, stdout } = await run(storeWithAgent('exit 3'), '--nemesis none --time-limit 2');

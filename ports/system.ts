@@ -22,6 +22,9 @@ export type NodeStart = Readonly<{
   peers: Readonly<Record<string, Address>>;
 }>;
 
+/** `mayEndFile` exists while a fault may make the programs of the node exit. */
+export type StartInContainer = NodeStart & Readonly<{ mayEndFile: string }>;
+
 /** The ports of a node that serves peers, clients and administration separately. */
 export type NodePorts = Readonly<{ peer: number; client: number; admin: number }>;
 
@@ -228,7 +231,7 @@ export interface ContainerSetup {
    * The shell script that runs the node. A list is a program with its arguments, which needs no shell and is the same for every occasion;
    * it may contain secrets. Null: use the image's default command.
    */
-  script(node: ClusterNode, occasion: StartOccasion, start: NodeStart): string | readonly string[] | null;
+  script(node: ClusterNode, occasion: StartOccasion, start: StartInContainer): string | readonly string[] | null;
   /**
    * A shell script that prints the progress of a stopped node's data as a number. After all nodes have died, the node with the greatest
    * number starts alone, with the occasion `after-all-died`, and the others follow with `restart`. Null: they start together.

@@ -24,6 +24,7 @@ export interface NodeDriver
     | 'runBeside'
     | 'hasFirstImage'
     | 'reconfigure'
+    | 'expectEnd'
   > {
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;

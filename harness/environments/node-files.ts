@@ -8,12 +8,14 @@ export class NodeFiles {
   readonly data: string;
   readonly log: string;
   readonly version: string;
+  readonly mayEnd: string;
 
   constructor(directory: string) {
     this.directory = directory;
     this.data = join(directory, 'data');
     this.log = join(directory, 'node.log');
     this.version = join(directory, 'version.txt');
+    this.mayEnd = join(directory, 'may-end');
   }
 
   get forStart(): Pick<NodeStart, 'directory' | 'dataDirectory' | 'logFile'> {

@@ -149,6 +149,7 @@ export class Node implements FaultyNode, StatedNode {
 
   expectEnd(isExpected: boolean): void {
     this.#mayEnd = isExpected;
+    this.driver.expectEnd?.(isExpected);
   }
 
   /** Asks the node something; null while it has no address. */

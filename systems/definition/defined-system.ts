@@ -166,11 +166,11 @@ function containerSetup(
       called('environment', () => ({ ...secretVariables(secrets), ...environment?.(settings(node), at(node)) })),
     data,
     files: (node) => called('files', () => files?.(at(node), settings(node)) ?? {}),
-    script: (node, occasion) => {
+    script: (node, occasion, { mayEndFile }) => {
       if (command === undefined) return null;
       const launches = called('processes', () =>
         Object.entries(processes).map(([process, commandOf]) =>
-          launchScript(process, inShell(commandOf(at(node), inCommands(node)))),
+          launchScript(process, inShell(commandOf(at(node), inCommands(node))), mayEndFile),
         ),
       );
       const main = called('command', () => command(at(node), inCommands(node), occasion));

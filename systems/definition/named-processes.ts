@@ -9,15 +9,18 @@ const everyMs = 100;
 
 /**
  * Shell lines that start a named process in the background. It gets a process group, so that signals also reach its children. Its launcher
- * also starts it again after a kill, so that it keeps the node's output, wherever that goes.
+ * also starts it again after a kill, so that it keeps the node's output, wherever that goes. While `mayEndFile` exists, a fault
+ * explains an exit, and the launcher starts the process again every second.
  */
-export function launchScript(name: string, command: string): string {
+export function launchScript(name: string, command: string, mayEndFile: string): string {
   const { launcher, pid, killed, down } = filesOf(name);
   const watched = [
     'while :; do',
     `setsid sh -c ${scriptQuoted(`echo $$ >${pid}\n${command}`)}`,
     `status=$?; rm -f ${pid}`,
-    `rm ${killed} 2>/dev/null || { echo "ballotproof: ${processEndAlarm}: ${name}, with status $status"; exit; }`,
+    `if rm ${killed} 2>/dev/null; then :`,
+    `elif [ -e ${scriptQuoted(mayEndFile)} ]; then echo "ballotproof: ${name} ended during a fault, with status $status"; sleep 1`,
+    `else echo "ballotproof: ${processEndAlarm}: ${name}, with status $status"; exit; fi`,
     `while [ -e ${down} ]; do sleep 0.1 2>/dev/null || sleep 1; done`,
     'done',
   ].join('\n');

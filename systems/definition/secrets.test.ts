@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { NodeStart } from '#ports';
+import type { StartInContainer } from '#ports';
 import { definedSystem } from './defined-system.ts';
 import type { Session, SystemDefinition } from './definition.ts';
 
@@ -35,7 +35,7 @@ function leaky(alarms: readonly string[] = []): ReturnType<typeof definedSystem>
 test('nodes get a secret as an environment variable, and the stored command contains only its name', () => {
   const { container } = leaky();
   expect(container?.environment(node)).toMatchObject({ [variable]: 'hunter2' });
-  expect(container?.script(node, 'first', {} as NodeStart)).toBe(`server --password "\${${variable}}"`);
+  expect(container?.script(node, 'first', {} as StartInContainer)).toBe(`server --password "\${${variable}}"`);
 });
 
 test('client, readiness and preparation errors do not leak the secret', async () => {

@@ -1,3 +1,4 @@
+import { rmSync, writeFileSync } from 'node:fs';
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
@@ -121,6 +122,12 @@ export class ContainerDriver implements NodeDriver {
     if (launch === this.#launch) return;
     this.#container = await replaceContainer(this.#container, { ...this.#parts, image: await this.image() }, this);
     this.#launch = launch;
+  }
+
+  /** Tells the launchers of the node's named processes. */
+  expectEnd(isExpected: boolean): void {
+    if (isExpected) writeFileSync(this.files.mayEnd, '');
+    else rmSync(this.files.mayEnd, { force: true });
   }
 
   runBeside(script: string): Promise<string> {

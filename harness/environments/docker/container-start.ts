@@ -37,6 +37,7 @@ export function scriptOf(
     node: place.name,
     installation: installedInImage,
     ...filesInside.forStart,
+    mayEndFile: filesInside.mayEnd,
     peers,
   });
 }
