@@ -1,14 +1,38 @@
 import type { Command } from 'commander';
-import { durationMs, errorLine, suggestion, textTable, UsageError, VersionUnavailable, wholeNumber } from '#foundation';
+import {
+  durationMs,
+  errorLine,
+  oneOf,
+  suggestion,
+  textTable,
+  UsageError,
+  VersionUnavailable,
+  wholeNumber,
+} from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { environmentNames } from '#harness/plan';
 import { removeAllLeftOvers } from '#harness/runner';
-import { type FindingReport, findings, findingsVerdict, findingText, type PublishedBug, tryFinding } from '#systems';
+import {
+  type FindingReport,
+  FindingUnavailable,
+  findings,
+  findingsVerdict,
+  findingText,
+  type PublishedBug,
+  tryFinding,
+} from '#systems';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `findings` as parsed by commander. */
-export type FindingsOptions = Readonly<{ tries: string; timeLimit: string; store: string; json?: boolean }>;
+export type FindingsOptions = Readonly<{
+  tries: string;
+  timeLimit: string;
+  environment?: string;
+  store: string;
+  json?: boolean;
+}>;
 
 /** Adds options and the action to the `findings` command. */
 export function addFindings(command: Command, end: (status: number) => void): void {
@@ -19,6 +43,10 @@ export function addFindings(command: Command, end: (status: number) => void): vo
       '--time-limit <time>',
       'time in which a try repeats its run with new seeds, in seconds or such as 10m',
       '5m',
+    )
+    .option(
+      '--environment <name>',
+      'docker; or process or sim, with the programs that are installed here (default: docker)',
     )
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', `${jsonHelp}, one line for each finding`)
@@ -32,12 +60,14 @@ The control must then stay valid for as many runs. For a real bug, the control i
 correct configuration. A run that ends as unknown is inconclusive and is repeated once.
 
 Exit status: 0 every finding was detected and every control valid, 1 a control was invalid, 2 a finding did not appear, or a run
-was inconclusive, 254 wrong usage or a version is not available, 255 Ballotproof itself failed.
+was inconclusive, 254 wrong usage or a finding cannot run here, 255 Ballotproof itself failed.
+Example: ballotproof findings etcd-stale-reads --environment sim
 Example: ballotproof findings postgres-serializable`;
 
 /** Lists the findings, or reproduces those that `name` selects. Returns the exit status. */
 export async function findingsCommand(name: string | undefined, options: FindingsOptions): Promise<number> {
-  const { tries, store } = options;
+  const { tries, store, environment } = options;
+  if (environment !== undefined) oneOf('--environment', environment, environmentNames);
   const count = wholeNumber('--tries', tries, 1, 1000);
   const secondsMax = durationMs('--time-limit', options.timeLimit, { bare: 'seconds' }) / 1000;
   if (name === undefined) {
@@ -45,18 +75,18 @@ export async function findingsCommand(name: string | undefined, options: Finding
     return 0;
   }
   const chosen = findingsNamed(name);
-  await removeAllLeftOvers({ store, say });
+  await removeAllLeftOvers({ store, environment, say });
   using runner = terminalRunner(store);
   const reports: FindingReport[] = [];
   const refused: string[] = [];
   for (const finding of chosen) {
     try {
-      const report = await tryFinding(finding, { count, secondsMax }, runner);
+      const report = await tryFinding(finding, { count, secondsMax, environment }, runner);
       reports.push(report);
       printResult(options, report, () => findingText(finding, report));
     } catch (error) {
-      // A version that is missing for one finding does not stop the others.
-      if (!(error instanceof VersionUnavailable)) throw error;
+      // A finding that cannot run here does not stop the others.
+      if (!(error instanceof VersionUnavailable || error instanceof FindingUnavailable)) throw error;
       if (chosen.length === 1) throw error;
       say(`${finding.name} cannot run: ${errorLine(error)}`);
       refused.push(finding.name);

@@ -13,6 +13,7 @@ export function findingText(finding: PublishedBug, { name, shown, controls }: Fi
     ...(first === undefined
       ? []
       : [`  ${first.sentence}`, `  Detected after ${convicted.map(effortText).join(', ')}.`]),
+    ...(first?.reproduce === undefined ? [] : [`  Reproduce: ${first.reproduce}`]),
     `  Control: ${finding.controlSentence}`,
     ...[
       ...shown.filter(({ verdict }) => verdict !== 'invalid'),

@@ -67,4 +67,4 @@ export { measureNodes } from './rollout/measure/measure-nodes.ts';
 export { type MeasureResults, measuredText } from './rollout/measure/measure-results.ts';
 export { planMeasurement } from './rollout/measure/plan-measurement.ts';
 export { testSourceOf } from './test-source-of.ts';
-export { tryFinding } from './try-finding.ts';
+export { FindingUnavailable, tryFinding } from './try-finding.ts';

@@ -24,13 +24,13 @@ export function repeatableRun(directory: string, command: 'replay' | 'shrink'): 
       system ??= loadSystem(source);
       return (await system).open(one);
     };
-    return { files, plan, open, resize: resizeDefined };
+    return { files, plan, open, resize: resizeDefined, isSupervised: plan.environment === 'sim' };
   }
   const { environment, workload, messages, isEdited } = plan as PaxosRunPlan;
   // No command line repeats a shrunk plan, so `replay` runs it again on real nodes.
   const isExact = command === 'replay' && (environment === 'sim' || isEdited !== true);
   if (isExact || messages !== null || scenarioWorkloads.has(workload)) return null;
-  return { files, plan, open: async (one) => paxosTest(one as PaxosRunPlan), resize: resizePaxos };
+  return { files, plan, open: async (one) => paxosTest(one as PaxosRunPlan), resize: resizePaxos, isSupervised: false };
 }
 
 /** Declared quorums and external containers fix the number of nodes. */

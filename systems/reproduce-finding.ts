@@ -11,6 +11,8 @@ export type Try = Readonly<{
   directory: string | null;
   repeated?: string;
   runs?: number;
+  /** Only in the simulator: the command that repeats the run exactly. */
+  reproduce?: string;
 }>;
 
 /** The tries of one finding, in order. */

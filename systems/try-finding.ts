@@ -1,16 +1,31 @@
-import { errorLine, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
+import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
+import type { PlannedTest } from '#harness/plan';
 import { verdictSentence } from '#harness/report';
-import { planTests, type TestRequest, type TestRunner } from '#harness/runner';
+import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
 import { findingArguments, findingOptions, type PublishedBug } from './findings.ts';
 import { loadSystem } from './load-system.ts';
 import { type FindingReport, type Reproduction, reproduceFinding, type Try } from './reproduce-finding.ts';
 
-/** Tries a published finding and its control `count` times each, in Docker. @throws VersionUnavailable */
-export function tryFinding(
-  finding: PublishedBug,
-  limits: Pick<Reproduction, 'count' | 'secondsMax'>,
+/** A finding that cannot be tried in the environment that was asked for. */
+export class FindingUnavailable extends UsageError {}
+
+/**
+ * Tries a published finding and its control `count` times each. `environment` absent: Docker.
+ * @throws VersionUnavailable; FindingUnavailable
+ */
+export async function tryFinding(
+  published: PublishedBug,
+  {
+    environment,
+    ...limits
+  }: Pick<Reproduction, 'count' | 'secondsMax'> & Readonly<{ environment?: string | undefined }>,
   runner: TestRunner,
 ): Promise<FindingReport> {
+  const finding = {
+    ...published,
+    options: { ...published.options, ...(environment !== undefined && { environment }) },
+  };
+  if (environment !== undefined && environment !== 'docker') await refuseOutsideDocker(finding, environment);
   return reproduceFinding(finding.name, {
     ...limits,
     signal: runner.stop,
@@ -23,24 +38,48 @@ export function tryFinding(
   });
 }
 
+/** @throws FindingUnavailable */
+async function refuseOutsideDocker(finding: PublishedBug, environment: string): Promise<void> {
+  const { system = '', set = [] } = optionsOf(finding, false);
+  const refuse = (reason: string): never => {
+    throw new FindingUnavailable(`${finding.name} works only in Docker: ${reason}. Leave out --environment.`);
+  };
+  if (!(await loadSystem(system)).runsIn(environment)) refuse(`${system} does not run as local programs`);
+  if (set.some((setting) => setting.startsWith('version='))) refuse(`it needs the image of ${finding.version}`);
+}
+
+async function testOf(finding: PublishedBug, isControl: boolean): Promise<PlannedTest> {
+  const { system, ...request } = optionsOf(finding, isControl);
+  const [test] = planTests(await loadSystem(system), { environment: 'docker', ...request, preset: finding.workload });
+  invariant(test !== undefined, 'a finding has a run');
+  return test;
+}
+
 async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRunner): Promise<Try> {
   const startedMs = performance.now();
   const sinceStart = (): number => Math.round((performance.now() - startedMs) / 100) / 10;
   try {
-    const { system, ...request } = optionsOf(finding, isControl);
-    const [test] = planTests(await loadSystem(system), { environment: 'docker', ...request, preset: finding.workload });
-    if (test === undefined) throw new UsageError(`${finding.name} has no run.`);
-    const { judgement, files } = await runner.run(test);
-    const { verdict } = judgement;
-    return { verdict, sentence: verdictSentence(judgement), seconds: sinceStart(), directory: files.directory };
+    const test = await testOf(finding, isControl);
+    const { judgement, files, results } = await runner.run(test);
+    return {
+      verdict: judgement.verdict,
+      sentence: verdictSentence(judgement),
+      seconds: sinceStart(),
+      directory: files.directory,
+      ...(test.plan.environment === 'sim' && { reproduce: results.reproduce }),
+    };
   } catch (error) {
+    if (error instanceof NotSimulated) throw new FindingUnavailable(error.message);
     if (!(error instanceof OperatingError) || error instanceof VersionUnavailable) throw error;
     return { verdict: 'failed', sentence: errorLine(error), seconds: sinceStart(), directory: null };
   }
 }
 
 /** The options of the finding's command line, by their names in camel case. */
-function optionsOf(finding: PublishedBug, isControl: boolean): TestRequest & Readonly<{ system?: string }> {
+function optionsOf(
+  finding: PublishedBug,
+  isControl: boolean,
+): TestRequest & Readonly<{ system?: string; set?: readonly string[] }> {
   const named = Object.entries(findingOptions(finding, isControl)).map(([name, value]) => [
     name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
     value,

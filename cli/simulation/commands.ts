@@ -31,7 +31,7 @@ export function addHunt(command: Command, end: (status: number) => void): void {
       'time limit of one seed, in seconds or such as 2m; a slower seed is skipped and reported',
       huntDefaults.seedLimit,
     )
-    .option('--workers <n>', 'number of threads (default: one for each core)')
+    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
     .option('--continue', 'continue after a failure');
   withSystemOptions(withScenarioOptions(command))
     .option('--store <dir>', storeHelp, storeDefault)
@@ -46,8 +46,14 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
-    .option('--tries <n>', `for a run of a defined system: number of runs (default: ${planDefaults.tries})`)
-    .option('--until <event>', 'stop after this event number')
+    .option(
+      '--tries <n>',
+      `for a run of a defined system: number of runs (default: ${planDefaults.tries}; simulated: 1)`,
+    )
+    .option(
+      '--until <moment>',
+      'stop a simulated run: of a defined system at a time such as 12.4s, of the built-in node after this event number',
+    )
     .option('--around <what>', 'show only events near an instance (3), a time (1200ms) or a node (n1)')
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
@@ -116,18 +122,23 @@ Without --system it simulates the built-in node, and stores a failing run in STO
 With --system it runs real nodes, one run after the other, and stores a failing run in STORE/tries. It draws only faults
 that the system has to survive, and only settings that its definition offers in "hunt". Other options of "run", such as
 --nodes or --rate, apply to every run; --seeds is the number of runs.
+With --environment sim it simulates the system on all cores, and runs some seeds twice to see that they repeat.
 Pass the directory of a failing run to "replay" or "shrink".
 
 ${unitsHelp}
 Exit status: 0 no seed failed, 1 a violation, 2 a seed exceeded its time limit or no run finished
-(with --system: or most runs ended unknown), 254 wrong usage, 255 Ballotproof itself failed.
+(with --system: or most runs ended unknown, or a seed did not repeat), 254 wrong usage, 255 Ballotproof itself failed.
 Example: ballotproof hunt --system etcd --workload register --set reads=serializable --time-limit 15m
+Example: ballotproof hunt --system etcd --environment sim --time-limit 10m
 Example: ballotproof hunt --mutant no-k2a --seed 1 --seeds 500`;
 
 const replayHelp = `
 A run of a defined system is run again --tries times, with its plan and the targets that were really hit.
 So is a shrunk plan of the built-in node on real nodes.
+A simulated run of a defined system is run once and compared with the stored run; the first difference is shown.
 Exit status: 1 it failed again, 0 it never did, 2 unknown.
+With --until it stops at that time of the history, and leaves the files and logs of the nodes in STORE/moments.
+Exit status: 0 it was the same run up to then, 2 it was not.
 
 The built-in node repeats exactly. A simulated run is repeated and compared byte by byte;
 with --until up to that event, and without a verdict.

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { askedSeed, durationMs, UsageError, wholeNumber } from '#foundation';
+import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { runOptions } from '#harness/plan';
@@ -16,6 +16,8 @@ export type SystemHuntOptions = Readonly<{
   seed?: string;
   seeds?: string;
   timeLimit?: string;
+  environment?: string;
+  workers?: string;
   store: string;
   json?: boolean;
 }>;
@@ -26,7 +28,7 @@ const builtIn = 'paxos';
 const runsMax = 1_000_000_000;
 const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
-const common = ['system', 'seed', 'seeds', 'timeLimit', 'store', 'json'];
+const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
 /** The help shows these options of `run`; the others are hidden. */
@@ -34,13 +36,13 @@ const helps: Readonly<Record<string, string>> = {
   workload: 'workload of every run (default: drawn from those that the system has)',
   set: 'a setting of every run; can be given several times (default: drawn if the definition offers it)',
   nemesis: 'faults of every run, as for "run" (default: drawn from those that the system has to survive)',
-  environment: 'docker or process (default: as for "run")',
+  environment: 'docker, process or sim (default: as for "run")',
 };
 
 /** Adds `--system` and the options of `run` to the `hunt` command. */
 export function withSystemOptions(command: Command): Command {
   command
-    .optionsGroup('A defined system, on real nodes:')
+    .optionsGroup('A defined system:')
     .option(
       '--system <name or file>',
       `system to hunt in: ${Object.keys(knownSystems).join(', ')}, or the file of a definition (default: ${builtIn}, the built-in node)`,
@@ -98,9 +100,14 @@ export async function planSystemHunt(options: SystemHuntOptions): Promise<void> 
   likelyCombinations(await loadSystem(options.system), fixedOf(options));
 }
 
-function limitsOf({ seed, seeds, timeLimit: given }: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store'> {
+function limitsOf(options: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store'> {
+  const { seed, seeds, timeLimit: given, environment, workers } = options;
+  if (workers !== undefined && environment !== 'sim') {
+    throw new UsageError('--workers needs --environment sim, because runs on real nodes disturb each other.');
+  }
   const timeLimit = given ?? (seeds === undefined ? systemHuntLimit : undefined);
   return {
+    workers: askedWorkers(workers),
     firstSeed: askedSeed(seed, Number.MAX_SAFE_INTEGER - runsMax),
     runsMax: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, runsMax),
     timeLimitMs: timeLimit === undefined ? null : durationMs('--time-limit', timeLimit, { bare: 'seconds' }),

@@ -1,8 +1,18 @@
 import { durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { writeJson } from '#harness/run';
-import { type RepeatableRun, replayedPlanText, replayPlan, shrinkPlan, shrunkPlanText } from '#harness/search';
-import { printResult } from '../print.ts';
+import {
+  type RepeatableRun,
+  replayedPlanText,
+  replayedSimulationText,
+  replayPlan,
+  replaySimulation,
+  replayUntil,
+  shrinkPlan,
+  shrunkPlanText,
+  stoppedReplayText,
+} from '#harness/search';
+import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
 /** The options of `replay` and `shrink` for plans. */
@@ -11,16 +21,37 @@ export type PlanOptions = Readonly<{ tries?: string; store: string; json?: boole
 export const planDefaults = { tries: '5', timeLimit: '20m' } as const;
 
 /** `replay` for a run of a defined system. Exit status 1: it failed again; 0: it never did; 2: unknown. */
-export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions): Promise<number> {
-  refuseOptions(options, ['until', 'around', 'all', 'svg'], 'only runs of the built-in node have diagrams');
-  const place = placeOf(options);
+export async function replayPlanCommand(
+  run: RepeatableRun,
+  options: PlanOptions & Readonly<{ until?: string }>,
+): Promise<number> {
+  refuseOptions(options, ['around', 'all', 'svg'], 'only runs of the built-in node have diagrams');
+  if (!run.isSupervised) refuseOptions(options, ['until'], 'only runs with --environment sim repeat exactly');
+  if (options.until !== undefined) return replayUntilCommand(run, options.until, options);
+  const place = placeOf({ ...(run.isSupervised && { tries: '1' }), ...options });
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',
     isQuiet: true,
   });
+  if (run.isSupervised) {
+    const simulated = await replaySimulation(run, { ...place, runner });
+    printResult(options, simulated, () => replayedSimulationText(simulated));
+    return exitStatus[simulated.verdict];
+  }
   const replayed = await replayPlan(run, { ...place, runner });
   printResult(options, replayed, () => replayedPlanText(replayed));
   return exitStatus[replayed.verdict];
+}
+
+/** Exit status 0: up to that time it was the stored run; 2: it was not. */
+async function replayUntilCommand(run: RepeatableRun, until: string, options: PlanOptions): Promise<number> {
+  if (options.tries !== undefined) throw new UsageError('--until and --tries cannot be combined.');
+  const untilMs = durationMs('--until', until, { bare: 'seconds' });
+  using runner = terminalRunner(options.store, { stopping: 'stopping', isQuiet: true });
+  const stopped = await replayUntil(run, { runner, store: options.store, untilMs });
+  if (stopped === null) say('interrupted before that time; no files are kept');
+  else printResult(options, stopped, () => stoppedReplayText(stopped));
+  return stopped?.isSame === true ? exitStatus.valid : exitStatus.unknown;
 }
 
 /** `shrink` for a plan. Exit status 1: there is a small failing run; 2: the violation did not come back. */

@@ -53,7 +53,7 @@ export type OpenRunRequest = Readonly<{
   storeDirectory: string;
   plan: RunPlan;
   /** The value of `--system`. If it names a file, the run keeps a copy. */
-  source?: string;
+  source?: string | undefined;
   /** Human-readable start of the directory name, for example `20261122T014915`. */
   startedAt: string;
 }>;
@@ -63,15 +63,27 @@ export type OpenRunRequest = Readonly<{
  * that begin in the same second get separate directories.
  * @throws OperatingError STORE_NOT_WRITABLE
  */
-export function openRun({ storeDirectory, plan, source, startedAt }: OpenRunRequest): StoredRun {
+export function openRun({ startedAt, ...request }: OpenRunRequest): StoredRun {
+  const { storeDirectory, plan } = request;
+  const point = (directory: string): void => pointLatest(resolve(storeDirectory), directory);
+  return createRun(request, plan.scenario, `${startedAt}-${plan.seed}`, point);
+}
+
+/** Creates the directory `<store>/<folder>/<name>/` with the plan in it. @throws OperatingError STORE_NOT_WRITABLE */
+export function createRun(
+  { storeDirectory, plan, source }: Omit<OpenRunRequest, 'startedAt'>,
+  folder: string,
+  name: string,
+  onCreated?: (directory: string) => void,
+): StoredRun {
   try {
-    const directory = newDirectory(join(resolve(storeDirectory), plan.scenario), `${startedAt}-${plan.seed}`);
+    const directory = newDirectory(join(resolve(storeDirectory), folder), name);
     const files = runFiles(directory);
     writeJson(files.plan, plan);
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
     if (source !== undefined) keepDefinition(source, directory);
-    pointLatest(resolve(storeDirectory), directory);
+    onCreated?.(directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {
     throw new OperatingError(

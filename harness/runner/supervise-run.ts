@@ -16,6 +16,9 @@ export type ControllerMessage =
   | Readonly<{ kind: 'events'; events: readonly RunEvent[] }>
   | Readonly<{ kind: 'failed'; isUsage: boolean; sentence: string }>;
 
+/** A program did something that the supervisor does not simulate. */
+export class NotSimulated extends UsageError {}
+
 /** Whether the nodes are the programs of a definition, in virtual time. */
 export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'profile'>): boolean {
   return plan.environment === 'sim' && profile.controller !== undefined;
@@ -24,7 +27,7 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
 /**
  * Lets a supervised controller test the cluster, and stores the record of the simulation. `untilMs`: the time at which everything ends,
  * with the files as they are then.
- * @throws UsageError if a program cannot be simulated; the errors of the controller
+ * @throws NotSimulated; the errors of the controller
  */
 export async function superviseRun(
   { files }: StoredRun,
@@ -58,7 +61,7 @@ export async function superviseRun(
   abandon.throwIfAborted();
   const { reason } = end;
   if (reason.kind === 'refused') {
-    throw new UsageError(
+    throw new NotSimulated(
       `${system.name} cannot be simulated: ${reason.sentence}. Use --environment process or docker.`,
     );
   }

@@ -2,7 +2,7 @@ import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#fou
 import { namedFaults, type SurvivedFault, survivedFaults } from '#nemesis';
 import type { Rng } from '#ports';
 import { prepareRun } from '../plan/prepare-run.ts';
-import type { RunRequest } from '../plan/run-options.ts';
+import { type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import type { HuntSearch } from './search.ts';
@@ -16,6 +16,8 @@ export type Combination = Readonly<{
   set: readonly string[];
   faults: readonly string[];
   intervalS: number;
+  /** Whether a simulation has the whole rate of `run` (default: false). */
+  isBusy?: boolean;
   seed: number;
 }>;
 
@@ -29,6 +31,9 @@ const runsMin = 4;
 const intervalMinS = 4;
 const faultsPerDraw = 2;
 const faultsMax = 3;
+/** Operations cost more CPU time than idle simulated seconds. So most simulations have this share of the rate of `run`. */
+const quietShare = 1 / 4;
+const busyChance = 1 / 4;
 
 /** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
 export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
@@ -38,9 +43,21 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly #system: TestedSystem;
   readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
   readonly #runMaxS: number;
+  readonly #check: ((plan: RunPlan) => void) | undefined;
+  /** The rate of most runs; null: that of `run`. */
+  readonly #quietRate: number | null;
 
-  /** `huntMs`: the time limit of the hunt; null: none. @throws UsageError if the options or the offer of the definition are wrong */
-  constructor(system: TestedSystem, fixed: FixedOptions & Readonly<{ environment: string }>, huntMs: number | null) {
+  /**
+   * `huntMs`: the time limit of the hunt; null: it does not limit a run. `check` throws a UsageError for a plan that cannot run here.
+   * @throws UsageError if the options or the offer of the definition are wrong
+   */
+  constructor(
+    system: TestedSystem,
+    fixed: FixedOptions & Readonly<{ environment: string }>,
+    huntMs: number | null,
+    check?: (plan: RunPlan) => void,
+  ) {
+    this.#check = check;
     this.#runMaxS = (huntMs ?? Number.POSITIVE_INFINITY) / 1000 / runsMin;
     this.#system = system;
     this.#fixed = fixed;
@@ -48,7 +65,10 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     this.settings = Object.entries(settings)
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
-    const { workloads, customFaults = {} } = system.plan(fixed, 'register');
+    const { workloads, customFaults = {}, defaults } = system.plan(fixed, 'register');
+    const rate = Number(defaults?.rate ?? runOptions.rate.default);
+    const lowersRate = fixed.environment === 'sim' && fixed.rate === undefined && rate > 0;
+    this.#quietRate = lowersRate ? Math.ceil(rate * quietShare) : null;
     refuseUnknownNames(system, workloads, Object.keys(customFaults));
     const wanted =
       fixed.workload === undefined ? workloads.filter((name) => !without.includes(name)) : [fixed.workload];
@@ -65,7 +85,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const rng = seededRng(seed).fork('combination');
     const workload = rng.pick(this.workloads);
     const set = this.settings.map((values) => rng.pick(values));
-    const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), seed };
+    const load = this.#quietRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
+    const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
     const kinds = this.faults(base);
     const chosen = Array.from({ length: Math.min(faultsPerDraw, kinds.length) }, (_kind, place) => {
       const turn = (seed % 2 ** 32) * faultsPerDraw + place;
@@ -112,15 +133,19 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
 
   /** @throws UsageError */
   plan(one: Combination): RunPlan {
-    return prepareRun(undefined, this.#request(one), this.#system);
+    const plan = prepareRun(undefined, this.#request(one), this.#system);
+    this.#check?.(plan);
+    return plan;
   }
 
   /** The options of `run` that were drawn. */
   text(one: Combination): string {
-    const { workload, nemesis, nemesisInterval, timeLimit, seed } = this.#request(one);
+    const { workload, nemesis, nemesisInterval, timeLimit, seed, rate } = this.#request(one);
     const set = one.set.flatMap((setting) => ['--set', setting]);
     const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
-    return ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, '--seed', seed].map(shellQuoted).join(' ');
+    const load = rate === undefined || rate === this.#fixed.rate ? [] : ['--rate', rate];
+    const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...load, '--seed', seed];
+    return words.map(shellQuoted).join(' ');
   }
 
   /** Adds an entry of `kind`, if it can be planned with the others. */
@@ -131,16 +156,19 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     return larger.find((candidate) => this.#refusal(candidate) === null) ?? one;
   }
 
-  #request({ workload, set, faults, intervalS, seed }: Combination) {
+  #request({ workload, set, faults, intervalS, isBusy = false, seed }: Combination) {
     const fittingS = Math.min(intervalS, Math.max(intervalMinS, Math.floor(this.#runMaxS / faultsPerDraw)));
     const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
+    // A simulated cluster starts at little cost, and a short failing run shrinks quickly.
+    const wantedMax = this.#fixed.environment === 'sim' ? faultsPerDraw : windowsMax;
     const windows = Math.max(
       nemesis.split(',').length,
-      Math.min(windowsMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
+      Math.min(wantedMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
     );
     return {
       ...this.#fixed,
+      ...(this.#quietRate !== null && !isBusy && { rate: String(this.#quietRate) }),
       workload,
       set: [...set, ...(this.#fixed.set ?? [])],
       nemesis,

@@ -65,9 +65,9 @@ test.each<[readonly VerdictKind[], VerdictKind]>([
 test('with several runs at once, the order in which they end changes nothing', async () => {
   const hunt = async (turnsOf: (one: Case) => number) => {
     const search = standIn(({ family, depth }) => ({ reached: [`${family % 5} ${depth % 3}`] }));
-    const run = async (one: Case): Promise<HuntAttempt | null> => {
+    const run: HuntSearch<Case>['run'] = async (one, place) => {
       for (let turn = 0; turn < turnsOf(one); turn++) await Promise.resolve();
-      return search.run(one);
+      return search.run(one, place);
     };
     const runs: unknown[] = [];
     await huntCases({ ...search, run }, { firstSeed: 1, runsMax: 30, atOnce: 4, onEnd: (ended) => runs.push(ended) });

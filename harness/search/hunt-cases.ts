@@ -1,29 +1,30 @@
 import type { VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
 import type { Rng } from '#ports';
+import { inOrder, type Job } from './in-order.ts';
 import type { HuntAttempt, HuntSearch } from './search.ts';
 
 /** `number` counts from 1. `parent`: the number of the run that it varies; null: it was drawn. */
 export type HuntStep<Case> = Readonly<{ number: number; one: Case; parent: number | null }>;
 
 /** `news`: the number of situations that no earlier run had reached. */
-export type HuntedRun<Case> = HuntStep<Case> & Omit<HuntAttempt, 'reached'> & Readonly<{ news: number }>;
+export type HuntedRun<Case, Ended = HuntAttempt> = HuntStep<Case> & Omit<Ended, 'reached'> & Readonly<{ news: number }>;
 
-export type HuntRequest<Case> = Readonly<{
+export type HuntRequest<Case, Ended> = Readonly<{
   firstSeed: number;
   /** Default: until a run is interrupted. */
   runsMax?: number;
   /** The number of runs at the same time (default: 1). The order in which they end does not change the hunt. */
   atOnce?: number;
   onStart?: (step: HuntStep<Case>) => void;
-  onEnd?: (run: HuntedRun<Case>) => void;
+  onEnd?: (run: HuntedRun<Case, Ended>) => void;
 }>;
 
-export type HuntedCases<Case> = Readonly<{
+export type HuntedCases<Case, Ended = HuntAttempt> = Readonly<{
   verdict: VerdictKind;
   counts: Readonly<Record<VerdictKind, number>>;
   /** The first run that failed. */
-  failure: HuntedRun<Case> | null;
+  failure: HuntedRun<Case, Ended> | null;
   reached: ReadonlySet<string>;
 }>;
 
@@ -34,35 +35,39 @@ const variationsMax = 3;
  * Runs cases until one fails. A case that reached a new situation earns variations, and they take up to every second run. The others are
  * drawn from consecutive seeds. Without a failure the verdict is `valid` only if at least half of the runs were.
  */
-export async function huntCases<Case>(
-  search: HuntSearch<Case>,
-  { firstSeed, runsMax = Number.POSITIVE_INFINITY, atOnce = 1, onStart, onEnd }: HuntRequest<Case>,
-): Promise<HuntedCases<Case>> {
+export async function huntCases<Case, Ended extends HuntAttempt>(
+  search: HuntSearch<Case, Ended>,
+  { firstSeed, runsMax = Number.POSITIVE_INFINITY, atOnce = 1, onStart, onEnd }: HuntRequest<Case, Ended>,
+): Promise<HuntedCases<Case, Ended>> {
   const queue = new CaseQueue(search, firstSeed);
   const reached = new Set<string>();
   const counts = { valid: 0, invalid: 0, unknown: 0 };
-  let failure: HuntedRun<Case> | null = null;
+  let failure: HuntedRun<Case, Ended> | null = null;
   let isOver = false;
-  while (failure === null && !isOver && queue.count < runsMax) {
-    const steps = Array.from({ length: Math.min(atOnce, runsMax - queue.count) }, () => queue.next());
-    for (const step of steps) onStart?.(step);
-    // If one run throws, the others still have to clean up.
-    const ends = await Promise.allSettled(steps.map(async (step) => [step, await search.run(step.one)] as const));
-    for (const end of ends) {
-      if (end.status === 'rejected') throw end.reason;
-      const [step, attempt] = end.value;
-      isOver ||= attempt === null;
-      if (attempt === null) continue;
-      const { reached: situations, ...ended } = attempt;
-      const known = reached.size;
-      for (const situation of situations) reached.add(situation);
-      const run = { ...step, ...ended, news: reached.size - known };
-      // Everything is new to the first run.
-      if (known > 0) queue.reward(run);
-      counts[run.verdict] += 1;
-      if (run.verdict === 'invalid') failure ??= run;
-      onEnd?.(run);
+  function* jobs(): Iterator<Job<readonly [HuntStep<Case>, Ended | null]>> {
+    while (queue.count < runsMax) {
+      if (isOver) return;
+      const step = queue.next();
+      yield async (unwanted) => {
+        onStart?.(step);
+        return [step, await search.run(step.one, { number: step.number, unwanted })];
+      };
     }
+  }
+  for await (const [step, attempt] of inOrder(jobs(), atOnce)) {
+    isOver ||= attempt === null; // a later run may have ended in time
+    if (attempt === null) continue;
+    const { reached: situations, ...ended } = attempt;
+    const known = reached.size;
+    for (const situation of situations) reached.add(situation);
+    const run = { ...step, ...ended, news: reached.size - known };
+    // Everything is new to the first run.
+    if (known > 0) queue.reward({ ...step, verdict: attempt.verdict, news: run.news });
+    counts[attempt.verdict] += 1;
+    onEnd?.(run);
+    if (attempt.verdict !== 'invalid') continue;
+    failure = run;
+    break;
   }
   const open = counts.valid > 0 && counts.valid >= counts.unknown ? 'valid' : 'unknown';
   return { verdict: failure === null ? open : 'invalid', counts, failure, reached };
@@ -71,13 +76,13 @@ export async function huntCases<Case>(
 /** Decides which case runs next. */
 class CaseQueue<Case> {
   count = 0;
-  readonly #search: HuntSearch<Case>;
+  readonly #search: Omit<HuntSearch<Case>, 'run'>;
   readonly #rng: Rng;
   #seed: number;
   /** A run stands here once for each variation that it has earned. */
   readonly #earned: HuntStep<Case>[] = [];
 
-  constructor(search: HuntSearch<Case>, firstSeed: number) {
+  constructor(search: Omit<HuntSearch<Case>, 'run'>, firstSeed: number) {
     this.#search = search;
     this.#rng = seededRng(firstSeed).fork('hunt');
     this.#seed = firstSeed;
@@ -96,7 +101,7 @@ class CaseQueue<Case> {
   }
 
   /** A run that ended `unknown` earns less, because its variations may prove as little. */
-  reward(run: HuntedRun<Case>): void {
+  reward(run: HuntStep<Case> & Pick<HuntedRun<Case>, 'verdict' | 'news'>): void {
     const earned = Math.min(run.news, run.verdict === 'unknown' ? 1 : variationsMax);
     for (let left = earned; left > 0; left--) this.#earned.push(run);
   }

@@ -1,9 +1,13 @@
 import type { VerdictKind } from '#checker';
 import { shellQuoted, visibleText } from '#foundation';
+import { differenceLines, type RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
+import type { PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
 import { counted } from './tally.ts';
+
+export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 
 type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> & Readonly<{ run: number; seed: number }>;
 
@@ -19,31 +23,53 @@ export type HuntedSystem = Readonly<{
   /** The number of different situations of each sort. */
   reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
   /** At most one, with the commands for it. */
-  failures: readonly (ReportedRun & Readonly<{ replay: string; shrink: string }>)[];
+  failures: readonly (ReportedRun & Readonly<{ reproduce?: string; replay: string; shrink: string }>)[];
   /** The first runs that ended `unknown`. */
   unknown: readonly ReportedRun[];
+  /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
+  repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
 }>;
 
+type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly string[]; difference: RunDifference }>;
+
 type Circumstances = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
-  Readonly<{ unknown: readonly HuntedRun<Combination>[]; store: string }>;
+  Readonly<{
+    unknown: readonly HuntedPlan[];
+    /** Null: the nodes were real. `name`: of the system. */
+    repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
+    store: string;
+  }>;
 
 export function huntedSystem(
-  hunted: HuntedCases<Combination>,
-  { unknown, store, ...rest }: Circumstances,
+  hunted: HuntedCases<Combination, PlanAttempt>,
+  { unknown, repeats, store, ...rest }: Circumstances,
 ): HuntedSystem {
   const { verdict, counts, failure, reached } = hunted;
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
   const command = (name: string): string =>
     `npx ballotproof ${name} ${shellQuoted(failure?.directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
+  const differs = repeats !== null && repeats.different > 0;
+  const open = differs
+    ? `no violation was found, but ${repeats.name} does not repeat in the simulator.`
+    : openSentence(hunted, rest.isInterrupted);
+  const isExact = failure?.reproduce !== undefined && repeats !== null && (failure.second?.difference ?? null) === null;
+  const commands = {
+    ...(isExact && { reproduce: failure.reproduce }),
+    replay: command('replay'),
+    shrink: command('shrink'),
+  };
   return {
     version: 1,
-    verdict,
-    sentence: failure?.sentence ?? openSentence(hunted, rest.isInterrupted),
+    verdict: differs && failure === null ? 'unknown' : verdict,
+    sentence: failure?.sentence ?? open,
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
-    failures: failure === null ? [] : [{ ...reported(failure), replay: command('replay'), shrink: command('shrink') }],
+    failures: failure === null ? [] : [{ ...reported(failure), ...commands }],
     unknown: unknown.map(reported),
+    ...(repeats !== null && {
+      repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
+    }),
   };
 }
 
@@ -57,13 +83,15 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       `${runs.valid} valid, ${runs.unknown} unknown, ${runs.invalid} invalid.`,
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
+    ...repeatLines(hunted),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
       `Run ${run} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
-    ...failures.flatMap(({ directory, replay, shrink }) => [
+    ...failures.flatMap(({ directory, reproduce, replay, shrink }) => [
       '',
       `Files: ${directory}`,
+      ...(reproduce === undefined ? [] : [`Reproduce: ${reproduce}`]),
       `Replay: ${replay}`,
       `Shrink: ${shrink}`,
     ]),
@@ -71,7 +99,27 @@ export function huntedSystemText(hunted: HuntedSystem): string {
   return visibleText(`${lines.join('\n')}\n`);
 }
 
-function openSentence({ verdict, counts }: HuntedCases<Combination>, isInterrupted: boolean): string {
+function repeatLines({ repeats }: HuntedSystem): readonly string[] {
+  if (repeats === undefined) return [];
+  const { twice, different, first } = repeats;
+  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
+  if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
+  return [
+    `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
+    ...differenceLines(first.difference, ['one run', 'the other']),
+    ...first.directories.map((directory) => `  ${directory}`),
+    'A program or a client depends on something that is not simulated, such as a file that it changes outside {data}.',
+  ];
+}
+
+function differentRuns(ended: HuntedPlan | null): DifferentRuns | null {
+  const difference = ended?.second?.difference ?? null;
+  if (ended === null || difference === null) return null;
+  const directories = [ended.directory, ended.second?.directory].flatMap((directory) => directory ?? []);
+  return { run: ended.number, seed: ended.one.seed, directories, difference };
+}
+
+function openSentence({ verdict, counts }: HuntedCases<Combination, PlanAttempt>, isInterrupted: boolean): string {
   const { valid, unknown } = counts;
   if (verdict === 'valid') {
     return `no violation in ${counted(valid, 'valid run')}${unknown === 0 ? '' : `; ${unknown} more ended unknown`}.`;
@@ -81,6 +129,6 @@ function openSentence({ verdict, counts }: HuntedCases<Combination>, isInterrupt
   return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
 }
 
-function reported({ number, one, sentence, fingerprint, directory }: HuntedRun<Combination>): ReportedRun {
+function reported({ number, one, sentence, fingerprint, directory }: HuntedPlan): ReportedRun {
   return { run: number, seed: one.seed, sentence, fingerprint, directory };
 }

@@ -1,38 +1,32 @@
-import { existsSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { errorLine, OperatingError, UsageError, visibleText } from '#foundation';
-import { triesFolder } from '../environments/left-overs/index.ts';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { visibleText } from '#foundation';
 import type { TestedSystem } from '../plan/tested-system.ts';
-import { writeIndex } from '../report/store-index.ts';
-import type { RunEvent } from '../run/run-event.ts';
+import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
-import { type HuntedRun, huntCases } from './hunt-cases.ts';
-import { type HuntedSystem, huntedSystem } from './hunt-report.ts';
-import { fingerprintOf } from './plan-search.ts';
-import { reachedSituations } from './reached-situations.ts';
-import type { HuntAttempt } from './search.ts';
+import { huntCases } from './hunt-cases.ts';
+import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
+import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import { counted } from './tally.ts';
 
-/** Null: no limit. The time limit aborts the current run. */
+/** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
   runner: TestRunner;
   store: string;
   firstSeed: number;
   runsMax: number | null;
   timeLimitMs: number | null;
+  workers: number;
 }>;
 
 /** The first runs that ended `unknown` are kept, so that the user can see why. */
 const unknownKeptMax = 3;
-/** After this many runs without a report, the system cannot run here. */
-const brokenMax = 3;
+/** Of this many simulations, the first runs twice. */
+const sampleEvery = 10;
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs } = place;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, workers } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const deadline =
@@ -40,23 +34,33 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       ? new AbortController().signal
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const environment = await environmentOf(system, fixed, place);
-  const combinations = new Combinations(system, { ...fixed, environment }, timeLimitMs);
+  const isSimulated = environment === 'sim';
+  const combinations = isSimulated
+    ? await simulatedCombinations(system, fixed)
+    : new Combinations(system, { ...fixed, environment }, timeLimitMs);
   const first = combinations.draw(firstSeed);
   const kinds = combinations.faults(first).flatMap(({ whole, variants }) => whole ?? variants);
-  say(`hunting ${system.name} on ${environment} from seed ${firstSeed}`);
+  say(
+    `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
+  );
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
 
-  const run = planRunner(system, place, deadline);
-  const unknown: HuntedRun<Combination>[] = [];
-  const hunted = await huntCases<Combination>(
+  using runs = new HuntRuns(system, { runner, store, deadline });
+  const unknown: HuntedPlan[] = [];
+  const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
+  const hunted = await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => combinations.draw(seed),
       vary: (one, seed) => combinations.vary(one, seed),
-      run: (one) => run(combinations.plan(one)),
+      run: (one, { number, unwanted }) =>
+        isSimulated
+          ? runs.twice(combinations.plan(one), number % sampleEvery === 1, unwanted)
+          : runs.once(combinations.plan(one), unwanted),
     },
     {
       firstSeed,
+      atOnce: isSimulated ? workers : 1,
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one, parent }) => {
         if (runner.stop.aborted || deadline.aborted) return;
@@ -66,16 +70,33 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         );
       },
       onEnd: (ended) => {
-        const { verdict, sentence, news, directory } = ended;
-        say(`  ${verdict}${verdict === 'valid' ? '' : `: ${sentence}`} (${counted(news, 'new situation')})`);
-        const isKept = verdict === 'invalid' || (verdict === 'unknown' && unknown.length < unknownKeptMax);
-        if (!isKept) removeRun(directory, say);
-        else if (verdict === 'unknown') unknown.push(ended);
+        const { number, verdict, sentence, news, directory, second } = ended;
+        const differs = second !== undefined && second.difference !== null;
+        const again = second === undefined ? '' : `; a second run ${differs ? 'differed' : 'was the same'}`;
+        const outcome = `${verdict}${verdict === 'valid' ? '' : `: ${sentence}`}`;
+        say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
+        if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
+        if (second !== undefined) repeats.twice += 1;
+        if (differs) repeats.different += 1;
+        if (differs) repeats.first ??= ended;
+        runs.settle(directory, verdict === 'invalid' || unknown.includes(ended) || repeats.first === ended);
+        runs.settle(second?.directory ?? null, repeats.first === ended);
       },
     },
   );
   const durationMs = Math.round(performance.now() - startMs);
-  return huntedSystem(hunted, { unknown, store, firstSeed, durationMs, isInterrupted: runner.stop.aborted });
+  const isInterrupted = runner.stop.aborted;
+  const checked = isSimulated ? { ...repeats, name: system.name } : null;
+  return huntedSystem(hunted, { unknown, repeats: checked, store, firstSeed, durationMs, isInterrupted });
+}
+
+/** Only with faults that the simulator has. @throws UsageError if this machine cannot simulate, or a given fault is missing */
+async function simulatedCombinations(system: TestedSystem, given: FixedOptions): Promise<Combinations> {
+  const fixed = { ...given, environment: 'sim' };
+  const any = new Combinations(system, fixed, null);
+  const { profile } = system.open(any.plan(any.draw(0)));
+  const capabilities = await (await environmentNamed('sim', [], profile)).capabilities(profile);
+  return new Combinations(system, fixed, null, (plan) => refuseMissingFaults('sim', capabilities, faultsOfPlan(plan)));
 }
 
 /** Chooses the environment as `run` does, and removes what killed runs have left. @throws UsageError */
@@ -88,55 +109,4 @@ async function environmentOf(system: TestedSystem, fixed: FixedOptions, { store,
   const timing = { nemesisInterval: `${nemesisIntervalMs}ms`, timeLimit: `${timeLimitMs}ms` };
   const [test] = await prepareTests(system, { ...fixed, workload, nemesis, ...timing }, { store, say: runner.say });
   return test?.plan.environment ?? environment;
-}
-
-/** Runs one plan after the other. A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. */
-function planRunner(
-  system: TestedSystem,
-  { runner, store }: HuntPlace,
-  deadline: AbortSignal,
-): (plan: RunPlan) => Promise<HuntAttempt | null> {
-  const isOver = (): boolean => runner.stop.aborted || deadline.aborted;
-  let hasRun = false;
-  let broken = 0;
-  return async (plan) => {
-    if (isOver()) return null;
-    const startMs = performance.now();
-    let directory: string | null = null;
-    const observe = (event: RunEvent): void => {
-      if (event.kind === 'opened') directory = event.directory;
-    };
-    let ended: Omit<HuntAttempt, 'tookMs' | 'directory'> | null = null;
-    try {
-      const options = { store: join(store, triesFolder), abandon: deadline, observe };
-      const { judgement, results, files } = await runner.run(system.open(plan), options);
-      hasRun = true;
-      const { verdict, sentence } = results;
-      const reached = await reachedSituations(files, plan.nodes);
-      if (verdict === 'invalid' || !isOver())
-        ended = { verdict, sentence, fingerprint: fingerprintOf(judgement), reached };
-    } catch (error) {
-      broken += 1;
-      const isExpected = error instanceof UsageError || error instanceof OperatingError;
-      if (!isOver() && (!isExpected || (!hasRun && broken >= brokenMax))) throw error;
-      if (!isOver()) ended = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, reached: [] };
-    }
-    if (ended !== null) return { ...ended, directory, tookMs: performance.now() - startMs };
-    // After a second interrupt, `clean` may need the directory to find the nodes.
-    if (deadline.aborted || existsSync(join(directory ?? '', 'results.json'))) removeRun(directory, runner.say);
-    return null;
-  };
-}
-
-/** Also removes it from the index of its store. */
-function removeRun(directory: string | null, say: (line: string) => void): void {
-  if (directory === null) return;
-  const store = dirname(dirname(directory));
-  try {
-    rmSync(directory, { recursive: true, force: true });
-    if (!existsSync(join(store, 'latest'))) rmSync(join(store, 'latest'), { force: true });
-    if (existsSync(join(store, 'index.jsonl'))) writeIndex(store);
-  } catch (error) {
-    say(`cannot remove ${directory}: ${errorLine(error)}`);
-  }
 }

@@ -19,6 +19,8 @@ export type RepeatableRun = Readonly<{
   /** @throws UsageError */
   open: (plan: RunPlan) => Promise<PlannedTest>;
   resize: Resize;
+  /** Whether it is a simulated run of a definition. */
+  isSupervised: boolean;
 }>;
 
 /** `deadline` aborts the current run. */

@@ -25,13 +25,13 @@ export type Attempt = Readonly<{
 }>;
 
 /** Cases that can be drawn and run. `huntCases` knows nothing else about them. */
-export type HuntSearch<Case> = Readonly<{
+export type HuntSearch<Case, Ended extends HuntAttempt = HuntAttempt> = Readonly<{
   /** The same seed gives the same case. */
   draw(seed: number): Case;
   /** A case that differs a little from `one`. */
   vary(one: Case, seed: number): Case;
-  /** Null: the run was interrupted, and says nothing. */
-  run(one: Case): Promise<HuntAttempt | null>;
+  /** `number` counts from 1. `unwanted`: the hunt has ended. Null: the run was interrupted, and says nothing. */
+  run(one: Case, turn: Readonly<{ number: number; unwanted: AbortSignal }>): Promise<Ended | null>;
 }>;
 
 /** `reached`: the situations that occurred in the run. Equal situations have equal texts. */

@@ -1,0 +1,111 @@
+import { readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
+import { firstDifference } from '#supervisor';
+import { type RunFiles, readJson } from './run-store.ts';
+import { readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
+
+/** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
+export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
+
+/** Of a long line, this many characters are shown on each side of the difference. */
+const contextMax = 150;
+
+/**
+ * Compares two simulated runs of a definition. The trace has no contents of files, so the histories and the logs are compared too.
+ * Null: they are the same run. @throws OperatingError RUN_UNREADABLE
+ */
+export function runDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
+  const [hash, otherHash] = [recordOf(one).hash, recordOf(other).hash];
+  if (hash === otherHash) return textDifference(one, other, nodes, (text) => text);
+  return traceDifference(one, other, nodes) ?? { place: 'the hash', one: hash, other: otherHash };
+}
+
+/** Like `runDifference`, for a run that was stopped early. Null: it is the beginning of `whole`. */
+export function beginningDifference(whole: RunFiles, begun: RunFiles, nodes: readonly string[]): RunDifference | null {
+  const inTrace = traceDifference(whole, begun, nodes);
+  if (inTrace !== null && inTrace.other !== null) return inTrace;
+  return textDifference(whole, begun, nodes, (text, beginning) => (text.startsWith(beginning) ? beginning : text));
+}
+
+/** The inputs besides the plan in which two simulated runs differ, in words. `commit`: that of `other`. */
+export function changedInputs(one: RunFiles, other: RunFiles, commit: string | null): readonly string[] {
+  const [before, now] = [recordOf(one), recordOf(other)];
+  const results = readJson(one.results);
+  const storedCommit = isObject(results) ? String(results['commit']) : String(commit);
+  const versions = [
+    ['the kernel', before.machine.kernel, now.machine.kernel],
+    ['Node', before.machine.node, now.machine.node],
+    ["Ballotproof's commit", storedCommit, String(commit)],
+  ];
+  return [
+    ...changedHashes(before.files, now.files, 'read').map((change) => `the file ${change}`),
+    ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
+    ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
+    ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
+  ];
+}
+
+/** `names`: those of the two runs. */
+export function differenceLines({ place, one, other }: RunDifference, names: readonly [string, string]): string[] {
+  const width = Math.max(...names.map(({ length }) => length)) + 1;
+  const records = [one, other].map(
+    (text, at) => `  ${`${names[at]}:`.padEnd(width)} ${text ?? 'nothing; it has ended'}`,
+  );
+  return [`First difference, at ${place}:`, ...records];
+}
+
+function traceDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
+  try {
+    const found = firstDifference(one.trace, other.trace, nodes);
+    return found && { place: `record ${found.number} of the trace`, one: found.one, other: found.other };
+  } catch (error) {
+    throw new OperatingError('RUN_UNREADABLE', `cannot compare ${one.trace} with ${other.trace}.`, { cause: error });
+  }
+}
+
+/** `compared`: the part of a text of `one` that has to equal the text of `other`. */
+function textDifference(
+  one: RunFiles,
+  other: RunFiles,
+  nodes: readonly string[],
+  compared: (text: string, otherText: string) => string,
+): RunDifference | null {
+  for (const path of [one.history, ...nodes.map((node) => join(one.nodes, node, 'node.log'))]) {
+    const name = relative(one.directory, path);
+    const otherText = fileTextOrNull(join(other.directory, name)) ?? '';
+    const text = compared(fileTextOrNull(path) ?? '', otherText);
+    if (text === otherText) continue;
+    let at = 0;
+    while (text[at] === otherText[at]) at += 1;
+    const before = text.slice(0, at).split('\n');
+    const from = at - Math.min(contextMax, before.at(-1)?.length ?? 0);
+    const lineIn = (whole: string): string | null =>
+      from === whole.length ? null : (whole.slice(from, at + contextMax).split('\n')[0] ?? '');
+    return { place: `line ${before.length} of ${name}`, one: lineIn(text), other: lineIn(otherText) };
+  }
+  return null;
+}
+
+function changedHashes(before: SimulationRecord['files'], now: SimulationRecord['files'], verb: string): string[] {
+  const names = Object.keys({ ...before, ...now }).filter((name) => before[name] !== now[name]);
+  const isInBoth = (name: string): boolean => name in before && name in now;
+  return [
+    ...names.filter(isInBoth).map((name) => `${name} has changed`),
+    ...names
+      .filter((name) => !isInBoth(name))
+      .map((name) => `${name} was ${verb} only in the ${name in now ? 'new' : 'stored'} run`),
+  ];
+}
+
+/** Null: the system is bundled. */
+function definitionText({ directory }: RunFiles): string | null {
+  const copy = readdirSync(directory).find((name) => /^definition(\.\w+)?$/.test(name));
+  return copy === undefined ? null : fileTextOrNull(join(directory, copy));
+}
+
+function recordOf(files: RunFiles): SimulationRecord {
+  const record = readSimulationRecord(files);
+  invariant(record !== null, 'only simulated runs that have ended are compared', { directory: files.directory });
+  return record;
+}

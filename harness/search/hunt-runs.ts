@@ -1,0 +1,96 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { errorLine, OperatingError } from '#foundation';
+import { triesFolder } from '../environments/left-overs/index.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { type RunDifference, runDifference } from '../run/run-difference.ts';
+import type { RunEvent } from '../run/run-event.ts';
+import { runFiles } from '../run/run-store.ts';
+import { NotSimulated } from '../runner/supervise-run.ts';
+import { fingerprintOf, type SearchPlace } from './plan-search.ts';
+import { reachedSituations } from './reached-situations.ts';
+import { removeRun } from './remove-run.ts';
+import { isWholeSimulation } from './replay-simulation.ts';
+import type { HuntAttempt } from './search.ts';
+
+/** `second`: the plan was simulated twice. `difference` null: both runs were the same. */
+export type PlanAttempt = HuntAttempt &
+  Readonly<{ reproduce?: string; second?: Readonly<{ directory: string; difference: RunDifference | null }> }>;
+
+type HuntRunsPlace = Required<Omit<SearchPlace, 'tries'>>;
+
+/** After this many runs without a report, the system cannot run here. */
+const brokenMax = 3;
+
+/** Runs the plans of a hunt, and owns their directories: when it is disposed, it removes all that were not kept. */
+export class HuntRuns implements Disposable {
+  readonly #system: TestedSystem;
+  readonly #place: HuntRunsPlace;
+  readonly #owned = new Set<string>();
+  #hasRun = false;
+  #broken = 0;
+
+  constructor(system: TestedSystem, place: HuntRunsPlace) {
+    this.#system = system;
+    this.#place = place;
+  }
+
+  /** Like `once`, but simulates the plan a second time if it failed or if `isSample`, and compares the runs. */
+  async twice(plan: RunPlan, isSample: boolean, unwanted: AbortSignal): Promise<PlanAttempt | null> {
+    const first = await this.once(plan, unwanted);
+    if (first === null || !(isSample || first.verdict === 'invalid') || !isComparable(first)) return first;
+    const second = await this.once(plan, unwanted);
+    if (second === null || !isComparable(second)) return first;
+    const [one, other] =
+      second.verdict === 'invalid' && first.verdict !== 'invalid' ? [second, first] : [first, second];
+    const difference = runDifference(runFiles(one.directory), runFiles(other.directory), plan.nodes);
+    return { ...one, second: { directory: other.directory, difference } };
+  }
+
+  /** A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. Null: the hunt is over. */
+  async once(plan: RunPlan, unwanted: AbortSignal): Promise<PlanAttempt | null> {
+    const { runner, store, deadline } = this.#place;
+    const abandon = AbortSignal.any([deadline, unwanted]);
+    const isOver = (): boolean => runner.stop.aborted || abandon.aborted;
+    if (isOver()) return null;
+    const startMs = performance.now();
+    let directory: string | null = null;
+    const observe = (event: RunEvent): void => {
+      if (event.kind === 'opened') directory = event.directory;
+    };
+    let ended: Omit<PlanAttempt, 'tookMs' | 'directory'> | null = null;
+    try {
+      const options = { store: join(store, triesFolder), abandon, observe };
+      const { judgement, results, files } = await runner.run(this.#system.open(plan), options);
+      this.#hasRun = true;
+      const { verdict, sentence, reproduce } = results;
+      const reached = await reachedSituations(files, plan.nodes);
+      if (verdict === 'invalid' || !isOver())
+        ended = { verdict, sentence, reproduce, fingerprint: fingerprintOf(judgement), reached };
+    } catch (error) {
+      this.#broken += 1;
+      if (error instanceof NotSimulated) removeRun(directory, runner.say);
+      const isExpected = error instanceof OperatingError && !(error instanceof NotSimulated);
+      if (!isOver() && (!isExpected || (!this.#hasRun && this.#broken >= brokenMax))) throw error;
+      if (!isOver()) ended = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, reached: [] };
+    }
+    // After a second interrupt, `clean` may need the directory to find real nodes.
+    const isTidy = ended !== null || abandon.aborted || plan.environment === 'sim';
+    if (directory !== null && (isTidy || existsSync(join(directory, 'results.json')))) this.#owned.add(directory);
+    return ended && { ...ended, directory, tookMs: performance.now() - startMs };
+  }
+
+  /** Keeps or removes a run now. */
+  settle(directory: string | null, isKept: boolean): void {
+    if (directory !== null && this.#owned.delete(directory) && !isKept) removeRun(directory, this.#place.runner.say);
+  }
+
+  [Symbol.dispose](): void {
+    for (const directory of this.#owned) this.settle(directory, false);
+  }
+}
+
+function isComparable(attempt: PlanAttempt): attempt is PlanAttempt & Readonly<{ directory: string }> {
+  return attempt.directory !== null && isWholeSimulation(runFiles(attempt.directory));
+}

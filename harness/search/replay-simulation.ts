@@ -1,0 +1,106 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { strongestVerdict, type VerdictKind } from '#checker';
+import { visibleText } from '#foundation';
+import { triesFolder } from '../environments/left-overs/index.ts';
+import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
+import type { RunFiles } from '../run/run-store.ts';
+import { readObservations } from '../run/stored-run.ts';
+import { fingerprintOf, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
+import type { ReplayedPlan } from './replay-plan.ts';
+import type { Attempt } from './search.ts';
+import { counted, tallyOf } from './tally.ts';
+
+/** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
+export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;
+
+/** The output of `replay --json` for a simulated run of a definition. The comparison is that of the last run. */
+export type ReplayedSimulation = ReplayedPlan &
+  Comparison &
+  Readonly<{
+    /** Whether every try was the stored run again. */
+    isSame: boolean;
+  }>;
+
+const changesShownMax = 10;
+
+/** Runs the unchanged plan of a stored run, and compares the runs. The tries end at the first that differs. @throws like `runAndReport` */
+export async function replaySimulation(
+  { files, plan, open }: RepeatableRun,
+  { runner, store, tries }: SearchPlace,
+): Promise<ReplayedSimulation> {
+  const isWhole = isWholeSimulation(files);
+  const fingerprint = existsSync(files.results) ? storedFingerprint(files) : null;
+  const runs: Attempt[] = [];
+  let comparison: Comparison = { difference: null, changed: [] };
+  while (runs.length < (isWhole ? tries : 1) && comparison.difference === null && !runner.stop.aborted) {
+    runner.say(`simulating seed ${plan.seed} again${tries === 1 ? '' : `, try ${runs.length + 1}`}`);
+    const startMs = performance.now();
+    const again = await runner.run(await open(plan), { store: join(store, triesFolder) });
+    if (!isWholeSimulation(again.files)) break;
+    const { verdict, sentence, directory, commit } = again.results;
+    const tookMs = performance.now() - startMs;
+    runs.push({ verdict, sentence, fingerprint: fingerprintOf(again.judgement), directory, tookMs });
+    if (!isWhole) break;
+    comparison = {
+      difference: runDifference(files, again.files, plan.nodes),
+      changed: changedInputs(files, again.files, commit),
+    };
+  }
+  const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
+  const isSame = isWhole && runs.length > 0 && comparison.difference === null;
+  return {
+    version: 1,
+    verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
+    sentence: sentenceOf(runs.length, { isWhole, isSame }),
+    tally: tallyOf(runs, fingerprint),
+    runs,
+    isSame,
+    ...comparison,
+  };
+}
+
+/** An interrupt comes at a moment that no seed determines. */
+export function isWholeSimulation(files: RunFiles): boolean {
+  return existsSync(files.simulation) && readObservations(files)?.isInterrupted === false;
+}
+
+export function replayedSimulationText({ verdict, sentence, runs, ...comparison }: ReplayedSimulation): string {
+  const last = runs.at(-1);
+  const lines = [
+    `${verdict.toUpperCase()}: ${sentence}.`,
+    ...(last === undefined || last.verdict === 'valid' ? [] : [`  ${last.sentence}`]),
+    ...comparisonLines(comparison),
+    ...(last === undefined ? [] : [`Files: ${last.directory}`]),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** The first difference, its likely causes, and what to do. */
+export function comparisonLines({ difference, changed }: Comparison): readonly string[] {
+  const more = changed.length - changesShownMax;
+  const changes = [...changed.slice(0, changesShownMax), ...(more > 0 ? [`and ${more} more`] : [])].map(
+    (change) => `  ${change}`,
+  );
+  if (difference === null) return changes.length === 0 ? [] : ['These changes had no effect on the run:', ...changes];
+  const causes =
+    changes.length === 0
+      ? [
+          'No recorded input differs. A program or a client depends on something that is not simulated, such as a file that it changes outside {data}.',
+          'Remove that dependency, and test it with "ballotproof systems check --environment sim".',
+        ]
+      : [
+          'Inputs that differ:',
+          ...changes,
+          'Restore them to repeat the stored run. To test a fix, use "hunt": a changed program makes another run of each seed.',
+        ];
+  return [...differenceLines(difference, ['stored', 'new']), ...causes];
+}
+
+function sentenceOf(count: number, { isWhole, isSame }: Readonly<Record<'isWhole' | 'isSame', boolean>>): string {
+  if (count === 0) return 'interrupted before a run ended';
+  if (!isWhole) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
+  if (!isSame) return `not a repetition: ${count === 1 ? 'the run' : `try ${count}`} differs from the stored run`;
+  const times = count === 1 ? '' : `, ${count} of ${counted(count, 'time')}`;
+  return `the same run${times}: its system calls, packets, history and logs equal the stored ones`;
+}
