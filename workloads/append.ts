@@ -12,6 +12,7 @@ export const append: Workload = {
   operations: { txn },
   generator: (options) => appendOps(options.append),
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: readEachInTransaction,
   check: { model: 'list-append', consistency: 'strict-serializable' },
   checker: 'transactions',

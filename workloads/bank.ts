@@ -19,6 +19,7 @@ export const bank: Workload = {
   operations: { transfer: { ...updateAndReturn, isValueOptional: true }, read },
   generator: bankOps,
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'read', key, value: bankAccounts })),
   check: { model: 'bank', initial: Object.fromEntries(bankAccounts.map((account) => [account, openingBalance])) },
   plantings: { 'wrong total': plantWrongTotal },

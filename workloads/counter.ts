@@ -14,6 +14,7 @@ export const counter: Workload = {
       rng.fraction() < 0.5 ? { f: 'add', value: 1 } : { f: 'read', value: null },
     ),
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: readEach,
   check: { model: 'counter' },
   plantings: { 'lost increment': plantLostAdd, 'repeated increment': plantRepeatedAdd },

@@ -4,6 +4,7 @@ export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workl
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
 export type { Intent } from './generator/intent.ts';
+export { type ListedOp, listed } from './generator/listed.ts';
 export { reserve } from './generator/reserve.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';

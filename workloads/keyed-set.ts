@@ -13,6 +13,7 @@ export const keyedSet: Workload = {
       rng.fraction() < 0.7 ? { f: 'add', value: number } : { f: 'read', value: null },
     ),
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: readEach,
   check: { model: 'set-linearizable' },
   checker: 'set',

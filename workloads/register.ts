@@ -17,6 +17,7 @@ export const registers: Workload = {
   },
   generator: (options) => registerOps(options.register),
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: readEach,
   check: { model: 'register' },
   checker: 'linearizability',

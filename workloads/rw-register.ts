@@ -10,6 +10,7 @@ export const rwRegister: Workload = {
   operations: { txn },
   generator: ({ append }) => transactionsOn({ prefix: 'x', write: 'w' }, append),
   hasReads: true,
+  hasIndependentOps: true,
   finalReads: readEachInTransaction,
   check: { model: 'rw-register', consistency: 'strict-serializable' },
   checker: 'transactions',

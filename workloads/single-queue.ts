@@ -16,6 +16,7 @@ export const singleQueue: Workload = {
           : [{ f: 'dequeue', value: null }, element],
     }),
   hasReads: false,
+  hasIndependentOps: true,
   finalReads: () => [{ f: 'drain', value: null }],
   check: { model: 'total-queue' },
   checker: 'queue',

@@ -10,6 +10,7 @@ export const singleSet: Workload = {
   operations: { add: update, read },
   generator: () => numbered((number) => ({ f: 'add', value: number + 1 })),
   hasReads: false,
+  hasIndependentOps: true,
   finalReads: () => [{ f: 'read', value: null }],
   check: { model: 'set-full' },
   checker: 'set',

@@ -11,6 +11,7 @@ export const uniqueIds: Workload = {
   generator: () =>
     onObjects({ type: 'ids', inUse: 1, opsEach: Number.POSITIVE_INFINITY }, () => ({ f: 'generate', value: null })),
   hasReads: false,
+  hasIndependentOps: true,
   check: { model: 'unique-ids' },
   plantings: { 'repeated identifier': plantRepeatedAnswer },
 };

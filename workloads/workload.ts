@@ -15,6 +15,8 @@ export type Workload = Readonly<{
   generator(options: WorkloadOptions): Generator;
   /** Whether the generator reads, so that reads have to succeed during faults. Every generator writes. */
   hasReads: boolean;
+  /** Whether any selection of the generator's operations is a correct use of the system, so that `shrink` may list some (default: false). */
+  hasIndependentOps?: boolean;
   /** The operations after the last heal, for the keys that were used. Each goes to every node, until it succeeds (default: none). */
   finalReads?(keys: readonly string[]): readonly Intent[];
   /** Whether a successful final read is the last one for its key and node (default: it is). */

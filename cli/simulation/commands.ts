@@ -100,6 +100,10 @@ export function addShrink(command: Command, end: (status: number) => void): void
       '--tries <n>',
       `number of runs on real nodes that measure the failure rate (default: ${planDefaults.tries})`,
     )
+    .option(
+      '--workers <n>',
+      'for a simulated run of a defined system: plans tried at the same time (default: one for each core)',
+    )
     .option('--svg <file>', 'write a diagram of the small scenario as SVG');
   withScenarioOptions(command)
     .option('--store <dir>', storeHelp, storeDefault)
@@ -150,6 +154,7 @@ Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 const shrinkHelp = `
 A run of a defined system is shrunk to a smaller plan: fewer faults, less time, fewer clients, keys and nodes. So is a
 run of the built-in node with another workload than register and append. The result says which faults are needed.
+A simulated run of a defined system is shrunk further, to the single operations that are needed.
 Everything else is shrunk to a scenario of the simulator. If the broken rule harms clients, it shows that harm.
 Every step keeps the fingerprint of the failure. Ctrl-C keeps the smallest failure so far.
 

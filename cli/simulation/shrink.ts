@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { durationMs, oneOf, refuseWithoutFolder, wholeNumber } from '#foundation';
+import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { type ShrinkProgress } from '#simulator';
@@ -27,6 +27,7 @@ export type ShrinkOptions = ScenarioOptions &
     keep?: string;
     environment?: string;
     tries?: string;
+    workers?: string;
     svg?: string;
     store: string;
     json?: boolean;
@@ -40,6 +41,8 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
   const run = asked.kind === 'stored' ? repeatableRun(asked.directory, 'shrink') : null;
   if (run !== null) return shrinkPlanCommand(run, options);
   const { out, svg, store, environment, keep = shrinkDefaults.keep, timeLimit = shrinkDefaults.timeLimit } = options;
+  if (options.workers !== undefined)
+    throw new UsageError('--workers works only for a simulated run of a defined system.');
   refuseWithoutFolder('--out', out);
   refuseWithoutFolder('--svg', svg);
   const tries = wholeNumber('--tries', options.tries ?? planDefaults.tries, 1, 1_000);

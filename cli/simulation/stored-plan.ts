@@ -1,4 +1,4 @@
-import { durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { writeJson } from '#harness/run';
 import {
@@ -57,16 +57,18 @@ async function replayUntilCommand(run: RepeatableRun, until: string, options: Pl
 /** `shrink` for a plan. Exit status 1: there is a small failing run; 2: the violation did not come back. */
 export async function shrinkPlanCommand(
   run: RepeatableRun,
-  options: PlanOptions & Readonly<{ timeLimit?: string; out?: string }>,
+  options: PlanOptions & Readonly<{ timeLimit?: string; out?: string; workers?: string }>,
 ): Promise<number> {
   const { store, out, timeLimit = planDefaults.timeLimit } = options;
   refuseOptions(options, ['keep', 'environment', 'svg'], 'it is shrunk to a smaller plan, not to a scenario');
+  if (!run.isSupervised) refuseOptions(options, ['workers'], 'it is not a simulated run of a defined system');
+  const workers = askedWorkers(options.workers);
   refuseWithoutFolder('--out', out);
   const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   const place = placeOf(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest run so far is the result', isQuiet: true });
-  const result = await shrinkPlan(run, { ...place, runner, timeLimitMs });
-  printResult(options, result, () => shrunkPlanText(result));
+  const result = await shrinkPlan(run, { ...place, runner, timeLimitMs, workers });
+  printResult(options, result, () => shrunkPlanText(result, run.isSupervised));
   if (result.shrunk === null) return exitStatus.unknown;
   if (out !== undefined) writeJson(out, result);
   return exitStatus.invalid;

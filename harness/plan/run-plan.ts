@@ -1,4 +1,5 @@
 import type { AppendOptions } from '#ports';
+import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
 
 /** With ten lists of up to 128 elements, clients compete for the same lists, and responses stay within a few hundred bytes. */
@@ -16,6 +17,8 @@ export type RunPlan = Readonly<
     nodes: readonly string[];
     /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
     warmUpMs?: number;
+    /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
+    operations?: readonly ListedOp[];
     /** Whether the second client of each node gives up early (default: false). */
     hasImpatientClients?: boolean;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */

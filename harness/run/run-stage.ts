@@ -30,7 +30,7 @@ export class RunStage implements AsyncDisposable {
   readonly rng: Rng;
   readonly recorder: FileRecorder;
   readonly clients: Clients;
-  /** Null: the plan has none. */
+  /** Null: the plan has none, or only a fixed time. */
   readonly warmUp: WarmUp | null;
   /** Null: the nodes keep their own record of their clients. */
   readonly receipts: Receipts | null;
@@ -43,7 +43,8 @@ export class RunStage implements AsyncDisposable {
     this.quorums = quorums;
     this.workload = workload;
     this.rng = seededRng(plan.seed);
-    this.warmUp = plan.warmUpMs === undefined ? null : new WarmUp(plan, workload, profile);
+    this.warmUp =
+      plan.warmUpMs === undefined || plan.operations !== undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     this.#ending = workload.ending;
     const take: OpObserver = (op) => {

@@ -1,5 +1,6 @@
 import { performSchedule } from '#nemesis';
-import { stagger, until } from '#workloads';
+import type { Generator } from '#ports';
+import { listed, stagger, until } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
@@ -17,13 +18,13 @@ export async function runWorkload(
   { firstProcess, signal }: Readonly<{ firstProcess: number; signal: AbortSignal }>,
 ): Promise<readonly number[]> {
   const { clock } = cluster;
-  let startNs = warmUp === null ? clock.nowNs() : null;
+  const fixedMs = plan.operations === undefined ? 0 : (plan.warmUpMs ?? 0);
+  let startNs = warmUp === null ? clock.nowNs() + fixedMs * 1e6 : null;
   let healedNs: number | null = null;
   // Clients continue for the full recovery time even if the last heal is late on a busy machine.
   const endNs = (): number =>
     Math.max((startNs ?? clock.nowNs()) + plan.timeLimitMs * 1e6, (healedNs ?? clock.nowNs()) + recoveryMs(plan) * 1e6);
-  const ops = workload.generator(plan);
-  const generator = until(endNs, plan.ratePerSecond === 'max' ? ops : stagger(plan.ratePerSecond, ops));
+  const generator = until(endNs, generatorOf({ plan, cluster, workload, clients }));
   let processes: readonly number[] = Array.from({ length: plan.concurrency }, (_, index) => firstProcess + index);
   await together(signal, [
     async (signal) => {
@@ -44,12 +45,24 @@ export async function runWorkload(
         await warmUp.wait(cluster, signal);
         startNs = clock.nowNs();
       }
+      if (fixedMs > 0) await clock.sleep(fixedMs, signal).catch(() => undefined); // after an abort, the schedule ends at once
       const { schedule } = plan;
       await performSchedule({ schedule, cluster, quorums, recorder, signal });
       healedNs = clock.nowNs();
     },
   ]);
   return processes;
+}
+
+function generatorOf(stage: Pick<RunStage, 'plan' | 'cluster' | 'workload' | 'clients'>): Generator {
+  const { plan, cluster, workload, clients } = stage;
+  const { operations, concurrency, ratePerSecond } = plan;
+  if (operations !== undefined) {
+    const homeOf = (process: number): string => clients.home({ process });
+    return workload.adopt(listed(operations, { startNs: cluster.clock.nowNs(), count: concurrency, homeOf }));
+  }
+  const ops = workload.generator(plan);
+  return ratePerSecond === 'max' ? ops : stagger(ratePerSecond, ops);
 }
 
 /** How long clients continue after the last heal: most of the time that the plan reserves for recovery. */

@@ -20,6 +20,8 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
     parts: readonly Workload[];
     /** A process that replaces another belongs to the same workload. */
     partOf(process: number): Workload;
+    /** Gives the operations of another generator their workloads and rules. */
+    adopt(generator: Generator): Generator;
     /** The keys that an operation uses, each after the name of its workload: `register/r0`. */
     keysOf(op: Pick<Op, 'process' | 'f' | 'key' | 'value'>): readonly string[];
     /** The final reads of everything through each node, and their number. */
@@ -63,6 +65,7 @@ export function workloadOf(
     parts,
     partOf,
     generator: (options) => together((part) => part.generator(options)),
+    adopt: (generator) => withRules(generator, partOf),
     hasReads: parts.some(({ hasReads }) => hasReads),
     keysOf: ({ process, f, key, value }) => {
       if (process === 'nemesis') return [];

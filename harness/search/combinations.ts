@@ -88,7 +88,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const load = this.#quietRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
     const kinds = this.faults(base);
-    const chosen = Array.from({ length: Math.min(faultsPerDraw, kinds.length) }, (_kind, place) => {
+    const isLong = this.#fixed.environment === 'sim' && base.intervalS * faultsPerDraw > runS;
+    const chosen = Array.from({ length: Math.min(isLong ? 1 : faultsPerDraw, kinds.length) }, (_kind, place) => {
       const turn = (seed % 2 ** 32) * faultsPerDraw + place;
       // Each pass has another order, so that all pairs of kinds meet.
       const pass = seededRng(Math.floor(turn / kinds.length)).shuffled(kinds);

@@ -6,9 +6,11 @@ import type { Judgement } from '../judge/judge-run.ts';
 import { fingerprintOfSentence } from '../nightly/commands/fingerprint.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import type { RunObserver } from '../run/run-event.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
 import { removeAllLeftOvers } from '../runner/remove-all-left-overs.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import { removeRun } from './remove-run.ts';
 import type { Attempt, Search } from './search.ts';
 import { type Resize, smallerPlans } from './smaller-plans.ts';
 
@@ -28,36 +30,58 @@ export type SearchPlace = Readonly<{ runner: TestRunner; store: string; tries: n
 
 /** Plans as cases, on real or simulated nodes. The runs go to a folder of their own, so `latest` of the store stays the user's run. */
 export function planSearch(
-  { plan: first, open, resize }: RepeatableRun,
+  { plan: first, open, resize, isSupervised }: RepeatableRun,
   { runner, store, tries, deadline = new AbortController().signal }: SearchPlace,
 ): Search<RunPlan> {
-  const isOver = (): boolean => runner.stop.aborted || deadline.aborted;
   let hasRun = false;
-  const attempt = async (plan: RunPlan): Promise<Omit<Attempt, 'tookMs'>> => {
+  const attempt = async (
+    plan: RunPlan,
+    abandon: AbortSignal,
+    observe: RunObserver,
+  ): Promise<Omit<Attempt, 'tookMs'>> => {
     if (!hasRun) await removeAllLeftOvers({ store, environment: plan.environment, say: runner.say });
     try {
-      const place = { store: join(store, triesFolder), abandon: deadline };
+      const place = { store: join(store, triesFolder), abandon, observe };
       const { judgement, results, files } = await runner.run(await open(plan), place);
       hasRun = true;
-      const { verdict, sentence } = results;
+      const { sentence } = results;
+      const verdict = plan.operations !== undefined && hasPassedChecks(judgement) ? 'valid' : results.verdict;
       return { verdict, sentence, fingerprint: fingerprintOf(judgement), directory: files.directory };
     } catch (error) {
       // A system may refuse a smaller plan. But if it refuses the first one, it cannot run here at all.
       const isFatal = error instanceof UsageError ? !hasRun : !(error instanceof OperatingError);
-      if (isFatal && !isOver()) throw error;
+      if (isFatal && !runner.stop.aborted && !abandon.aborted) throw error;
       return { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory: null };
     }
   };
   return {
     tries: first.environment === 'sim' ? 1 : tries,
     smaller: (plan) => smallerPlans(plan, resize),
-    run: async (plan) => {
+    run: async (plan, unwanted = deadline) => {
+      const abandon = AbortSignal.any([deadline, unwanted]);
+      const isOver = (): boolean => runner.stop.aborted || abandon.aborted;
       if (isOver()) return null;
       const startMs = performance.now();
-      const ended = await attempt(plan);
-      return isOver() ? null : { ...ended, tookMs: performance.now() - startMs };
+      let opened: string | null = null;
+      const ended = await attempt(plan, abandon, (event) => {
+        if (event.kind === 'opened') opened = event.directory;
+      });
+      if (!isOver()) return { ...ended, tookMs: performance.now() - startMs };
+      if (isSupervised) removeRun(opened, runner.say);
+      return null;
     },
   };
+}
+
+/** A few listed operations are too little evidence for the verdict `valid`, but they can show that a failure is gone. */
+function hasPassedChecks({ verdict, facts }: Judgement): boolean {
+  const isSound = facts.contradictions.length === 0 && facts.ops.ok > 0;
+  return verdict !== 'invalid' && isSound && facts.verdicts.every((one) => one.verdict.kind === 'valid');
+}
+
+/** The operations in the history of a judged run, with its warm-up and its final reads. */
+export function operationCount({ results }: RunFiles): number {
+  return (readJson(results) as Judgement).facts.ops.invoked;
 }
 
 /** The check that failed in a stored run; null: none did. @throws UsageError if the run has no verdict */

@@ -2,8 +2,8 @@ import type { VerdictKind } from '#checker';
 
 /** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
 export type Search<Case> = Readonly<{
-  /** Null: the run was interrupted, and says nothing. */
-  run(one: Case): Promise<Attempt | null>;
+  /** `unwanted` aborts it. Null: the run was interrupted, and says nothing. */
+  run(one: Case, unwanted?: AbortSignal): Promise<Attempt | null>;
   /** The boldest changes come first. */
   smaller(one: Case): Iterable<Smaller<Case>>;
   /** The number of runs that measure a failure rate; 1 if runs repeat exactly. */

@@ -6,8 +6,10 @@ import { type RunResults, writeReport } from '../report/write-report.ts';
 import { readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
-import { planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
+import { operationCount, planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
+import { removeRun } from './remove-run.ts';
 import { shrinkCase } from './shrink-case.ts';
+import { shrinkSimulation } from './shrink-simulation.ts';
 import { counted, type Tally, tallyText } from './tally.ts';
 import { Trials } from './trials.ts';
 
@@ -37,9 +39,9 @@ const controlsMax = 3;
 /** Shrinks the plan of a failing run. `STORE/shrunk/TIME-SEED` always points to the smallest failing run so far. @throws UsageError */
 export async function shrinkPlan(
   run: RepeatableRun,
-  place: Omit<SearchPlace, 'deadline'> & Readonly<{ timeLimitMs: number }>,
+  place: Omit<SearchPlace, 'deadline'> & Readonly<{ timeLimitMs: number; workers: number }>,
 ): Promise<ShrunkPlan> {
-  const { runner, store, timeLimitMs } = place;
+  const { runner, store, timeLimitMs, workers } = place;
   const fingerprint = storedFingerprint(run.files);
   if (fingerprint === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
   const startMs = performance.now();
@@ -49,28 +51,38 @@ export async function shrinkPlan(
   const trials = new Trials(search, fingerprint, say);
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
+  const sizeOf = (plan: RunPlan): string => {
+    const directory = trials.failureOf(plan)?.directory ?? run.files.directory;
+    return sizeText(plan, run.isSupervised ? operationCount(runFiles(directory)) : null);
+  };
   const keep = (plan: RunPlan): void => {
     pointTo(trials.failureOf(plan)?.directory ?? null, link);
-    say(`smallest so far: ${sizeText(plan)}; ${command}`);
+    say(`smallest so far: ${sizeOf(plan)}; ${command}`);
   };
 
-  say(`shrinking ${sizeText(run.plan)}`);
+  const before = sizeOf(run.plan);
+  say(`shrinking ${before}`);
   const first: RunPlan = { ...run.plan, isEdited: true };
   const leftMs = (): number => timeLimitMs - elapsedMs();
-  const { one, tally, isComplete } = await shrinkCase(first, { search, trials, leftMs, keep });
+  const { one, tally, isComplete } = run.isSupervised
+    ? await shrinkSimulation({ ...run, plan: first }, { trials, workers, keep })
+    : await shrinkCase(first, { search, trials, leftMs, keep });
   const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
   pointTo(directory, link);
   const faults = directory === null ? [] : await keptFaults(one, trials, Math.min(controlsMax, search.tries));
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
-    before: sizeText(run.plan),
-    after: sizeText(one),
+    before,
+    after: sizeOf(one),
     isComplete,
     runs: trials.count,
     tally,
     shrunk: directory === null ? null : { directory, sentence, command, faults },
   };
+  // Any simulation can be run again, so only the result is kept.
+  const others = run.isSupervised ? trials.all.filter((attempt) => attempt.directory !== directory) : [];
+  for (const other of others) removeRun(other.directory, runner.say);
   if (directory === null) return result;
   const files = runFiles(directory);
   writeJson(files.shrink, result);
@@ -99,20 +111,26 @@ function pointTo(directory: string | null, link: string): void {
   renameSync(`${link}.${process.pid}`, link);
 }
 
-function sizeText(plan: RunPlan): string {
+/** `operations`: those of its history; null: they differ from run to run. */
+function sizeText(plan: RunPlan, operations: number | null): string {
   const { schedule, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+  const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
     counted(schedule.length, 'fault window'),
     `${timeLimitMs / 1000} s`,
-    counted(concurrency / pipeline, 'client'),
-    ...(workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : []),
+    ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
+    ...(operations === null ? [] : [counted(operations, 'operation')]),
     counted(nodes.length, 'node'),
   ].join(', ');
 }
 
-export function shrunkPlanText({ before, after, isComplete, runs, tally, shrunk }: ShrunkPlan): string {
+export function shrunkPlanText(
+  { before, after, isComplete, runs, tally, shrunk }: ShrunkPlan,
+  isExact = false,
+): string {
   if (shrunk === null) {
-    const advice = isComplete ? `The stored plan ${tallyText(tally)}; raise --tries` : 'Raise --time-limit';
+    const remedy = isExact ? '"replay" shows what has changed' : 'raise --tries';
+    const advice = isComplete ? `The stored plan ${tallyText(tally)}; ${remedy}` : 'Raise --time-limit';
     return `UNKNOWN: the violation did not come back in ${counted(runs, 'run')}. ${advice}.\n`;
   }
   const { sentence, faults, directory, command } = shrunk;

@@ -24,7 +24,7 @@ export function* smallerPlans(plan: RunPlan, resize: Resize): Plans {
   yield* fewerNodes(plan, resize);
 }
 
-function* fewerFaults(plan: RunPlan): Plans {
+export function* fewerFaults(plan: RunPlan): Plans {
   const { schedule } = plan;
   const count = schedule.length;
   if (count === 0) return;
@@ -50,7 +50,7 @@ function* fewerFaults(plan: RunPlan): Plans {
 }
 
 /** The plan with only these windows, one after the other from the start. */
-function closedUp(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
+export function closedUp(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
   const { nemesisIntervalMs: intervalMs, timeLimitMs } = plan;
   const schedule = steps.map((step, place) => ({ ...step, atMs: place * intervalMs }));
   return { ...withWindows(plan, schedule), timeLimitMs: steps.length * intervalMs + (timeLimitMs % intervalMs) };
@@ -109,7 +109,7 @@ function* fewerKeys(plan: RunPlan): Plans {
   }
 }
 
-function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
+export function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
   const { nodes, schedule, zones, linkDelaysMs } = plan;
   if (zones !== undefined || linkDelaysMs !== undefined) return;
   const least = schedule.length === 0 ? 1 : 2;

@@ -22,7 +22,11 @@ export class Trials<Case> {
   }
 
   get count(): number {
-    return [...this.#attempts.values()].flat().length;
+    return this.all.length;
+  }
+
+  get all(): readonly Attempt[] {
+    return [...this.#attempts.values()].flat();
   }
 
   attemptsOf(one: Case): readonly Attempt[] {
@@ -32,6 +36,17 @@ export class Trials<Case> {
   /** The latest run of `one` that failed in the wanted way. */
   failureOf(one: Case): Attempt | null {
     return this.attemptsOf(one).findLast((attempt) => outcomeOf(attempt, this.#fingerprint) === 'same') ?? null;
+  }
+
+  /** Runs `one` unless it has run before. Several calls may be under way at the same time. */
+  async once(one: Case, label: string, unwanted: AbortSignal): Promise<void> {
+    if (this.#isOver || this.attemptsOf(one).length > 0) return;
+    const attempt = await this.#search.run(one, unwanted);
+    if (attempt === null) this.#isOver ||= !unwanted.aborted;
+    else {
+      this.#attempts.set(JSON.stringify(one), [attempt]);
+      this.#say(`${label}: ${attemptText(attempt, this.#fingerprint)}`);
+    }
   }
 
   /** Runs `one` until `isEnough`, and returns how these runs and those after the first `skipped` ended. */

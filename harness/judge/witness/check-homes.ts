@@ -14,12 +14,18 @@ const onSharedKeys: readonly string[] = ['register', 'append', 'rw-register'];
  */
 export function checkHomes(
   ops: readonly Op[],
-  { nodes, concurrency, workload, pipeline = 1 }: Pick<RunPlan, 'nodes' | 'concurrency' | 'workload' | 'pipeline'>,
+  {
+    nodes,
+    concurrency,
+    workload,
+    pipeline = 1,
+    operations,
+  }: Pick<RunPlan, 'nodes' | 'concurrency' | 'workload' | 'pipeline' | 'operations'>,
 ): readonly string[] {
   const invoked = ops.filter(
     ({ process, type, final }) => process !== 'nemesis' && type === 'invoke' && final !== true,
   );
-  if (invoked.length < operationsMin * concurrency) return [];
+  if (operations !== undefined || invoked.length < operationsMin * concurrency) return [];
   const asked = new Set(invoked.flatMap(({ node }) => node ?? []));
   const wanted = Math.min(nodes.length, concurrency / pipeline);
   if (asked.size > 0 && asked.size < wanted)
