@@ -1,0 +1,66 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { readHistory } from '#checker';
+import { readJson, readPlan, runFiles } from '#harness/run';
+import { observe, longTest as test } from './testing/acceptance-test.ts';
+import { ballotproof, expectJson, expectResults } from './testing/ballotproof.ts';
+import { projectDirectory, type Shell } from './testing/shell.ts';
+
+type Failure = Readonly<{ directory: string; sentence: string; reproduce: string }>;
+
+const call = (shell: Shell, ...words: string[]) =>
+  ballotproof(shell, [...words, '--store', shell.storeDirectory, '--json']);
+const hashOf = (directory: string): unknown => (readJson(runFiles(directory).simulation) as { hash: string }).hash;
+
+/** Hunts until a run fails, and then repeats that run from its seed, with the printed command. */
+async function foundAndRepeated(shell: Shell, options: readonly string[], times: number): Promise<Failure> {
+  const hunt = await call(shell, 'hunt', ...options, '--environment', 'sim', '--seed', '1', '--time-limit', '30m');
+  const [failure] = expectJson<{ failures: readonly Failure[] }>(hunt).failures;
+  if (failure === undefined) throw new Error(`nothing was found: ${hunt.stdout}`);
+  observe(`${failure.sentence}\n  ${failure.reproduce}`);
+  const words = failure.reproduce.replace(/ +# at .*/, '').replaceAll("'", '').split(' ').slice(2);
+  for (let time = 0; time < times; time++) {
+    const { sentence, directory } = expectResults(await call(shell, ...words));
+    expect([sentence, hashOf(directory)]).toEqual([failure.sentence, hashOf(failure.directory)]);
+  }
+  return failure;
+}
+
+test.for([
+  ['etcd-stale-reads', '--system etcd --workload register --set reads=serializable', /^Stale read/],
+  ['redis-failover', '--system redis --workload set --nemesis partition', /^Lost /],
+] as const)('%s is found, repeats 10 times, and shrinks to one fault and 20 operations', async ([, options, first], { shell }) => {
+  const failure = await foundAndRepeated(shell, options.split(' '), 10);
+  expect(failure.sentence).toMatch(first);
+  const { after, shrunk } = expectJson<{ after: string; shrunk: Failure }>(await call(shell, 'shrink', failure.directory));
+  observe(`shrunk to ${after}`);
+  const files = runFiles(shrunk.directory);
+  expect(readPlan(files).schedule).toHaveLength(1);
+  expect((await readHistory(files.history)).ops.filter(({ type }) => type === 'invoke').length).toBeLessThanOrEqual(20);
+  expect(expectJson(await call(shell, 'replay', shrunk.directory))).toMatchObject({ verdict: 'invalid', isSame: true });
+});
+
+test('zookeeper-stale-reads is found, and repeats 3 times', async ({ shell }) => {
+  const { sentence } = await foundAndRepeated(shell, ['--system', 'zookeeper', '--workload', 'register'], 3);
+  expect(sentence).toMatch(/^Stale read/);
+});
+
+test('the unsafe quorums of the Flexible Paxos example are found, and repeat 3 times', async ({ shell }) => {
+  const system = join(projectDirectory, 'examples/systems/flexible-paxos.yaml');
+  await foundAndRepeated(shell, ['--system', system, '--quorums', '5/2/2', '--unsafe-quorums'], 3);
+});
+
+test('a hunt says that a system does not repeat if it keeps a file from run to run', async ({ shell }) => {
+  const folder = join(shell.storeDirectory, 'own');
+  mkdirSync(folder, { recursive: true });
+  const server = join(projectDirectory, 'examples/systems/cached-kv/server.py');
+  const lines = [
+    `process: echo start >> starts; wc -l starts; exec python3 ${server} {node} {port} {nodes} {data} none`,
+    'register: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',
+  ];
+  writeFileSync(join(folder, 'counting.yaml'), lines.join('\n'));
+  const options = '--environment sim --nodes 1 --nemesis none --nemesis-interval 1 --seeds 1'.split(' ');
+  const hunt = await call(shell, 'hunt', '--system', join(folder, 'counting.yaml'), ...options);
+  expect([hunt.status, expectJson(hunt)]).toMatchObject([2, { repeats: { twice: 1, different: 1 } }]);
+});

@@ -1,0 +1,52 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readHistory } from '#checker';
+import { readPlan, runFiles } from '#harness/run';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a changed program is noticed', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'exact-search-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  for (const name of ['cached-kv', 'cached-kv.yaml']) {
+    cpSync(join(import.meta.dirname, '../../examples/systems', name), join(folder, name), { recursive: true });
+  }
+  const store = join(folder, 'store');
+  const call = (...args: string[]) => startBallotproof(...args, '--store', store).ended;
+  const stored = (): readonly string[] => readdirSync(join(store, 'tries', 'register'));
+
+  // While n1 is down, n2 answers from its cache.
+  const options = '--environment sim --nodes 2 --nemesis kill@n1 --nemesis-interval 1 --rate 40 --seed 1 --workers 1';
+  const hunt = await call('hunt', '--system', join(folder, 'cached-kv.yaml'), ...options.split(' '));
+  expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringContaining('ran twice, with the same run both times')]);
+  expect(hunt.stdout).toMatch(/^Reproduce: npx ballotproof run register --environment sim .* --seed \d+/m);
+  expect(stored()).toHaveLength(1);
+
+  const shrink = await call('shrink', /^Files: (.+)$/m.exec(hunt.stdout)?.[1] ?? '', '--workers', '2');
+  expect([shrink.status, shrink.stdout]).toEqual([1, expect.stringContaining('kill n1: needed')]);
+  expect(stored()).toHaveLength(2);
+  const small = runFiles(/^Repeat: npx ballotproof replay (.+)$/m.exec(shrink.stdout)?.[1] ?? '');
+  const { ops } = await readHistory(small.history);
+  expect(readPlan(small).schedule).toHaveLength(1);
+  expect(ops.filter(({ type }) => type === 'invoke').length).toBeLessThanOrEqual(20);
+
+  const same = await call('replay', small.directory);
+  expect([same.status, same.stdout]).toEqual([1, expect.stringMatching(/^INVALID: the same run: /)]);
+
+  const untilMs = Math.floor((ops.findLast(({ type }) => type === 'invoke')?.timeNs ?? 0) / 1e6) - 1;
+  const stopped = await call('replay', small.directory, '--until', `${untilMs}ms`, '--json');
+  const { directory, isSame } = JSON.parse(stopped.stdout);
+  expect([stopped.status, isSame, readdirSync(directory)]).toEqual([0, true, ['history.jsonl', 'nodes']]);
+  const before = ops.filter(({ timeNs }) => timeNs < untilMs * 1e6);
+  expect((await readHistory(join(directory, 'history.jsonl'))).ops).toEqual(expect.arrayContaining(before));
+  expect(readdirSync(join(directory, 'nodes/n1/data'))).toContainEqual(expect.stringMatching(/^value-/));
+  const late = await call('replay', small.directory, '--until', '1h');
+  expect([late.status, late.stderr]).toEqual([254, expect.stringContaining('the run had ended by then')]);
+
+  const server = join(folder, 'cached-kv/server.py');
+  writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no answer"'));
+  const fixed = await call('replay', small.directory);
+  expect(fixed.stdout).toMatch(/^(VALID|UNKNOWN): not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
+  expect(fixed.stdout).toContain('server.py has changed');
+});

@@ -1,0 +1,43 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { expect, onTestFinished, test } from 'vitest';
+import { beginningDifference, changedInputs, runDifference } from './run-difference.ts';
+import { type RunFiles, runFiles, writeJson } from './run-store.ts';
+
+function simulated(log: string, record: object = {}): RunFiles {
+  const files = runFiles(mkdtempSync(join(tmpdir(), 'run-difference-')));
+  onTestFinished(() => rmSync(files.directory, { recursive: true }));
+  const machine = { kernel: '6.1', node: 'v24' };
+  writeJson(files.simulation, { version: 1, hash: 'a', files: { '/bin/kv': '1' }, variables: {}, machine, ...record });
+  writeJson(files.results, { commit: 'abc' });
+  writeFileSync(files.trace, gzipSync(''));
+  mkdirSync(join(files.nodes, 'n1'), { recursive: true });
+  writeFileSync(join(files.nodes, 'n1', 'node.log'), log);
+  return files;
+}
+
+test('runs with the same hash differ if a log does', () => {
+  const stored = simulated('up\nterm 3\n');
+  expect(runDifference(stored, simulated('up\nterm 3\n'), ['n1'])).toBeNull();
+  const place = 'line 2 of nodes/n1/node.log';
+  expect(runDifference(stored, simulated('up\nterm 4\n'), ['n1'])).toEqual({ place, one: 'term 3', other: 'term 4' });
+  expect(runDifference(stored, simulated('up\n'), ['n1'])).toEqual({ place, one: 'term 3', other: null });
+});
+
+test('a run that was stopped may lack the end of a log, but nothing else', () => {
+  const stored = simulated('up\nterm 3\n');
+  expect(beginningDifference(stored, simulated('up\nte'), ['n1'])).toBeNull();
+  expect(beginningDifference(stored, simulated('down\n'), ['n1'])).toMatchObject({ one: 'up', other: 'down' });
+});
+
+test('every input that differs is named', () => {
+  const now = { files: { '/bin/kv': '2' }, variables: { CLASSPATH: '1' }, machine: { kernel: '6.2', node: 'v24' } };
+  expect(changedInputs(simulated(''), simulated('', now), 'def')).toEqual([
+    'the file /bin/kv has changed',
+    'the variable CLASSPATH was set only in the new run',
+    'the kernel was 6.1, and is 6.2',
+    "Ballotproof's commit was abc, and is def",
+  ]);
+});
