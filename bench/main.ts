@@ -39,6 +39,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkTracing } = await import('./trace-benchmark.ts');
     return (await benchmarkTracing(console.log)) ? 0 : 1;
   }
+  if (args[0] === 'supervisor' && !args.includes('--help')) {
+    const { benchmarkSupervisor } = await import('./supervisor-benchmark.ts');
+    return (await benchmarkSupervisor(args.slice(1), console.log)) ? 0 : 1;
+  }
   // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')
     return measured('bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);

@@ -36,6 +36,9 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         waiting times of colliding writes while three of ten nodes are down
        npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]
                         events per second of simulated clusters; --seconds is simulated time (default: 240)
+       npm run bench -- supervisor [--seconds NUMBER] [--seed NUMBER]
+                        simulated seconds per CPU second of three etcd members, and the supervisor's memory after each minute;
+                        --seconds is simulated time (default: 60; for the memory: 10m); exit status 1: under 3
        npm run bench -- record [--protocols NAME,…] [--nodes N] [--clients NUMBER] [--clusters NUMBER] [--pairs NUMBER] [--seconds NUMBER]
                         cost of recording the inputs of nodes: compares clusters with and without it;
                         exit status 1: over 10 % of throughput, 2: too few pairs to tell
@@ -86,7 +89,7 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
   if (values.help === true) return null;
   if (positionals.length !== 1 || positionals[0] !== 'node') {
     throw new BenchUsageError(
-      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- sim, -- collisions or -- environment',
+      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- sim, -- supervisor, -- trace, -- collisions or -- environment',
     );
   }
   return {
