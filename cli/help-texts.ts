@@ -12,7 +12,7 @@ export const storeHelp = 'directory for the files of runs';
 export const jsonHelp = 'print the result as JSON';
 
 /** Help for `--environment` in commands that start real nodes by default. */
-export const environmentHelp: string = `${environmentNames.join(', ')} (sim: simulated nodes in virtual time) (default: docker if a Docker engine answers, else process)`;
+export const environmentHelp: string = `${environmentNames.join(', ')} (sim: the built-in node in virtual time) (default: docker if a Docker engine answers, else process)`;
 
 /** Joins words with commas and wraps them into indented lines of at most 80 characters. */
 export function inLines(words: readonly string[], indent = 2): string {

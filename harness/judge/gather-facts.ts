@@ -19,13 +19,14 @@ import { withExitOfEarlierRelease } from './exits-of-earlier-releases.ts';
 import { faultCoverage } from './fault-coverage.ts';
 import { type FaultWindow, faultWindows, healingProblems, neverProbed } from './fault-windows.ts';
 import { listFacts } from './list-facts.ts';
-import type { RunFacts, SelfTestFacts, Successes, WindowFacts } from './run-facts.ts';
+import type { RunFacts, SelfTestFacts, SimulationFacts, Successes, WindowFacts } from './run-facts.ts';
 
 export type GatheredRun = Readonly<{
   plan: RunPlan;
   workload: RunWorkload;
   ops: readonly Op[];
   observations: RunObservations | null;
+  simulation?: SimulationFacts | null;
   audit: SystemAudit;
   selfTests: readonly SelfTestFacts[];
 }> &
@@ -37,6 +38,7 @@ export type Gathered = Readonly<{ facts: RunFacts; summary: OperationSummary }>;
 /** Derives the facts of a run from its files. Pure. */
 export function gatherFacts(run: GatheredRun): Gathered {
   const { plan, workload, ops, observations, audit, verdicts, selfTests, contradictions, areAlarmsEvidence } = run;
+  const { simulation = null } = run;
   const alarms = uniqueAlarms(audit.alarms);
   const operations = pairOps(ops);
   const summary = summarizeOperations(operations);
@@ -74,6 +76,9 @@ export function gatherFacts(run: GatheredRun): Gathered {
     recorderLagP99Ms: observations?.recorderLagP99Ms ?? null,
     hostClockMovedMs: observations?.hostClockMovedMs ?? null,
     hostLoad: observations?.hostLoad ?? null,
+    ...(simulation !== null && {
+      simulation: { hash: simulation.hash, calls: simulation.calls, packets: simulation.packets },
+    }),
     clocks: clockFacts(faultWindows(ops), { countsLeaseReads: audit.countsLeaseReads }),
     lists: workload.parts.every(({ countsAppends }) => countsAppends) ? listFacts(operations) : null,
     verdicts,

@@ -5,6 +5,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
@@ -60,6 +61,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     workload,
     ops,
     observations,
+    simulation: readSimulationRecord(files),
     audit,
     selfTests,
     ...testimony,

@@ -1,5 +1,6 @@
 import type { ProgressPrediction } from '#nemesis';
 import type { FaultKind, NamedVerdict, SystemAudit, UnexpectedExit } from '#ports';
+import type { SimulationRecord } from '../run/simulation-record.ts';
 import type { FaultCoverage } from './fault-coverage.ts';
 
 /** Successful operations. `writes` counts `write` and `cas`; a transaction may count as both. */
@@ -59,6 +60,9 @@ export type ListFacts = Readonly<{
   joined: number;
 }>;
 
+/** What identifies a simulated run of a definition. It has no figure of real time, so equal runs have equal reports. */
+export type SimulationFacts = Pick<SimulationRecord, 'hash' | 'calls' | 'packets'>;
+
 /** The parts of the system's own judgement that the report shows. */
 export type SystemFacts = Pick<
   SystemAudit,
@@ -104,6 +108,8 @@ export type RunFacts = Readonly<{
   hostClockMovedMs: number | null;
   /** The host's load average per processor; null: not recorded. */
   hostLoad: number | null;
+  /** Absent: the nodes were real, or the built-in node. */
+  simulation?: SimulationFacts;
   /** Null: there was no clock fault. */
   clocks: ClockFacts | null;
   /** Null: the workload has no lists. */

@@ -32,7 +32,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   'clock-rate': [
     'would hang or spin if its clocks ran at another rate than the timers of the kernel',
-    'Use clock:bump, clock:back or clock:strobe',
+    'Use clock:bump, clock:back or clock:strobe, or --environment sim, which simulates the timers too',
   ],
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
   data: [

@@ -80,7 +80,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   environment: {
     group: 'Cluster',
     flag: '--environment <name>',
-    help: `${environmentNames.join(', ')} (sim: simulated nodes in virtual time) (default: docker if a Docker engine answers, else process)`,
+    help: `${environmentNames.join(', ')} (sim: the nodes run in virtual time, and a seed repeats the run) (default: docker if a Docker engine answers, else process)`,
     parse: (text, { system }) => {
       const environment = oneOf('--environment', text, environmentNames);
       requireCapabilities(system, [environmentNeeds[environment]], `--environment ${environment}`);

@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { homedir, release } from 'node:os';
 import { places, type SimulationEnd } from '#supervisor';
 import { type RunFiles, readJson } from './run-store.ts';
+import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files'> &
@@ -40,7 +41,10 @@ export async function simulationRecord(
 
 /** Null: the run has none. @throws OperatingError RUN_UNREADABLE */
 export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord | null {
-  return (readJson(simulation) as SimulationRecord | undefined) ?? null;
+  const value = readJson(simulation);
+  if (value === undefined) return null;
+  assertVersion1(value, simulation);
+  return value as SimulationRecord;
 }
 
 async function fileHash(path: string): Promise<string | null> {

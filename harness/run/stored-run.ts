@@ -13,8 +13,8 @@ export function readPlan({ plan, directory }: RunFiles): RunPlan {
   if (value === undefined)
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
   assertVersion1(value, plan);
-  const { append = appendDefaults, ...rest } = value as WrittenPlan;
-  return { ...rest, append };
+  const written = value as WrittenPlan;
+  return { ...written, append: written.append ?? appendDefaults };
 }
 
 type WrittenPlan = Omit<RunPlan, 'append'> & Partial<Pick<RunPlan, 'append'>>;
@@ -30,7 +30,8 @@ export function readObservations({ observations }: RunFiles): RunObservations | 
   return value as RunObservations;
 }
 
-function assertVersion1(value: unknown, path: string): asserts value is Readonly<{ version: 1 }> {
+/** @throws OperatingError RUN_UNREADABLE */
+export function assertVersion1(value: unknown, path: string): asserts value is Readonly<{ version: 1 }> {
   const version = typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined;
   if (version === 1) return;
   const found = version === undefined ? 'has no version' : `has version ${JSON.stringify(version)}`;

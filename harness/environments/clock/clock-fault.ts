@@ -116,10 +116,11 @@ export class ClockFault implements PreparedFault {
       const state = clockState(skew, before, readings);
       if (state !== 'undecided' || this.#clock.nowNs() >= untilNs) {
         const clock = observation(node.node, { before, readings, skew });
+        const rate = measuredRate(before, readings);
         const evidence =
           node.isOverheard === true
-            ? overheardSentence(node.node, skew, readings)
-            : sentence(node.node, { skew, clock, rate: measuredRate(before, readings) });
+            ? overheardSentence(node.node, { skew, readings, rate })
+            : sentence(node.node, { skew, clock, rate });
         return { inForce: state === 'skewed', healed: state === 'true', evidence, clock };
       }
       await this.#clock.sleep(readAgainMs, signal);
@@ -185,13 +186,20 @@ function sentence(
   }
 }
 
-function overheardSentence(node: string, skew: ClockSkew, readings: readonly ClockReading[]): string {
+function overheardSentence(
+  node: string,
+  { skew, readings, rate }: Readonly<{ skew: ClockSkew; readings: readonly ClockReading[]; rate: number | null }>,
+): string {
   const last = readings.at(-1);
+  if (skew.kind === 'rate') {
+    if (last === undefined) return `the server of ${node} did not read its clocks while their rate was wrong`;
+    const ran = `ran at ${rate?.toFixed(3) ?? 'an unknown rate'} (asked: ${skew.rate})`;
+    return last.reader === undefined ? `${node}'s clocks ${ran}` : `${last.reader} on ${node} read clocks that ${ran}`;
+  }
   if (last === undefined) return `the server of ${node} did not read its wall clock while that was wrong`;
   if (last.reader === undefined) return `${node}'s wall clock is correct`;
   const seen = [...new Set(readings.map(({ wallMs }) => wallMs))].sort((a, b) => a - b);
-  const asked =
-    skew.kind === 'strobe' ? skew.offsetsMs.join(' and ') : skew.kind === 'jump' ? skew.offsetMs : skew.rate;
+  const asked = skew.kind === 'strobe' ? skew.offsetsMs.join(' and ') : skew.offsetMs;
   return `${last.reader} on ${node} read a wall clock that was ${seen.map(aheadOrBehind).join(' and ')} (asked: ${asked})`;
 }
 

@@ -3,7 +3,7 @@ import { escapedXml } from '#foundation';
 import type { SystemDrawing, SystemTable } from '#ports';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
-import { findingGroups, verdictSentence } from '../summary.ts';
+import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
 import { browserScript } from './browser-script.ts';
 import { htmlPage } from './html-page.ts';
 import { overviewSvg } from './overview-svg.ts';
@@ -56,6 +56,7 @@ export function reportPage({
     ...tableSection('Fault windows', windowRows(judgement)),
     ...(facts.windows.length === 0 ? [] : systemTable(coverageTable(facts.coverage))),
     listSection('Evidence', evidence),
+    ...(facts.simulation === undefined ? [] : [listSection('Simulation', simulationSentences(facts.simulation))]),
     ...tableSection('Operations', operationRows(judgement)),
     ...systemTable(facts.system.table && { ...facts.system.table, rows: [['', ''], ...facts.system.table.rows] }),
   ];
