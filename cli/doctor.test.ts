@@ -2,6 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { missingSupervision } from '#harness/environments';
 import { StandInEngine } from '../harness/environments/docker/testing/stand-in-engine.ts';
 import { doctorCommand } from './doctor.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
@@ -36,6 +37,8 @@ test('prints the packet filter that works in containers, and finds etcd on archi
     .split('\n')
     .map((line) => line.trim().replaceAll(/ {2,}/g, ' '));
   expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
+  const supervisor = missingSupervision() === null ? 'supervisor ok ran a test process' : 'supervisor absent';
+  expect(lines).toContainEqual(expect.stringContaining(supervisor));
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
 });
 

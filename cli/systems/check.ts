@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { shellQuoted, UsageError } from '#foundation';
+import type { PlannedTest, RunRequest } from '#harness/plan';
 import { workloadOfRun } from '#harness/run';
 import { environmentNamed } from '#harness/runner';
 import type { CheckFinding } from '#harness/trial';
-import { checkSystem } from '#harness/trial';
+import { checkSimulation, checkSystem, simulationCheckOptions } from '#harness/trial';
 import { canRunInContainers, loadDefinition } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { say } from '../print.ts';
@@ -28,19 +29,16 @@ export async function checkSystemCommand(
   const { definition } = await loadDefinition(source);
   const name = asked ?? (canRunInContainers(definition) ? 'docker' : 'process');
   const workload = named ?? Object.keys(definition.workloads)[0] ?? 'register';
-  const [test] = await planRuns(undefined, {
-    system: source,
-    workload,
-    ...(set !== undefined && { set }),
-    ...quorumOptions,
-    nemesis: 'none',
-    environment: name,
-    store: '',
-    testCount: '1',
-  });
-  if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
+  const planned = async (options: RunRequest): Promise<PlannedTest> => {
+    const given = { system: source, workload, ...(set !== undefined && { set }), ...quorumOptions };
+    const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store: '', testCount: '1' });
+    if (first === undefined) throw new UsageError(`${source} cannot be planned.`);
+    return first;
+  };
+  const withoutFaults = await planned({ nemesis: 'none' });
+  const test = name === 'sim' ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length)) : withoutFaults;
   const { plan, profile } = test;
-  const environment = await environmentNamed(plan.environment, ['kill']);
+  const environment = await environmentNamed(plan.environment, ['kill'], name === 'sim' ? profile : {});
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
   await environment.reach?.(test.system, interrupts.stop);
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
@@ -50,17 +48,12 @@ export async function checkSystemCommand(
     if (kind === 'problem') problems += 1;
     process.stdout.write(`  ${(kind === 'problem' ? 'PROBLEM' : kind).padEnd(7)}  ${text}\n`);
   };
-  await checkSystem(
-    {
-      test,
-      workload: await workloadOfRun(plan, profile),
-      environment,
-      directory,
-      runId: basename(directory),
-      tell,
-    },
-    interrupts.stop,
-  );
+  if (name === 'sim') {
+    await checkSimulation({ test, directory, tell }, interrupts.stop);
+  } else {
+    const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
+    await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
+  }
   if (problems > 0) {
     process.stdout.write(
       `${problems === 1 ? 'One problem' : `${problems} problems`}. The logs of the nodes are in ${directory}\n`,

@@ -16,7 +16,7 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .command('check')
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
-    .option('--environment <name>', 'docker or process (default: docker, if the definition describes containers)')
+    .option('--environment <name>', 'docker, process or sim (default: docker, if the definition describes containers)')
     .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
     .option(
       '--set <key=value>',
@@ -32,5 +32,6 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
 }
 
 const checkHelp = `
+With --environment sim it simulates one seed twice, and reports whether the run repeats.
 Exit status: 0 no problems, 1 problems were found, 254 the definition does not work, 255 Ballotproof itself failed.
 Example: ballotproof systems check ./my-kv.yaml`;

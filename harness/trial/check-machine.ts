@@ -17,6 +17,7 @@ import {
   workingPacketFilter,
 } from '../environments/index.ts';
 import { environments } from '../runner/environment-named.ts';
+import { trySimulation } from './try-simulation.ts';
 
 /** `absent`: only some features need it. `missing`: nothing works without it. */
 export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent'; detail: string }>;
@@ -36,6 +37,7 @@ export async function checkMachine(
     checkRelay(),
     await checkTracer(),
     await checkClockPatch(),
+    await checkSupervisor(),
     await checkCompose(),
     ...(await checkEnvironments(ofEngine, simulation)),
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
@@ -147,6 +149,13 @@ async function checkTracer(): Promise<Requirement> {
   const failure = await tryTracing();
   if (failure !== null) return { what, state: 'absent', detail: failure };
   return { what, state: 'ok', detail: 'traced a test process, as the faults delay, crash and error need' };
+}
+
+async function checkSupervisor(): Promise<Requirement> {
+  const [what, failure] = ['supervisor', await trySimulation()];
+  if (failure !== null)
+    return { what, state: 'absent', detail: `only needed by --environment sim with --system: ${failure}` };
+  return { what, state: 'ok', detail: 'ran a test process in virtual time, so --environment sim works with --system' };
 }
 
 /** Only definitions with a Compose file need it. */

@@ -1,0 +1,84 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { missingSupervision } from '#harness/environments';
+import { startBallotproof } from './testing/start-ballotproof.ts';
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'simulated-definitions-'));
+  vi.stubEnv('TMPDIR', folder); // a check with problems keeps its runs there
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** A definition whose node runs `start`, a line of Python, and then only reads its clock. The clients keep the data. */
+function definition(start = 'pass'): string {
+  const node = `import ctypes, os, time\n${start}\nwhile True: time.time(); time.sleep(0.05)\n`;
+  writeFileSync(join(folder, 'node.py'), node);
+  writeFileSync(
+    join(folder, 'store.mjs'),
+    `const values = new Map();
+     const perform = async (f, value, key) => (f === 'write' ? void values.set(key, value) : (values.get(key) ?? null));
+     export default {
+       nodes: 1,
+       process: () => 'exec python3 -S node.py',
+       ready: async () => true,
+       without: ['cas'],
+       workloads: { register: () => ({ perform }) },
+     };`,
+  );
+  return join(folder, 'store.mjs');
+}
+
+async function check(start?: string): Promise<readonly [number | null, readonly string[]]> {
+  const { status, stdout } = await startBallotproof('systems', 'check', definition(start), '--environment', 'sim')
+    .ended;
+  return [status, stdout.split('\n').map((line) => line.trim().replace(/ {2,}/, ' '))];
+}
+
+describe.skipIf(missingSupervision() !== null)('a simulated definition', () => {
+  test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
+    const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
+    await startBallotproof('run', '--system', definition(), ...options.split(' '), '--store', folder).ended;
+    const read = (name: string): string => readFileSync(join(folder, 'latest', name), 'utf8');
+    const reports = (): readonly string[] => ['summary.txt', 'report.html', 'results.json'].map(read);
+    const [summary, page, results = ''] = reports();
+    const { hash, calls, packets } = JSON.parse(read('simulation.json'));
+    const { facts, directory } = JSON.parse(results);
+    expect(facts.simulation).toEqual({ hash, calls, packets });
+    for (const text of [summary, page]) {
+      expect(text).toContain(`Hash of ${calls} system calls and ${packets} packets: ${hash}`);
+      expect(text).toContain('cannot see races between two system calls');
+    }
+    const [, measured, asked] = /on n1 read clocks that ran at (\S+) \(asked: (\S+)\)/.exec(page ?? '') ?? [];
+    expect(Number(measured)).toBeCloseTo(Number(asked), 2);
+    await startBallotproof('check', directory).ended;
+    expect(reports()).toEqual([summary, page, results]);
+  });
+
+  test('passes "systems check" if it repeats', async () => {
+    const lines = ['ok kill: "kill n1" took effect', expect.stringMatching(/^ok repeat: /)];
+    expect(await check()).toEqual([0, expect.arrayContaining(lines)]);
+  });
+
+  const grown = 'open("starts", "a").write("x"); size = os.path.getsize("starts")';
+  test.each([
+    [
+      'sleeps longer in the second run',
+      `${grown}; time.sleep(size / 100)`,
+      /^PROBLEM repeat: .* First run: at .* of n1 calls /,
+    ],
+    [
+      'logs more in the second run',
+      `${grown}; print(size, flush=True)`,
+      /^PROBLEM repeat: .* line \d of nodes\/n1\/node.log/,
+    ],
+    ['uses an unsupported call', 'ctypes.CDLL(None).syscall(184)', /^PROBLEM simulation: .* uses the system call /],
+  ])('fails "systems check" if it %s', async (_what, start, line) => {
+    expect(await check(start)).toEqual([1, expect.arrayContaining([expect.stringMatching(line)])]);
+  });
+});
