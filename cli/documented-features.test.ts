@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
+import { missingSupervision } from '#harness/environments';
 import type { TestedSystem } from '#harness/plan';
 import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
 import { loadSystem, type SystemDefinition } from '#systems';
@@ -29,6 +30,7 @@ const columns: Readonly<Record<string, readonly Setup[]>> = {
   'built-in, `sim`': [{ environment: 'sim', nodes: null }],
   'definition, `docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
   'definition, `process`': [{ environment: 'process', nodes: { process: ({ data }) => `store ${data}`, nodes: 3 } }],
+  'definition, `sim`': [{ environment: 'sim', nodes: { process: ({ data }) => `store ${data}`, nodes: 3 } }],
   'Compose, running containers': [
     { environment: 'docker', nodes: { compose: 'compose.yaml' } },
     { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
@@ -59,15 +61,14 @@ test('the table has the known columns, and rows', () => {
   expect(features.length).toBeGreaterThan(10);
 });
 
-test.each(features)('$example works where the table says so', async ({ example, cells }) => {
-  const found: string[] = [];
-  for (const setups of Object.values(columns)) {
+for (const [place, [column, setups]] of Object.entries(columns).entries()) {
+  const isAbsent = column === 'definition, `sim`' && missingSupervision() !== null;
+  test.skipIf(isAbsent).each(features)(`$example works as the column "${column}" says`, async ({ example, cells }) => {
     const answers = new Set<string>();
     for (const setup of setups) answers.add(await cellOf(example, setup));
-    found.push([...answers].join(' or '));
-  }
-  expect(found).toEqual(cells);
-});
+    expect([...answers].join(' or ')).toBe(cells[place]);
+  });
+}
 
 /** `yes`, `no`, or the keys without which the feature is refused. */
 async function cellOf(example: string, setup: Setup): Promise<string> {
