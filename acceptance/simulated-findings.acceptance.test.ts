@@ -1,8 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { readHistory } from '#checker';
-import { readJson, readPlan, runFiles } from '#harness/run';
 import { observe, longTest as test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson, expectResults } from './testing/ballotproof.ts';
 import { projectDirectory, type Shell } from './testing/shell.ts';
@@ -11,7 +10,8 @@ type Failure = Readonly<{ directory: string; sentence: string; reproduce: string
 
 const call = (shell: Shell, ...words: string[]) =>
   ballotproof(shell, [...words, '--store', shell.storeDirectory, '--json']);
-const hashOf = (directory: string): unknown => (readJson(runFiles(directory).simulation) as { hash: string }).hash;
+const stored = (directory: string, name: string) => JSON.parse(readFileSync(join(directory, name), 'utf8'));
+const hashOf = (directory: string): string => stored(directory, 'simulation.json').hash;
 
 /** Hunts until a run fails, and then repeats that run from its seed, with the printed command. */
 async function foundAndRepeated(shell: Shell, options: readonly string[], times: number): Promise<Failure> {
@@ -19,7 +19,11 @@ async function foundAndRepeated(shell: Shell, options: readonly string[], times:
   const [failure] = expectJson<{ failures: readonly Failure[] }>(hunt).failures;
   if (failure === undefined) throw new Error(`nothing was found: ${hunt.stdout}`);
   observe(`${failure.sentence}\n  ${failure.reproduce}`);
-  const words = failure.reproduce.replace(/ +# at .*/, '').replaceAll("'", '').split(' ').slice(2);
+  const words = failure.reproduce
+    .replace(/ +# at .*/, '')
+    .replaceAll("'", '')
+    .split(' ')
+    .slice(2);
   for (let time = 0; time < times; time++) {
     const { sentence, directory } = expectResults(await call(shell, ...words));
     expect([sentence, hashOf(directory)]).toEqual([failure.sentence, hashOf(failure.directory)]);
@@ -30,16 +34,25 @@ async function foundAndRepeated(shell: Shell, options: readonly string[], times:
 test.for([
   ['etcd-stale-reads', '--system etcd --workload register --set reads=serializable', /^Stale read/],
   ['redis-failover', '--system redis --workload set --nemesis partition', /^Lost /],
-] as const)('%s is found, repeats 10 times, and shrinks to one fault and 20 operations', async ([, options, first], { shell }) => {
-  const failure = await foundAndRepeated(shell, options.split(' '), 10);
-  expect(failure.sentence).toMatch(first);
-  const { after, shrunk } = expectJson<{ after: string; shrunk: Failure }>(await call(shell, 'shrink', failure.directory));
-  observe(`shrunk to ${after}`);
-  const files = runFiles(shrunk.directory);
-  expect(readPlan(files).schedule).toHaveLength(1);
-  expect((await readHistory(files.history)).ops.filter(({ type }) => type === 'invoke').length).toBeLessThanOrEqual(20);
-  expect(expectJson(await call(shell, 'replay', shrunk.directory))).toMatchObject({ verdict: 'invalid', isSame: true });
-});
+] as const)(
+  '%s is found, repeats 10 times, and shrinks to one fault and 20 operations',
+  async ([, options, first], { shell }) => {
+    const failure = await foundAndRepeated(shell, options.split(' '), 10);
+    expect(failure.sentence).toMatch(first);
+    const { after, shrunk } = expectJson<{ after: string; shrunk: Failure }>(
+      await call(shell, 'shrink', failure.directory),
+    );
+    observe(`shrunk to ${after}`);
+    expect(stored(shrunk.directory, 'plan.json').schedule).toHaveLength(1);
+    expect(
+      (await readHistory(join(shrunk.directory, 'history.jsonl'))).ops.filter(({ type }) => type === 'invoke').length,
+    ).toBeLessThanOrEqual(20);
+    expect(expectJson(await call(shell, 'replay', shrunk.directory))).toMatchObject({
+      verdict: 'invalid',
+      isSame: true,
+    });
+  },
+);
 
 test('zookeeper-stale-reads is found, and repeats 3 times', async ({ shell }) => {
   const { sentence } = await foundAndRepeated(shell, ['--system', 'zookeeper', '--workload', 'register'], 3);

@@ -111,12 +111,19 @@ async function canPlan(system: TestedSystem, environment: string, example: strin
   }
 }
 
-/** The stored run has only a plan. So a command that accepts its system stops at the next missing file. */
+/** The stored run has only a plan. So a command that accepts its system stops at the next missing file, or at its options. */
 async function takesStoredRun(command: string, system: TestedSystem, environment: string): Promise<boolean> {
   const [planned] = planTests(system, { environment, seed: '1', nemesis: 'none', timeLimit: '100ms' });
   writeFileSync(join(directory, 'plan.json'), JSON.stringify(planned?.plan));
-  const { stderr } = await callBallotproof(command, directory, '--store', directory);
-  return system.name === 'paxos' ? !stderr.includes('is a run of') : stderr.includes('has no verdict yet');
+  const isBuiltIn = system.name === 'paxos';
+  const { stderr } = await callBallotproof(
+    command,
+    directory,
+    '--store',
+    directory,
+    ...(isBuiltIn ? [] : ['--tries', '0']),
+  );
+  return isBuiltIn ? !stderr.includes('is a run of') : stderr.includes('whole number');
 }
 
 /** The parser names the first unknown option. `hunt` knows the options of all systems, and reads `--seeds` only if they fit. */

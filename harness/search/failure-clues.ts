@@ -40,7 +40,7 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
   const observations = readObservations(files);
   const windows = faultWindows(ops).filter(({ outcome }) => outcome !== 'no-target');
   const lastBlamed = invoked.findLast(({ index }) => blamed.has(index));
-  const violationNs = lastBlamed?.timeNs ?? observations?.unexpectedExits[0]?.atNs ?? Number.POSITIVE_INFINITY;
+  const violationNs = lastBlamed?.timeNs ?? Number.POSITIVE_INFINITY;
   const window = windows.findLast(({ injectedNs }) => injectedNs <= violationNs) ?? windows[0];
   const suspect = (window?.number ?? 1) - 1;
   const injectedMs = (window?.injectedNs ?? 0) / 1e6;

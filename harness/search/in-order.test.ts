@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { inOrder, type Job } from './in-order.ts';
 
+async function all<Result>(results: AsyncIterable<Result>): Promise<readonly Result[]> {
+  const list: Result[] = [];
+  for await (const result of results) list.push(result);
+  return list;
+}
+
 test('a slow job leaves no place empty, and results keep the order of the jobs', async () => {
   const slow = Promise.withResolvers<number>();
   let [running, most] = [0, 0];
@@ -15,7 +21,7 @@ test('a slow job leaves no place empty, and results keep the order of the jobs',
         return result;
       },
   );
-  expect([await Array.fromAsync(inOrder(jobs.values(), 2)), most]).toEqual([[0, 1, 2, 3], 2]);
+  expect([await all(inOrder(jobs.values(), 2)), most]).toEqual([[0, 1, 2, 3], 2]);
 });
 
 test('after an error the other jobs are aborted and awaited', async () => {
@@ -25,6 +31,6 @@ test('after an error the other jobs are aborted and awaited', async () => {
     ended.push('aborted');
   };
   const jobs = [() => Promise.reject(new Error('refused')), endless];
-  await expect(Array.fromAsync(inOrder(jobs.values(), 2))).rejects.toThrow('refused');
+  await expect(all(inOrder(jobs.values(), 2))).rejects.toThrow('refused');
   expect(ended).toEqual(['aborted']);
 });

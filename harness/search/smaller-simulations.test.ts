@@ -3,13 +3,21 @@ import { preparePaxosRun } from '#systems';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type SimulationClues, smallerSimulations } from './smaller-simulations.ts';
 
-const planOf = (timeLimit: string): RunPlan => preparePaxosRun('register', { seed: '1', nemesis: 'kill@n4', timeLimit });
+const planOf = (timeLimit: string): RunPlan =>
+  preparePaxosRun('register', { seed: '1', nemesis: 'kill@n4', timeLimit });
 const issued = Array.from({ length: 30 }, (_, at) => ({
   op: { atMs: at * 100, client: at % 3, node: `n${(at % 3) + 1}`, f: 'write', key: `r${at % 2}`, value: at },
   process: at % 3,
   isBlamed: at === 10 || at === 20,
 }));
-const clues: SimulationClues = { issued, warmUpMs: 1050, suspect: 2, leaders: ['n2', 'n4'], isListable: true, resize: () => null };
+const clues: SimulationClues = {
+  issued,
+  warmUpMs: 1050,
+  suspect: 2,
+  leaders: ['n2', 'n4'],
+  isListable: true,
+  resize: () => null,
+};
 
 test('the window of the violation moves to the start, where it hits the first leader if it had hit a later one', () => {
   const [first] = smallerSimulations(planOf('30'), clues);
