@@ -5,6 +5,7 @@ import { CallRules } from './call-rules.ts';
 import { HostClock } from './clock/host-clock.ts';
 import { Disk } from './disk/disk.ts';
 import { HostLog } from './host-log.ts';
+import { KnownStreams } from './known-streams.ts';
 import { isPolledReady, pollNow, SECOND, type Watched } from './linux.ts';
 import { nodePlaces } from './places.ts';
 import type { Process } from './process.ts';
@@ -27,6 +28,7 @@ export class Host {
   readonly log: HostLog;
   readonly disk: Disk | null;
   readonly rules: CallRules = new CallRules(this);
+  readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
   readonly rng: Rng;
   readonly processes: Map<number, Process> = new Map();

@@ -38,6 +38,7 @@ export function prepareProgram(thread: Thread): void {
     if (vector.readBigUInt64LE(at) === AT_RANDOM)
       thread.memory.write(Number(vector.readBigUInt64LE(at + 8)), host.randomBytes(16));
   }
+  host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map() };
   process.wakeParent();
 }

@@ -7,7 +7,7 @@ import { epochSeconds } from '../clock/host-clock.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
-import { ERROR, MS } from '../linux.ts';
+import { ERROR, FLAG, MS } from '../linux.ts';
 import { machinePath, userId } from '../machine-files.ts';
 import { seededLibrary } from '../random-device.ts';
 import { canTakeSignal } from '../signal-state.ts';
@@ -18,6 +18,7 @@ const stat = { device: 0, inode: 8, owner: 28, times: [72, 88, 104], size: 144 }
 /** The real number depends on the other mounts of the machine. This one is of a range for local use. */
 const diskDevice = 240 * 256;
 const LOCK_NB = 4;
+const F_SETFL = 4;
 /** F_SETLKW and F_OFD_SETLKW. The command before each does the same without waiting. */
 const waitingLocks: readonly number[] = [7, 38];
 const lockAgainNs = 10 * MS;
@@ -36,7 +37,10 @@ export const fileCalls: Handlers = {
   fstat: (thread) => giveStatus(thread, null, thread.argument(1)),
   newfstatat: (thread) => giveStatus(thread, 1, thread.argument(2)),
   flock: (thread) => lock(thread, (thread.int(1) & LOCK_NB) === 0 ? { 1: thread.int(1) | LOCK_NB } : null),
-  fcntl: (thread) => lock(thread, waitingLocks.includes(thread.int(1)) ? { 1: thread.int(1) - 1 } : null),
+  fcntl: (thread) => {
+    if (thread.int(1) === F_SETFL && (thread.int(2) & FLAG.NONBLOCK) === 0) thread.host.streams.forgetAll();
+    lock(thread, waitingLocks.includes(thread.int(1)) ? { 1: thread.int(1) - 1 } : null);
+  },
 };
 
 function open(thread: Thread, folder: number, pathIndex: ArgumentIndex, flags: number): void {

@@ -2,6 +2,7 @@ import { callNumbers } from '#tracer';
 import { ERROR, US } from '../linux.ts';
 import type { Thread } from '../thread.ts';
 import { countCall } from './count-call.ts';
+import { descriptorCalls } from './descriptors.ts';
 import { fileWriteCalls } from './file-writes.ts';
 import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
@@ -28,7 +29,7 @@ const missingCalls: Handlers = {
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(fileCalls, readCalls, machineCalls, missingCalls);
+const quiet = byNumber(fileCalls, descriptorCalls, readCalls, machineCalls, missingCalls);
 const counted = byNumber(
   timeCalls,
   timerCalls,

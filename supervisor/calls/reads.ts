@@ -14,7 +14,7 @@ const waitAllBytesMax = 65_536;
 export const readCalls: Handlers = {
   read: (thread) => {
     if (thread.int(0) === controlDescriptor && thread.process.isController) thread.world.control.giveAnswer(thread);
-    else read(thread, 0);
+    else if (thread.argument(2) > 0) read(thread, 0);
   },
   readv: (thread) => read(thread, 0),
   recvfrom: (thread) => read(thread, thread.int(3)),
@@ -22,16 +22,20 @@ export const readCalls: Handlers = {
 };
 
 function read(thread: Thread, flags: number): void {
+  const { streams } = thread.host;
+  const known = streams.of(thread);
+  if (known !== undefined && (known.socket?.end?.error ?? 0) === 0) return countRead(thread);
   const stream = thread.inspect(thread.int(0));
   if (stream?.isRandom === true) {
     if (thread.callName !== 'read')
       throw thread.refusal(`reads random bytes with ${thread.callName}, which is not simulated`);
     return giveRandomBytes(thread, thread.argument(1), thread.argument(2));
   }
-  if (stream === null || !stream.isStream || (thread.callName === 'read' && thread.argument(2) === 0)) return;
-  countCall(thread);
-  thread.busyness += 1;
-  if ((flags & MESSAGE.DONT_WAIT) !== 0 || !stream.blocks) return reportReset(thread, stream);
+  if (stream === null || !stream.isStream) return;
+  countRead(thread);
+  const { blocks } = stream;
+  if (!blocks) streams.add(thread, thread.world.network.socketOf(stream));
+  if ((flags & MESSAGE.DONT_WAIT) !== 0 || !blocks) return reportReset(thread, stream);
   const wait = streamWait(thread, stream, 'in', () => reportReset(thread, stream));
   if ((flags & MESSAGE.WAIT_ALL) === 0) return thread.waitUntil(wait);
   const wanted = thread.argument(2);
@@ -39,6 +43,11 @@ function read(thread: Thread, flags: number): void {
     throw thread.refusal('uses MSG_WAITALL in a way that is not simulated');
   const hasEnded = (): boolean => pollNow([{ descriptor: stream.copy, events: POLL.READ_HANG_UP }]) > 0;
   thread.waitUntil({ ...wait, isReady: () => stream.unreadBytes >= wanted || hasEnded() });
+}
+
+function countRead(thread: Thread): void {
+  countCall(thread);
+  thread.busyness += 1;
 }
 
 /** The kernel would show a reset connection as one that has ended in order. */

@@ -156,6 +156,7 @@ function* renewal(thread: Thread, { options }: Socket, typeFlags: number): Gener
   const socket = adopt(thread, fresh, false);
   for (const [name, value] of options) socket?.options.set(name, value);
   yield;
+  thread.host.streams.forget(number);
   thread.execute({ call: CALL.dup3, 0: fresh, 1: number, 2: closesOnExec ? FLAG.CLOEXEC : 0 });
   yield;
   thread.execute({ call: CALL.close, 0: fresh });

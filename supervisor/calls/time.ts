@@ -10,6 +10,8 @@ const TIMER_ABSTIME = 1;
 const yieldNs = 20 * US;
 /** Runtimes poll with sleeps of microseconds, and each one costs a stop. A sleep may always take longer than asked. */
 const sleepMinNs = MS;
+/** Linux does not keep such short times either. The seed draws their length, so Go's monitor thread is sometimes prompt and mostly not. */
+const nap = { belowNs: 50 * US, lastsNsMax: 20 * MS } as const;
 
 export const timeCalls: Handlers = {
   clock_gettime: (thread) => {
@@ -49,7 +51,10 @@ function wallWords({ host, process }: Thread, unitNs: number): readonly [number,
 }
 
 function relative(thread: Thread, address: number): Deadline {
-  return thread.host.clock.after(Math.max(sleepMinNs, readDuration(thread, address)));
+  const { clock, isNode, rng } = thread.host;
+  const durationNs = readDuration(thread, address);
+  const isNap = isNode && durationNs > 0 && durationNs < nap.belowNs;
+  return clock.after(isNap ? rng.int(sleepMinNs, nap.lastsNsMax) : Math.max(sleepMinNs, durationNs));
 }
 
 function sleep(thread: Thread, deadline: Deadline, leftAt: number): void {

@@ -3,6 +3,7 @@ import { NativeBuffer, syscall } from '#tracer';
 import { controlDescriptor } from '../ask.ts';
 import type { Descriptor } from '../descriptor.ts';
 import { CALL, MESSAGE } from '../linux.ts';
+import type { Socket } from '../network/network.ts';
 import type { Thread } from '../thread.ts';
 import { lengthOf, type Span, spansOf } from './buffers.ts';
 import { writeFile } from './file-writes.ts';
@@ -48,12 +49,18 @@ function atOffset(form: Form): Handler {
 }
 
 function write(thread: Thread, form: Form, flags: number, offset: number | null): void {
-  thread.host.rules.apply(thread, () => {
+  const { rules, streams } = thread.host;
+  rules.apply(thread, () => {
+    const known = offset === null ? streams.of(thread) : undefined;
+    if (known !== undefined) return sendDirectly(thread, known.socket, form);
     const target = thread.inspect(thread.int(0));
     if (target === null) return;
     if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread, form)));
-    refuseDatagrams(thread, thread.world.network.socketOf(target));
-    if ((flags & MESSAGE.DONT_WAIT) !== 0 || !target.blocks) return;
+    const socket = thread.world.network.socketOf(target);
+    refuseDatagrams(thread, socket);
+    if (!target.isStream) return;
+    if (!target.blocks) return streams.add(thread, socket);
+    if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
     const spans = spansOf(thread, form);
     if (lengthOf(spans) <= sureBytes || target.hasDatagrams) return thread.waitUntil(streamWait(thread, target, 'out'));
     if (form === 'message' && thread.memory.readWord(thread.argument(1) + controlSizeAt) !== 0) {
@@ -64,6 +71,18 @@ function write(thread: Thread, form: Form, flags: number, offset: number | null)
     }
     writeInParts(thread, target, spans);
   });
+}
+
+/** A small write to a connection needs no kernel. */
+function sendDirectly(thread: Thread, socket: Socket | null, form: Form): void {
+  refuseDatagrams(thread, socket);
+  const end = socket?.end ?? null;
+  if (end === null) return;
+  const spans = spansOf(thread, form);
+  const size = lengthOf(spans);
+  if (!end.hasRoomFor(size)) return;
+  for (const { address, length } of spans) end.hand(thread.memory.read(address, length));
+  thread.answer(size);
 }
 
 function writeInParts(thread: Thread, target: Descriptor, spans: readonly Span[]): void {

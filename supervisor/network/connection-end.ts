@@ -1,7 +1,7 @@
 import { NativeBuffer, syscall } from '#tracer';
 import { Timer } from '../agenda.ts';
 import type { Host } from '../host.ts';
-import { CALL, ERROR, MESSAGE, MS, pollNow, US } from '../linux.ts';
+import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
 import type { PacketKind } from '../trace-record.ts';
 import type { Address } from './addresses.ts';
 import { nextRetryNs } from './route.ts';
@@ -13,6 +13,7 @@ type Packet = { readonly kind: PacketKind; readonly atNs: number; data: Buffer }
 const ballastBytes = 65_536;
 /** The bytes that may be on their way to one end. Then the sender's own buffer fills, and its writes wait. */
 const windowBytes = 2 ** 20;
+const handedBytesMax = 16_384;
 const SHUT_WR = 1;
 /** SO_LINGER, and the value with which a `close` resets the connection. */
 const [lingering, noLingering] = ['1/13', Buffer.from([1, 0, 0, 0, 0, 0, 0, 0])];
@@ -38,6 +39,8 @@ export class ConnectionEnd {
   #hasGotFin = false;
   #hasSentFin = false;
   #hasSentReset = false;
+  readonly #handed: Buffer[] = [];
+  #handedBytes = 0;
   readonly #arriving: Packet[] = [];
   #arrivingBytes = 0;
   #retryNs = 0;
@@ -56,8 +59,30 @@ export class ConnectionEnd {
     this.#send('SYN');
   }
 
+  /** Whether `hand` can take so many bytes now. Those that the program has written to its socket must go first. */
+  hasRoomFor(size: number): boolean {
+    const isSmall = size > 0 && this.#handedBytes + size <= handedBytesMax;
+    return isSmall && this.#isReading && pollNow([{ descriptor: this.#half, events: POLL.IN }]) === 0;
+  }
+
+  /** Takes the bytes of a write that the kernel does not run. Reading them from the socket would wake the writer for nothing. */
+  hand(bytes: Buffer): void {
+    this.#handed.push(bytes);
+    this.#handedBytes += bytes.length;
+    this.host.world.network.noteHanded(this);
+  }
+
+  /** Sends what was handed over. */
+  flush(): void {
+    if (this.#handedBytes === 0) return;
+    this.#handedBytes = 0;
+    this.#send('DATA', Buffer.concat(this.#handed.splice(0)));
+    this.#update();
+  }
+
   /** Sends what the program has written, or its close. */
   collect(): void {
+    this.flush();
     while (this.#isReading) {
       const size = syscall(CALL.read, this.#half, transfer.address, transfer.bytes.length);
       if (size === -ERROR.EAGAIN) return;

@@ -41,6 +41,8 @@ export class Network {
   readonly #switchboard = newUnixSocket();
   /** For each host, an epoll descriptor with the halves of its connections. */
   readonly #pollers: readonly number[];
+  /** For each host, the connections that have bytes to flush. */
+  readonly #withHanded: readonly ConnectionEnd[][];
   readonly #watched = new Map<number, ConnectionEnd>();
   readonly #events = new NativeBuffer(EPOLL.eventBytes * EPOLL.eventsMax);
   readonly #change = new NativeBuffer(16);
@@ -53,6 +55,7 @@ export class Network {
       hosts.map((to) => new Route({ from: from.name, to: to.name }, rng, this.badLinks)),
     );
     this.#pollers = hosts.map(() => check(syscall(CALL.epoll_create1, FLAG.CLOEXEC), 'epoll_create1'));
+    this.#withHanded = hosts.map(() => []);
     check(listenAs(this.#switchboard, switchboardName), 'listen');
   }
 
@@ -108,8 +111,13 @@ export class Network {
     end.host.hasNews = true;
   }
 
-  /** Sends what the programs of a host have written, in the order of their connections. */
+  noteHanded(end: ConnectionEnd): void {
+    this.#withHanded[end.host.index]?.push(end);
+  }
+
+  /** Sends what the programs of a host have written, in an order that does not depend on the kernel. */
   collect({ index }: Host): void {
+    for (const end of this.#withHanded[index]?.splice(0) ?? []) end.flush();
     const { address, view } = this.#events;
     const count = syscall(CALL.epoll_wait, this.#pollers[index], address, EPOLL.eventsMax, 0);
     if (count <= 0) return;

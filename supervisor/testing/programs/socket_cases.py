@@ -54,6 +54,19 @@ def test_connections_are_accepted_in_order():
         equal((address, accepted.recv(99).decode()), (client.getsockname(), str(address)))
 
 
+def test_small_and_large_writes_that_do_not_block_keep_their_order_and_end_with_a_shutdown():
+    client, accepted = pair()
+    client.setblocking(False)
+    parts = [LARGE[:size] for size in [1, 2, 3, 20000, 4, 5]]
+    for part in parts:
+        equal(client.send(part), len(part))
+    time.sleep(0.1)
+    equal(os.writev(client.fileno(), [b'a', b'', b'b']), 2)
+    client.shutdown(socket.SHUT_WR)
+    equal(error_of(client.send, b'late'), 'EPIPE')
+    assert read_all(accepted.fileno()) == b''.join(parts) + b'ab'
+
+
 def test_a_port_is_in_use_until_its_listener_closes():
     server = listener()
     address = server.getsockname()

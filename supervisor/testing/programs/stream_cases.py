@@ -1,5 +1,7 @@
 """Polls, reads and writes of pipes and socket pairs."""
+import fcntl
 import select
+import termios
 from bed import *
 
 WRITE, SELECT = 1, 23
@@ -121,6 +123,26 @@ def test_a_call_that_must_not_block_does_not():
     assert 0 < one.send(LARGE, socket.MSG_DONTWAIT) < len(LARGE)
     one.setblocking(False)
     equal(error_of(one.send, LARGE), 'EAGAIN')
+
+
+def test_a_descriptor_that_did_not_block_may_block_later():
+    def reopen(source, blocking):
+        os.close(source)
+        equal(os.dup(blocking), source)
+
+    def by_flags(source, _):
+        fcntl.fcntl(os.dup(source), fcntl.F_SETFL, 0)
+
+    def by_ioctl(source, _):
+        fcntl.ioctl(os.dup(source), termios.FIONBIO, bytes(4))
+
+    for change in [reopen, lambda source, blocking: os.dup2(blocking, source), by_flags, by_ioctl]:
+        (source, sink), (blocking, other_sink) = os.pipe2(os.O_NONBLOCK), os.pipe()
+        equal(error_of(os.read, source, 1), 'EAGAIN')
+        change(source, blocking)
+        later(0.1, os.write, sink if change in [by_flags, by_ioctl] else other_sink, b'x')
+        with takes(0.1):
+            equal(os.read(source, 1), b'x')
 
 
 def test_a_read_of_no_bytes_does_not_wait():
