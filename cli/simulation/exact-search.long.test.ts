@@ -23,7 +23,7 @@ test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a c
   expect(hunt.stdout).toMatch(/^Reproduce: npx ballotproof run register --environment sim .* --seed \d+/m);
   expect(stored()).toHaveLength(1);
 
-  const shrink = await call('shrink', /^Files: (.+)$/m.exec(hunt.stdout)?.[1] ?? '', '--workers', '2');
+  const shrink = await call('shrink', join(store, 'latest'), '--workers', '2');
   expect([shrink.status, shrink.stdout]).toEqual([1, expect.stringContaining('kill n1: needed')]);
   expect(stored()).toHaveLength(2);
   const small = runFiles(/^Repeat: npx ballotproof replay (.+)$/m.exec(shrink.stdout)?.[1] ?? '');

@@ -65,7 +65,7 @@ export type OpenRunRequest = Readonly<{
  */
 export function openRun({ startedAt, ...request }: OpenRunRequest): StoredRun {
   const { storeDirectory, plan } = request;
-  const point = (directory: string): void => pointLatest(resolve(storeDirectory), directory);
+  const point = (directory: string): void => pointLatest(storeDirectory, directory);
   return createRun(request, plan.scenario, `${startedAt}-${plan.seed}`, point);
 }
 
@@ -148,7 +148,8 @@ function makeDirectory(path: string): void {
 }
 
 /** Renames a new link over the old one, so that a link always exists, even if parallel runs do the same. */
-function pointLatest(storeDirectory: string, directory: string): void {
+export function pointLatest(store: string, directory: string): void {
+  const storeDirectory = resolve(store);
   const link = join(storeDirectory, `.latest-${process.pid}`);
   rmSync(link, { force: true });
   symlinkSync(relative(storeDirectory, directory), link);

@@ -1,5 +1,6 @@
 import { visibleText } from '#foundation';
 import type { TestedSystem } from '../plan/tested-system.ts';
+import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
@@ -80,6 +81,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         if (differs) repeats.different += 1;
         if (differs) repeats.first ??= ended;
         runs.settle(directory, verdict === 'invalid' || unknown.includes(ended) || repeats.first === ended);
+        if (verdict === 'invalid' && directory !== null) pointLatest(store, directory);
         runs.settle(second?.directory ?? null, repeats.first === ended);
       },
     },
