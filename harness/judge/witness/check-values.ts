@@ -5,7 +5,7 @@ import { keysOf, writtenBy } from './accessed-keys.ts';
 /** With fewer operations, chance could explain an unused key. */
 const operationsPerKey = 20;
 
-type ValuePlan = Pick<RunPlan, 'workload' | 'register' | 'append'>;
+type ValuePlan = Pick<RunPlan, 'workload' | 'register' | 'append' | 'operations'>;
 
 /** Checks that clients used the planned number of keys, and did not repeat values that must be unique. */
 export function checkValues(ops: readonly Op[], plan: ValuePlan): readonly string[] {
@@ -38,7 +38,8 @@ function repeatedValues(invoked: readonly Op[]): readonly string[] {
   ];
 }
 
-function missingKeys(invoked: readonly Op[], { workload, register, append }: ValuePlan): readonly string[] {
+function missingKeys(invoked: readonly Op[], { workload, register, append, operations }: ValuePlan): readonly string[] {
+  if (operations !== undefined) return []; // a shrunk plan lists those that it needs
   const planned = { register: register.keysInUse, append: append.keysInUse }[workload] ?? 0;
   const used = new Set(invoked.flatMap(keysOf)).size;
   if (used >= planned || invoked.length < operationsPerKey * planned * planned) return [];
