@@ -5,7 +5,11 @@ import { expectInstallBesideVitest, expectNpmInstall, installMs, usePackage } fr
 
 usePackage();
 
-test('npm installs the tarball, which does not bundle Node', () => expectNpmInstall(), installMs);
+test(
+  'npm installs the tarball, which does not bundle Node, and simulates without a compiler',
+  () => expectNpmInstall(),
+  installMs,
+);
 
 // 3.0 gives a test no signal. The other tests of this project use Vitest 5.
 test(

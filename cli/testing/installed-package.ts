@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { missingSupervision } from '#harness/environments';
 
 // Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
 // installed and cached files are in one temporary directory.
@@ -39,6 +40,22 @@ export async function expectNpmInstall(): Promise<void> {
        console.log(verdict);`,
   );
   expect(await run('node', ['own.mjs'], project)).toBe('valid');
+  await expectSimulation(project);
+}
+
+/** The supervisor needs no install script, so no compiler. Without koffi it is refused, and everything else works. */
+async function expectSimulation(project: string): Promise<void> {
+  expect(readFileSync(join(project, 'package-lock.json'), 'utf8')).not.toContain('hasInstallScript');
+  const system = join(projectRoot, 'examples/systems/my-kv-process.yaml');
+  const args = ['ballotproof', 'run', 'register', '--system', system, '--nemesis', 'none', '--time-limit', '2'];
+  const simulated = [...args, '--environment', 'sim'];
+  if (missingSupervision() === null) {
+    expect(await run('npx', simulated, project)).toMatch(/^VALID[^]*Hash of \d+ system calls/);
+    expect(await run('npx', ['ballotproof', 'replay', 'store/latest'], project)).toContain('the same run');
+  }
+  rmSync(join(project, 'node_modules/@koromix'), { recursive: true, force: true });
+  await run('npx', simulated, project, 254);
+  expect(await run('npx', [...args, '--environment', 'process'], project)).toMatch(/^VALID/);
 }
 
 export async function expectGitInstall(): Promise<void> {
