@@ -85,6 +85,15 @@ describe.skipIf(missingTracing('processes') !== null)('a traced program', () => 
     expect([await answer(), content()]).toEqual([undefined, written]);
   });
 
+  test('may have a kernel thread of io_uring as its newest thread', async ({ skip }) => {
+    const { calls, ask } = await startWriter();
+    // io_uring_setup, with the flag IORING_SETUP_SQPOLL
+    const setUp = '(c := __import__("ctypes")).CDLL(None).syscall(425, 1, (c.c_uint32 * 30)(0, 0, 2)) >= 0';
+    skip((await ask(setUp)) === 'False', 'this machine forbids io_uring');
+    await calls.arm([rule]);
+    expect(await ask(write)).toBe('EIO');
+  });
+
   test('syncs by a write to a file with O_DSYNC', async () => {
     const { calls, ask } = await startWriter();
     const synced = await ask('os.open("synced", os.O_WRONLY | os.O_CREAT | os.O_DSYNC)');

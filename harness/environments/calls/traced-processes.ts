@@ -18,6 +18,8 @@ import {
 } from '#tracer';
 import { isAlive, type ProcessIdentity, readProcessStat } from '../left-overs/process-identity.ts';
 
+const PF_IO_WORKER = 0x10;
+
 /** The threads of a node, and the filters that make them stop at system calls. A filter cannot be removed, so it has only what is needed. */
 export class TracedProcesses {
   /** The process of each thread. */
@@ -81,7 +83,7 @@ export class TracedProcesses {
   /** Whether there was a new thread. */
   #seizeThreads(pid: number): boolean {
     const seized = numbersIn(`/proc/${pid}/task`).filter((tid) => {
-      if (this.#threads.has(tid)) return false;
+      if (this.#threads.has(tid) || isIoWorker(tid)) return false;
       const result = seize(tid);
       if (result === 0) return true;
       const { tracer, isLiving } = statusOf(tid);
@@ -132,6 +134,11 @@ function withDescendants(roots: readonly number[]): readonly number[] {
   const found = new Set(roots);
   for (const pid of found) for (const child of children.get(pid) ?? []) found.add(child);
   return [...found];
+}
+
+/** The kernel threads of io_uring belong to a process, but never run its code. An injected call would wait for ever in one of them. */
+function isIoWorker(tid: number): boolean {
+  return ((readProcessStat(tid)?.flags ?? 0) & PF_IO_WORKER) !== 0;
 }
 
 function statusOf(tid: number): Readonly<{ pid: number; parent: number; tracer: number; isLiving: boolean }> {

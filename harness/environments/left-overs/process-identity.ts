@@ -8,7 +8,13 @@ import { fileTextOrNull } from '#foundation';
 export type ProcessIdentity = Readonly<{ pid: number; startTicks: number; bootId: string; pidNamespace: string }>;
 
 /** The fields of /proc/PID/stat that are used here. `state`: one letter, such as R, S, T (stopped) or Z (zombie). */
-export type ProcessStat = Readonly<{ state: string; startTicks: number; parentPid?: number; session?: number }>;
+export type ProcessStat = Readonly<{
+  state: string;
+  startTicks: number;
+  parentPid?: number;
+  session?: number;
+  flags?: number;
+}>;
 
 /** Whether this machine has a /proc, which identifies processes. */
 export function hasProc(): boolean {
@@ -81,6 +87,7 @@ export function readProcessStat(pid: number): ProcessStat | null {
     startTicks: Number(fields[19]),
     parentPid: Number(fields[1]),
     session: Number(fields[3]),
+    flags: Number(fields[6]),
   };
 }
 
