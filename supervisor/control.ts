@@ -82,7 +82,6 @@ function controlOf(world: World): Control {
     start: (node, command) => startProgram(world.named(node), command, nodePlaces(node).directory),
     signal: (node, signal) => {
       const processes = [...world.named(node).processes.values()];
-      world.named(node).isStopping ||= signal === 'SIGTERM';
       if (signal === 'SIGKILL') killProcesses(processes);
       else for (const process of processes) signalProcess(process, SIGNAL[signal]);
     },

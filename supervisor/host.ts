@@ -40,8 +40,6 @@ export class Host {
   hasNews = false;
   /** Whether it has crashed at a system call, and waits to be killed. */
   isHalted = false;
-  /** Whether the controller has asked it to end, and will kill it otherwise. */
-  isStopping = false;
   #starts = 0;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
@@ -62,7 +60,6 @@ export class Host {
   /** Each start has random bytes of its own, whatever the one before has used. */
   beginLife(): void {
     this.isHalted = false;
-    this.isStopping = false;
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.#starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
   }

@@ -1,7 +1,4 @@
-import { killProcesses } from './lifecycle.ts';
-import { Refusal } from './refusal.ts';
 import { takeTurn } from './take-turn.ts';
-import type { Thread } from './thread.ts';
 import type { World } from './world.ts';
 
 /** While threads of nodes can run, their sockets are looked at only after this many turns. */
@@ -20,18 +17,8 @@ export function runWorld(world: World): void {
       count = 0;
     }
     if (world.end !== null) return;
-    if (thread !== null) runNode(thread);
+    if (thread !== null) takeTurn(thread);
     else agenda.nowNs = Math.max(agenda.nowNs, agenda.nextNs ?? 0);
-  }
-}
-
-/** A node that cannot be simulated while it shuts down is killed, like one that takes too long. Its test is over by then. */
-function runNode(thread: Thread): void {
-  try {
-    takeTurn(thread);
-  } catch (error) {
-    if (!(error instanceof Refusal && thread.host.isStopping)) throw error;
-    killProcesses([...thread.host.processes.values()]);
   }
 }
 
