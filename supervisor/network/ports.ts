@@ -1,5 +1,5 @@
 import type { Host } from '../host.ts';
-import { SECOND } from '../linux.ts';
+import { MS, SECOND } from '../linux.ts';
 import type { Refusal } from '../refusal.ts';
 import type { Thread } from '../thread.ts';
 import { type Address, addressText, hostAddress, isLoopback } from './addresses.ts';
@@ -8,8 +8,8 @@ import { connectTo, isNameTaken, listenAs } from './unix-sockets.ts';
 
 /** Each host has its own range, so that a port that the kernel chose names its host too. */
 const ephemeral = { from: 32_768, perHost: 1000 } as const;
-/** How long a node may take to open a port that another one has dialled. */
-const strangerNs = 5 * SECOND;
+/** How long a node may take to open a port that was dialled. A client counts only when all nodes are up. */
+const strangerNs = { ofNode: 5 * SECOND, ofClient: 100 * MS } as const;
 
 /**
  * Who listens where. Definitions are written for processes on one machine, so a port on 127.0.0.1 leads to the host that has it. A node's
@@ -78,9 +78,11 @@ export class Ports {
     }
     if (this.#of(host).has(port)) return host;
     const owner = this.#assigned.get(port) ?? this.#hosts.find((other) => this.#of(other).has(port));
-    // A client gets a refused connection, whose message says more if its node has failed to start.
-    if (owner === undefined && host.isNode && !this.#strangers.has(port)) {
-      this.#strangers.set(port, { refusal: refusal(), untilNs: world.agenda.nowNs + strangerNs });
+    // While a node is not up, a client only gets a refused connection: the failed start says more.
+    const isBlamed = (): boolean => host.isNode || world.nodes.every((node) => this.openAt(node).length > 0);
+    if (owner === undefined && !this.#strangers.has(port) && isBlamed()) {
+      const untilNs = world.agenda.nowNs + (host.isNode ? strangerNs.ofNode : strangerNs.ofClient);
+      this.#strangers.set(port, { refusal: refusal(), untilNs });
     }
     return owner ?? host;
   }
