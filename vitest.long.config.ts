@@ -7,7 +7,7 @@ const never = ['**/node_modules/**', 'store/**', 'dist/**'];
 const computing = [
   'checker/**/*',
   'simulator/**/*',
-  'cli/{documented-output,quorum-fault-runs,repeatable-runs,transaction-runs}',
+  'cli/{documented-output,quorum-fault-runs,repeatable-runs,simulated-programs,transaction-runs}',
   'cli/simulation/simulation',
   'harness/environments/compose/read-project',
   'harness/environments/supervised/system-calls',

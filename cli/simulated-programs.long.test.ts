@@ -2,11 +2,16 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
-import { isSupervisorAbsent, programs } from '../harness/environments/supervised/testing/simulate.ts';
-import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+import { isSupervisorAbsent, programs, python } from '../harness/environments/supervised/testing/simulate.ts';
+import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
+
+const examples = join(import.meta.dirname, '../examples/systems');
+const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
+const calm = '--nemesis none --rate 30 --time-limit';
+const patience = { timeout: 120_000 };
 
 function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-simulated-'));
@@ -14,54 +19,119 @@ function newFolder(): string {
   return folder;
 }
 
-function simulate(system: string, options: string, store: string = newFolder()): Promise<Ended> {
+function simulate(system: string, options: string, store: string = newFolder()): Started {
   const run = `run register --environment sim --seed 1 ${options}`.split(' ');
-  const { child, ended } = startBallotproof(...run, '--system', system, '--store', store);
-  onTestFinished(() => void child.kill('SIGKILL'));
-  return ended;
+  const started = startBallotproof(...run, '--system', system, '--store', store);
+  onTestFinished(() => void started.child.kill('SIGKILL'));
+  return started;
 }
 
-/** The processes that have this text in their command line or their mounts. Those of a simulation have its directory there. */
-function processesWith(text: string): readonly string[] {
-  const has = (path: string): boolean => fileTextOrNull(path)?.includes(text) === true;
+/** Simulates a definition with one node, and stores the run in `folder`. */
+function simulateDefined(folder: string, definition: object, options: string): Started {
+  const system = join(folder, 'refused.yaml');
+  writeFileSync(system, JSON.stringify({ nodes: 1, ...definition }));
+  return simulate(system, options, folder);
+}
+
+/** `plan`: the deed, the moment and the outside port of refused_server.py. */
+function server(folder: string, plan: string): string {
+  return `exec ${python()} -S ${join(programs, 'refused_server.py')} {port} ${plan} ${folder}`;
+}
+
+/** The processes that have the folder in their command line or their mounts, as all those of a simulation have. */
+function processesOf(folder: string): readonly string[] {
+  const has = (path: string): boolean => {
+    try {
+      return fileTextOrNull(path)?.includes(basename(folder)) === true;
+    } catch {
+      return false; // it is ending
+    }
+  };
   return readdirSync('/proc').filter(
     (pid) => /^\d+$/.test(pid) && (has(`/proc/${pid}/cmdline`) || has(`/proc/${pid}/mountinfo`)),
   );
 }
 
+async function outsidePort(): Promise<Readonly<{ port: number; connections: () => number }>> {
+  let connections = 0;
+  const listener = createServer((socket) => {
+    connections += 1;
+    socket.destroy();
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void listener.close());
+  await once(listener, 'listening');
+  return { port: (listener.address() as AddressInfo).port, connections: () => connections };
+}
+
+function expectRefusal(folder: string, { status, stdout, stderr }: Ended, sentence: string): void {
+  expect(stderr.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`^refused cannot be simulated: ${sentence}`));
+  expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
+  expect(existsSync(join(folder, 'latest/results.json'))).toBe(false);
+  expect(processesOf(folder)).toEqual([]);
+}
+
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   const outside = 'connects to 127.0.0.1:PORT, which is outside the simulated cluster';
+  const unsupported = 'uses the system call msgget, which is not simulated';
 
   test.each([
-    ['spin', 'start', 'spins'],
-    ['call', 'start', 'uses the system call msgget, which is not simulated'],
-    ['call', 'middle', 'uses the system call msgget, which is not simulated'],
-    ['dial', 'start', outside],
-    ['dial', 'exit', outside],
+    ['spin', 'thread', 'spins: .* without a system call'],
+    ['watch', 'middle', 'spins: .* reads the clock in a loop'],
+    ['give_way', 'thread', 'spins: .* calls sched_yield in a loop'],
+    ['look', 'start', 'spins: .* looks for files in a loop'],
+    ['call', 'middle', unsupported],
+    ['call', 'sigterm', unsupported],
     ['dial', 'middle', outside],
-  ])('a program that does "%s" at its %s gets one line and no verdict', async (deed, moment, sentence) => {
-    let connections = 0;
-    const listener = createServer((socket) => {
-      connections += 1;
-      socket.destroy();
-    }).listen(0, '127.0.0.1');
-    onTestFinished(() => void listener.close());
-    await once(listener, 'listening');
-    const { port } = listener.address() as AddressInfo;
-    const folder = newFolder();
-    const system = join(folder, 'refused.yaml');
-    const definition = {
-      process: `exec python3 ${join(programs, 'refused_server.py')} {port} ${deed} ${moment} ${port} ${folder}`,
-      nodes: 1,
-      register: { read: 'GET /{key}', write: 'PUT /{key} {value}' },
-    };
-    writeFileSync(system, JSON.stringify(definition));
+    ['dial', 'exit', outside],
+    ['dial', 'sigterm', outside],
+  ])('a server that does "%s" at "%s" gets one line and no verdict', async (deed, moment, sentence) => {
+    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const definition = { process: server(folder, `${deed} ${moment} ${port}`), register };
+    const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
+    expectRefusal(folder, ended, `python\\S* on n1 ${sentence.replace('PORT', String(port))}`);
+    expect(connections()).toBe(0);
+  });
 
-    const { status, stdout, stderr } = await simulate(system, '--nemesis none --time-limit 2 --rate 30', folder);
-    expect(stderr.trimEnd().split('\n').at(-1)).toMatch(/^refused cannot be simulated: python\S* on n1 /);
-    expect(stderr).toContain(` on n1 ${sentence.replace('PORT', String(port))}`);
-    expect({ status, stdout, connections }).toEqual({ status: 254, stdout: '', connections: 0 });
-    expect(existsSync(join(folder, 'latest/results.json'))).toBe(false);
-    expect(processesWith(folder.slice(folder.lastIndexOf('/')))).toEqual([]);
+  test('a shell that starts processes without a pause gets one line', async () => {
+    const folder = newFolder();
+    const ended = await simulateDefined(folder, { process: 'while :; do (:); done', register }, `${calm} 4`).ended;
+    expectRefusal(folder, ended, '\\S*sh on n1 spins: .* starts processes in a loop');
+  });
+
+  test('a client program that dials out gets one line', async () => {
+    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const definition = {
+      process: server(folder, 'mark start 0'),
+      client: `${python()} -S ${join(examples, 'client.py')} {address} ${port} {port}`,
+    };
+    const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
+    expectRefusal(folder, ended, `the client program python\\S* ${outside.replace('PORT', String(port))}`);
+    expect(connections()).toBe(0);
+  });
+
+  test.each([
+    ['SIGINT', 'mark'],
+    ['SIGKILL', 'spin'],
+  ] as const)('%s of the command leaves no process of a server that does "%s"', async (signal, deed) => {
+    const folder = newFolder();
+    const definition = { process: server(folder, `${deed} middle 0`), register };
+    const { child, ended } = simulateDefined(folder, definition, `${calm} 3600`);
+    await expect.poll(() => existsSync(join(folder, 'marked')), patience).toBe(true);
+    expect(processesOf(folder).length).toBeGreaterThan(3);
+    child.kill(signal);
+    await ended;
+    await expect.poll(() => processesOf(folder), patience).toEqual([]);
+  });
+
+  test.each([
+    ['leased-kv', '--nemesis clock:bump@n1,clock:back@n2 --nemesis-interval 3 --time-limit 12', 'clock=monotonic'],
+    ['renaming-kv', '--nemesis crash:rename+power --nemesis-interval 3 --time-limit 9', 'order=sync-first'],
+  ])('the example %s is convicted, and its corrected version is valid', async (name, faults, correction) => {
+    const verdictOf = async (options: string): Promise<unknown> => {
+      const { status, stdout, stderr } = await simulate(join(examples, `${name}.yaml`), `${options} --rate 40`).ended;
+      return [status, /\b(?:INVALID|VALID|UNKNOWN)\b/.exec(stdout)?.[0] ?? stderr];
+    };
+    expect(await verdictOf(faults)).toEqual([1, 'INVALID']);
+    expect(await verdictOf(`${faults} --set ${correction}`)).toEqual([0, 'VALID']);
   });
 });

@@ -8,6 +8,7 @@ import { places } from './places.ts';
 import type { FutexWaiter } from './process.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { ControllerEvent, EndReason, SimulationRequest } from './protocol.ts';
+import { Spins } from './spins.ts';
 import type { Thread } from './thread.ts';
 import { Trace } from './trace.ts';
 import { Turns } from './turns.ts';
@@ -32,6 +33,7 @@ export class World {
   readonly rng: Rng;
   readonly agenda: Agenda = new Agenda();
   readonly ids: ProcessIds = new ProcessIds();
+  readonly spins: Spins = new Spins();
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;

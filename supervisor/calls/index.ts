@@ -53,6 +53,7 @@ export function beginCall(thread: Thread): boolean {
   thread.hasNewCall = true;
   thread.isCallDone = false;
   thread.busyness += isCounted ? 1 : busy.ofQuietCall;
+  thread.world.spins.note(thread);
   if (isCounted) countCall(thread);
   if (thread.busyness > busy.from) {
     thread.waitUntil({

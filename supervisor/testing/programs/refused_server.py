@@ -1,15 +1,37 @@
-"""An HTTP server that does something that cannot be simulated. Usage: refused_server.py PORT DEED MOMENT OUTSIDE_PORT
+"""An HTTP server that does something that cannot be simulated. Usage: refused_server.py PORT DEED MOMENT OUTSIDE_PORT FOLDER
 
-MOMENT is `start`, `exit` (it exits right after the deed), or `middle` (at the 20th request).
+MOMENT is `start`, `exit` (it exits right after the deed), `middle` (at the 20th request), `thread` (then, in a second thread) or `sigterm`.
 """
-import ctypes, itertools, socket, sys
+import ctypes, itertools, os, signal, socket, sys, threading, time
 
-port, deed, moment, outside = sys.argv[1:5]
+port, deed, moment, outside, folder = sys.argv[1:]
+
+
+def mark():
+    open(f'{folder}/marked', 'w').close()
 
 
 def spin():
+    mark()
     while True:
         pass
+
+
+def repeat(act, *arguments):
+    while True:
+        act(*arguments)
+
+
+def watch():
+    repeat(time.monotonic)
+
+
+def give_way():
+    repeat(os.sched_yield)
+
+
+def look():
+    repeat(os.path.exists, 'nothing')
 
 
 def call():
@@ -20,14 +42,19 @@ def dial():
     socket.socket().connect_ex(('127.0.0.1', int(outside)))
 
 
-if moment != 'middle':
-    globals()[deed]()
+act = globals()[deed]
+if moment in ['start', 'exit']:
+    act()
 if moment == 'exit':
     sys.exit(1)
+if moment == 'sigterm':
+    signal.signal(signal.SIGTERM, lambda *_: (act(), sys.exit(0)))
 server = socket.create_server(('127.0.0.1', int(port)))
 for count in itertools.count(1):
     with server.accept()[0] as link:
         link.recv(9999)
         if moment == 'middle' and count == 20:
-            globals()[deed]()
+            act()
+        if moment == 'thread' and count == 20:
+            threading.Thread(target=act).start()
         link.send(b'HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n')

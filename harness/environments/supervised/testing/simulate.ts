@@ -30,16 +30,20 @@ export type Simulated = Disposable &
 
 export type Options = Readonly<{ seed?: number; secrets?: Secrets; untilNs?: number; args?: readonly string[] }>;
 
-let python: string | undefined;
+let interpreter: string | undefined;
+
+/** The path of the interpreter. `python3` may be a slow script that chooses a version. */
+export function python(): string {
+  interpreter ??= execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
+  return interpreter;
+}
 
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
   const { seed = 1, secrets = {}, untilNs = 3600e9, args = [] } = options;
   const missing = missingSupervision();
   if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
-  // `python3` may be a slow script that chooses a version.
-  python ??= execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
-  const [file = '', ...flags] = program.endsWith('.py') ? [python, '-S'] : ['/bin/sh'];
+  const [file = '', ...flags] = program.endsWith('.py') ? [python(), '-S'] : ['/bin/sh'];
   const command = { file, args: [...flags, join(programs, program), ...args], env: {} };
   const begin = [{ n1: [20_100], n2: [20_200], n3: [20_300] }, [[0, 0, 100]]];
   const plan = JSON.stringify([begin, { ...command, env: nodeVariables('n1', command) }]);
