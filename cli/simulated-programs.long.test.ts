@@ -3,7 +3,8 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull } from '#foundation';
 import { isSupervisorAbsent, programs, python } from '../harness/environments/supervised/testing/simulate.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
@@ -133,5 +134,20 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     };
     expect(await verdictOf(faults)).toEqual([1, 'INVALID']);
     expect(await verdictOf(`${faults} --set ${correction}`)).toEqual([0, 'VALID']);
+  });
+
+  test.each([
+    ['partition', 'route.isCut', 'my-kv-process', '0 of \\d links let nothing pass'],
+    ['disk:full', 'disk.errorOf(at + length > size)', 'renaming-kv', 'the disk of n1 is fine'],
+    ['disk:slow', 'disk.drawSyncNs()', 'renaming-kv', 'the disk of n1 is fine'],
+  ])('%s is not proved if the supervisor ignores %s', async (fault, expression, name, evidence) => {
+    const sabotage = pathToFileURL(join(programs, '../sabotage.ts'));
+    vi.stubEnv('NODE_OPTIONS', `--import=${sabotage.href}`);
+    vi.stubEnv('BALLOTPROOF_SABOTAGE', expression);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const options = `--nemesis ${fault} --nemesis-interval 1 --time-limit 3 --rate 10`;
+    const { status, stdout, stderr } = await simulate(join(examples, `${name}.yaml`), options).ended;
+    expect(stdout + stderr).toMatch(new RegExp(evidence));
+    expect(status).toBe(2);
   });
 });

@@ -93,7 +93,8 @@ function controlOf(world: World): Control {
     saveLog: (node) => world.named(node).log.save(),
     cut: (links) => routes(links).forEach((route) => route.cut()),
     restore: (links) => routes(links).forEach((route) => route.restore()),
-    links: (links) => routes(links).map(({ isCut, held }) => ({ isCut, held })),
+    passes: (links) => links.map(({ from, to }) => network.passes(world.named(from), world.named(to))),
+    held: (links) => routes(links).map(({ held }) => held),
     beginTrouble: (fault, links, trouble) => network.badLinks.begin(fault, links, trouble),
     endTrouble: (fault) => network.badLinks.end(fault),
     troubleCounts: (fault) => network.badLinks.countsOf(fault).map(({ sent, suffered }) => ({ sent, suffered })),
@@ -106,6 +107,5 @@ function controlOf(world: World): Control {
     hits: (node) => world.named(node).rules.hits,
     losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),
-    tryDisk: (node) => disk(node).tryWrite(),
   };
 }

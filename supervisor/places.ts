@@ -15,10 +15,17 @@ export const places: Readonly<Record<'root' | 'run' | 'home' | 'staged', string>
   staged: `${root}/staged`,
 };
 
-export type NodePlaces = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 'temporary', string>>;
+export type NodePlaces = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 'temporary' | 'diskProbe', string>>;
 
-/** `own` is in memory, and has what the supervisor keeps for the node. */
+/** `own` is in memory, and has what the supervisor keeps for the node. `diskProbe` is on its disk, but outside its data. */
 export function nodePlaces(node: string): NodePlaces {
   const [directory, own] = [`${places.run}/nodes/${node}`, `${root}/hosts/${node}`];
-  return { directory, data: `${directory}/data`, log: `${directory}/node.log`, own, temporary: `${own}/tmp` };
+  return {
+    directory,
+    data: `${directory}/data`,
+    log: `${directory}/node.log`,
+    own,
+    temporary: `${own}/tmp`,
+    diskProbe: `${own}/disk/probe`,
+  };
 }

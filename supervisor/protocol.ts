@@ -72,8 +72,10 @@ export interface Control {
   /** Each cut of a link needs a restore. */
   cut(links: readonly Link[]): void;
   restore(links: readonly Link[]): void;
-  /** Whether each link would hold a packet now, and how many it has held since it was cut. */
-  links(links: readonly Link[]): readonly Readonly<{ isCut: boolean; held: number }>[];
+  /** Sends a packet over each link, and tells whether it has arrived. */
+  passes(links: readonly Link[]): readonly boolean[];
+  /** How often each link has held back packets of programs since it was cut. */
+  held(links: readonly Link[]): readonly number[];
   /** As in `BadLinks`. `fault` is any number that stands for the fault. */
   beginTrouble(fault: number, links: readonly Link[], trouble: LinkTrouble): void;
   endTrouble(fault: number): void;
@@ -90,6 +92,4 @@ export interface Control {
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
   setDiskTrouble(node: string, trouble: DiskTrouble | null): void;
-  /** The milliseconds that a write and its sync would take now, or their error. */
-  tryDisk(node: string): number | 'full' | 'broken';
 }

@@ -1,10 +1,12 @@
 /** Changes to files and names, and syncs. On the disk of a node, each is recorded before it happens, so that it can be lost. */
+import { readlinkSync } from 'node:fs';
 import { type ArgumentIndex, AT_FDCWD, pathAt } from '#tracer';
 import type { Descriptor } from '../descriptor.ts';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
 import { machinePath } from '../machine-files.ts';
+import { nodePlaces } from '../places.ts';
 import type { Thread } from '../thread.ts';
 import { answering, type Handler, type Handlers } from './handlers.ts';
 import { sharedPlaceAt } from './shared-memory.ts';
@@ -21,7 +23,7 @@ export const fileWriteCalls: Handlers = {
     thread.host.rules.apply(thread, () => {
       const file = thread.inspect(thread.int(0));
       if (file === null || file.isStream) return;
-      const disk = diskOf(thread, file.device);
+      const disk = diskOf(thread, file.device) ?? probedDisk(thread, file);
       if (disk === null) thread.answer(0);
       else sync(thread, disk, file.inode, 0);
     }),
@@ -67,7 +69,7 @@ export const fileWriteCalls: Handlers = {
 /** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
   thread.host.log.noteWrite(file);
-  const disk = diskOf(thread, file.device);
+  const disk = diskOf(thread, file.device) ?? probedDisk(thread, file);
   if (disk === null) return;
   const { flags, size } = file;
   const at = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : size;
@@ -115,4 +117,11 @@ function pathOf(thread: Thread, [folder, path]: PathIndex): string {
 
 function diskOf({ host: { disk } }: Thread, device: number): Disk | null {
   return disk?.device === device ? disk : null;
+}
+
+/** The controller proves a fault by writing and syncing a file of its own, which is handled like those of the node. */
+function probedDisk({ process, world }: Thread, { device, copy }: Descriptor): Disk | null {
+  const node = process.isController ? world.nodes.find(({ disk }) => disk?.device === device) : undefined;
+  const isProbe = node !== undefined && readlinkSync(`/proc/self/fd/${copy}`) === nodePlaces(node.name).diskProbe;
+  return isProbe ? node.disk : null;
 }

@@ -90,11 +90,6 @@ export class Disk {
     return isLost;
   }
 
-  tryWrite(): number | 'full' | 'broken' {
-    const error = this.errorOf(true);
-    return error === 0 ? this.drawSyncNs() / MS : error === ERROR.EIO ? 'broken' : 'full';
-  }
-
   /** Copies the data to the directory of the run. No program may be left. */
   save(): void {
     const { data } = nodePlaces(this.#host.name);

@@ -52,6 +52,19 @@ export class ConnectionEnd {
     this.address = address;
   }
 
+  /** Whether a packet from `sender` is delivered now. This end is then used up, and the packet takes no time and is not in the trace. */
+  isReachedFrom(sender: ConnectionEnd): boolean {
+    const { agenda, network } = this.host.world;
+    const route = network.route(sender.host, this.host);
+    const { held } = route;
+    [this.peer, this.isClosed] = [sender, true];
+    this.#arriving.push({ kind: 'FIN', atNs: agenda.nowNs, data: nothing });
+    this.#deliver();
+    agenda.clear(this.#timer);
+    route.held = held; // it counts only the packets of programs
+    return this.#arriving.length === 0;
+  }
+
   /** Begins the handshake. `socket` is the program's, and `half` is joined to it. */
   dial(socket: number, half: number): void {
     this.#half = half;

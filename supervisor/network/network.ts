@@ -63,6 +63,12 @@ export class Network {
     return this.#routes[from.index]?.[to.index] as Route;
   }
 
+  /** Tries a link with a packet, which is delivered in the same way as those of programs. */
+  passes(from: Host, to: Host): boolean {
+    const endOn = (host: Host): ConnectionEnd => new ConnectionEnd(-1, host, { ip: 0, port: 0 });
+    return endOn(to).isReachedFrom(endOn(from));
+  }
+
   /** Null: it is a real socket, such as one half of a pair, or no socket. */
   socketOf(descriptor: Descriptor | null): Socket | null {
     return descriptor?.isSocket === true ? (this.#sockets.get(descriptor.inode) ?? null) : null;

@@ -1,3 +1,4 @@
 export { missingDisks } from './disk-remedy.ts';
 export type { FaultyDisk } from './node-disk.ts';
 export { mountedBelow, NodeDisk, removeDisks } from './node-disk.ts';
+export { tryWrite } from './try-write.ts';

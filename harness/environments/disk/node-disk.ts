@@ -4,6 +4,7 @@ import { cp, type FileHandle, mkdir, open, readFile, rename, rm, stat, statfs } 
 import { basename, dirname, join } from 'node:path';
 import { OperatingError, waitUntil } from '#foundation';
 import { runProgram } from './run-program.ts';
+import { tryWrite } from './try-write.ts';
 
 /** Sparse: the file takes only the space that is written. */
 const sizeBytes = 8 * 2 ** 30;
@@ -153,23 +154,8 @@ export class NodeDisk {
     this.#thaw = null;
   }
 
-  /** Writes and syncs a small file. Returns the milliseconds that it took, or why it failed. */
-  async tryWrite(): Promise<number | 'full' | 'broken'> {
-    const startMs = performance.now();
-    const path = join(this.mountPoint, probeName);
-    try {
-      const file = await open(path, 'w');
-      try {
-        await file.write(Buffer.alloc(64 * 1024, 1));
-        await file.datasync();
-      } finally {
-        await file.close();
-      }
-      await rm(path, { force: true });
-      return performance.now() - startMs;
-    } catch (error) {
-      return error instanceof Error && 'code' in error && error.code === 'ENOSPC' ? 'full' : 'broken';
-    }
+  tryWrite(): Promise<number | 'full' | 'broken'> {
+    return tryWrite(join(this.mountPoint, probeName));
   }
 
   async #mount(): Promise<void> {

@@ -2,9 +2,9 @@
 import { SystemClock } from '#foundation';
 import type { Link } from '#nemesis';
 import type { NodeCalls } from '#ports';
-import { ask, type DiskTrouble } from '#supervisor';
+import { ask, type DiskTrouble, nodePlaces } from '#supervisor';
 import type { ServerClocks } from '../clock/index.ts';
-import type { FaultyDisk } from '../disk/index.ts';
+import { type FaultyDisk, tryWrite } from '../disk/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import type { PacketLinks, TroubledLinks } from '../links/link-fault.ts';
 
@@ -19,9 +19,9 @@ export function supervisedLinks(): CuttableLinks {
       ask('restore', cuts.get(owner) ?? []);
       cuts.delete(owner);
     },
-    observe: async (links) => ask('links', links).map(({ isCut }) => (isCut ? 'cut' : 'passes')),
+    observe: async (links) => ask('passes', links).map((passes) => (passes ? 'passes' : 'cut')),
     // There is no way past a link.
-    traffic: async (links) => ({ stopped: ask('links', links).reduce((sum, { held }) => sum + held, 0), bypassed: [] }),
+    traffic: async (links) => ({ stopped: ask('held', links).reduce((sum, held) => sum + held, 0), bypassed: [] }),
   };
 }
 
@@ -71,7 +71,7 @@ export function supervisedDisk(node: string): FaultyDisk {
       ask('losePower', node, true);
       ask('setDiskTrouble', node, null);
     },
-    tryWrite: async () => ask('tryDisk', node),
+    tryWrite: () => tryWrite(nodePlaces(node).diskProbe),
   };
 }
 

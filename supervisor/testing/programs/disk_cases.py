@@ -188,7 +188,7 @@ def test_a_disk_can_be_full_slow_or_broken():
     attempts = lambda: [error_of(os.pwrite, file, b'x', 0), error_of(os.pwrite, file, b'x', 3), error_of(os.fsync, file)]
     for trouble, errors in [('full', [None, 'ENOSPC', None]), ('broken', ['EIO'] * 3)]:
         ask('setDiskTrouble', 'n1', trouble)
-        equal([attempts(), ask('tryDisk', 'n1'), error_of(put, 'beside', b'x')], [errors, trouble, None])
+        equal([attempts(), error_of(put, 'beside', b'x')], [errors, None])
     for trouble, least, most in [('slow', 0.05, 5), (None, 0.00001, 0.02)]:
         ask('setDiskTrouble', 'n1', trouble)
         begin = time.monotonic()

@@ -77,8 +77,9 @@ def test_a_partition_holds_data_and_delivers_it_after_the_last_restore():
     ask('restore', THERE + BACK)
     link.send(b'two')
     assert is_silent(link)
-    there, back = ask('links', THERE + BACK)
-    assert there['isCut'] and there['held'] > 0 and not back['isCut']
+    equal(ask('passes', THERE + BACK), [False, True])
+    there, back = ask('held', THERE + BACK)
+    assert there > 0 and back == 0
     ask('restore', THERE)
     equal(link.recv(6, socket.MSG_WAITALL), b'onetwo')
 
