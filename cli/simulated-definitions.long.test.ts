@@ -60,6 +60,15 @@ describe.skipIf(missingSupervision() !== null)('a simulated definition', () => {
     expect(reports()).toEqual([summary, page, results]);
   });
 
+  test('has its pause proved although its client program has no read that could ask the node', async () => {
+    const system = join(import.meta.dirname, '../examples/systems/feed.yaml');
+    const options = '--environment sim --nemesis pause --time-limit 4 --nemesis-interval 4 --rate 20 --seed 1'.split(
+      ' ',
+    );
+    const { stdout } = await startBallotproof('run', 'watch', '--system', system, ...options, '--store', folder).ended;
+    expect(stdout).toMatch(/^VALID[^]*pause: 1 of 1 windows were proved effective/);
+  });
+
   test('passes "systems check" if it repeats', async () => {
     const lines = ['ok kill: "kill n1" took effect', expect.stringMatching(/^ok repeat: /)];
     expect(await check()).toEqual([0, expect.arrayContaining(lines)]);

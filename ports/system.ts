@@ -115,6 +115,8 @@ export interface System {
   connect(at: NodeAddress): Endpoint;
   /** Whether the node serves clients now. Applies its own timeout. */
   isReady(at: NodeAddress): Promise<boolean>;
+  /** Whether the last `isReady` has only made a connection, which the kernel also accepts for a paused program (default: false). */
+  hasOnlyConnected?(node: string): boolean;
   /** The reason why `isReady` last returned false; null or absent: unknown. */
   refusal?(node: string): string | null;
   /** Null without an answer within `timeoutMs`. */

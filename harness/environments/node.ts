@@ -161,6 +161,10 @@ export class Node implements FaultyNode, StatedNode {
     return (await this.ask((at) => this.#parts.system.isReady(at))) === true;
   }
 
+  hasOnlyConnected(): boolean {
+    return this.#parts.system.hasOnlyConnected?.(this.node) === true;
+  }
+
   status(timeoutMs: number = statusTimeoutMs): Promise<StatusReport | null> {
     return this.ask((at) => this.#parts.system.status(at, timeoutMs));
   }

@@ -69,6 +69,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     };
   };
   const refusals = new Map<string, string>();
+  const onlyConnected = new Map<string, boolean>();
   // The nodes enter their own addresses, when they are asked whether they are ready. The addresses of the clients are looked up in it.
   const directory = new NodeDirectory();
   const receiptOf = ({ exchange: { reached, isPassedOn, answers } }: WitnessedSession): Receipt => ({
@@ -99,13 +100,16 @@ export function definedSystem(given: DefinedSystemParts): System {
     isReady: async (address) => {
       try {
         directory.add(at(address));
-        if (await within(definition.ready(at(address), settings), readyTimeoutMs)) return true;
+        const answer = await within(definition.ready(at(address), settings), readyTimeoutMs);
+        onlyConnected.set(address.node, answer === 'listening');
+        if (answer) return true;
         refusals.set(address.node, '"ready" was not true');
       } catch (error) {
         refusals.set(address.node, explain(error));
       }
       return false;
     },
+    hasOnlyConnected: (node) => onlyConnected.get(node) === true,
     refusal: (node) => refusals.get(node) ?? null,
     status: async (address, timeoutMs) => {
       const { node } = address;

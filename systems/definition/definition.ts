@@ -119,7 +119,7 @@ export type SystemDefinition = Readonly<{
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
-  /** Whether the node serves clients. Polled until it returns a truthy value. */
+  /** Whether the node serves clients. Polled until it returns a truthy value. `listening`: only a connection was made. */
   ready: (at: ClusterNode, s: Settings) => Promise<unknown>;
   /** Called once when all nodes are ready, for example to create tables. */
   prepare?: (at: ClusterNode, s: Settings) => Promise<unknown>;

@@ -55,7 +55,7 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
     ready: async (at, s) => {
       await connected(at.address, clientPort(port, at)); // much cheaper than polling with the program until the node listens
       const read = names.flatMap(harmlessReads)[0];
-      if (read === undefined) return true;
+      if (read === undefined) return 'listening';
       try {
         await answersInTime(open(read.workload, at, s), (session) => session.perform(read.f, read.value, read.key));
         hasWorked = true;

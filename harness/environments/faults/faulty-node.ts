@@ -45,4 +45,6 @@ export interface FaultyNode {
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Whether the node answers `/health` with status 200 now. */
   isHealthy(): Promise<boolean>;
+  /** Whether the last `isHealthy` has only made a connection (default: false). */
+  hasOnlyConnected?(): boolean;
 }
