@@ -79,6 +79,8 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     ['spin', 'thread', 'spins: .* without a system call'],
     ['watch', 'middle', 'spins: .* reads the clock in a loop'],
     ['give_way', 'thread', 'spins: .* calls sched_yield in a loop'],
+    ['count_ticks', 'start', 'spins: .* reads the time stamp counter in a loop'],
+    ['receive', 'start', 'spins: .* reads an empty socket or pipe in a loop'],
     ['look', 'start', 'spins: .* looks for files in a loop'],
     ['call', 'middle', unsupported],
     ['call', 'sigterm', unsupported],

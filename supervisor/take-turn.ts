@@ -83,6 +83,7 @@ function takeSignal(thread: Thread, signal: number): void {
     thread.signal = signal;
     return;
   }
+  host.world.spins.noteTicks(thread);
   if (host.isNode) host.world.agenda.nowNs += 100;
   const ticks = host.clock.monotonicNs;
   registers.setWord(REGISTER.rax, ticks % 2 ** 32);
