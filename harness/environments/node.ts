@@ -183,7 +183,9 @@ export class Node implements FaultyNode, StatedNode {
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const isOver = (): boolean => !this.isRunning || this.#isClosed;
-    const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), { timeoutMs, signal });
+    // Each question may start a client program, so a node that never answers is asked less and less often.
+    const patience = { timeoutMs, pauseShare: 1 / 25, signal };
+    const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
     if (isReady && !isOver()) return;
     const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
     const what =
