@@ -9,10 +9,24 @@ export async function judgeHistory(
 ): Promise<HistoryVerdict> {
   if (typeof check === 'function') return check(ops, limits);
   // Clients answer null only if an object does not exist.
-  const verdict = await checkInWorker(ops, { nilReads: 'value', ...check, ...limits });
+  const verdict = await checkInWorker(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops, {
+    nilReads: 'value',
+    ...check,
+    ...limits,
+  });
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
   // The checker does not know which reads are final, so its name is replaced.
   // The positions in a verdict count the given lines, which may be those of only one of several workloads.
   const anomaly = anomalySentence(pairOps(ops.map((op, index) => ({ ...op, index }))), verdict);
   return anomaly === null ? verdict : { ...verdict, anomaly };
+}
+
+/**
+ * If all drains have failed, the missing elements may still be in the queue. The checker follows Jepsen and calls them lost, unless a drain
+ * has crashed. So the last drain counts as crashed.
+ */
+function withUndrainedInDoubt(ops: readonly Op[]): readonly Op[] {
+  if (ops.some(({ f, type }) => f === 'drain' && type === 'ok')) return ops;
+  const last = ops.findLast(({ f, type }) => f === 'drain' && type === 'fail');
+  return ops.map((op) => (op === last ? { ...op, type: 'info' } : op));
 }

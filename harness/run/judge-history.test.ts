@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import type { Op } from '#checker';
+import { judgeHistory } from './judge-history.ts';
+
+type Done = readonly [f: string, type: 'ok' | 'fail', input: unknown, output: unknown];
+
+const limits = { timeLimitMs: 60_000, signal: new AbortController().signal };
+
+async function verdictOn(...operations: readonly Done[]): Promise<string> {
+  const lines = operations.flatMap(([f, type, input, output]) => [
+    { f, type: 'invoke', value: input },
+    { f, type, value: output },
+  ]);
+  const ops = lines.map((line, index) => ({ ...line, index, process: 0, timeNs: index })) as unknown as readonly Op[];
+  return (await judgeHistory(ops, { check: { model: 'total-queue' } }, limits)).kind;
+}
+
+const enqueued: Done = ['enqueue', 'ok', 1, 1];
+const failedDrain: Done = ['drain', 'fail', null, null];
+
+test('an element is lost only if a drain of its queue has succeeded', async () => {
+  expect(await verdictOn(enqueued, failedDrain, failedDrain)).toBe('unknown');
+  expect(await verdictOn(enqueued, ['drain', 'ok', null, []], failedDrain)).toBe('invalid');
+});
+
+test('an element that was never enqueued is a violation without a drain', async () => {
+  expect(await verdictOn(enqueued, ['dequeue', 'ok', null, 7], failedDrain)).toBe('invalid');
+});
