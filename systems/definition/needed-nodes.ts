@@ -4,6 +4,7 @@ import type { SystemDefinition } from './definition.ts';
 
 /** How many nodes a system needs to make progress, in words. */
 export function neededText(nodes: number, needs: SystemDefinition['needs']): string {
+  if (nodes === 1) return 'a single node';
   if (needs === undefined) return `${nodes} nodes`;
   return needs === 'majority' ? `a majority of ${nodes} nodes` : `${needs} of ${nodes} nodes`;
 }
