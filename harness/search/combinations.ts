@@ -33,6 +33,8 @@ const faultsPerDraw = 2;
 const faultsMax = 3;
 /** Operations cost more CPU time than idle simulated seconds. So most simulations have this share of the rate of `run`. */
 const quietShare = 1 / 4;
+/** A definition may ask for more to widen a race on real nodes. */
+const simulatedRateMax = 200;
 const busyChance = 1 / 4;
 
 /** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
@@ -44,8 +46,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
   readonly #runMaxS: number;
   readonly #check: ((plan: RunPlan) => void) | undefined;
-  /** The rate of most runs; null: that of `run`. */
-  readonly #quietRate: number | null;
+  /** The rate of a busy simulation; null: all runs have that of `run`. */
+  readonly #busyRate: number | null;
 
   /**
    * `huntMs`: the time limit of the hunt; null: it does not limit a run. `check` throws a UsageError for a plan that cannot run here.
@@ -68,7 +70,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const { workloads, customFaults = {}, defaults } = system.plan(fixed, 'register');
     const rate = Number(defaults?.rate ?? runOptions.rate.default);
     const lowersRate = fixed.environment === 'sim' && fixed.rate === undefined && rate > 0;
-    this.#quietRate = lowersRate ? Math.ceil(rate * quietShare) : null;
+    this.#busyRate = lowersRate ? Math.min(rate, simulatedRateMax) : null;
     refuseUnknownNames(system, workloads, Object.keys(customFaults));
     const wanted =
       fixed.workload === undefined ? workloads.filter((name) => !without.includes(name)) : [fixed.workload];
@@ -85,7 +87,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const rng = seededRng(seed).fork('combination');
     const workload = rng.pick(this.workloads);
     const set = this.settings.map((values) => rng.pick(values));
-    const load = this.#quietRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
+    const load = this.#busyRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
     const kinds = this.faults(base);
     const isLong = this.#fixed.environment === 'sim' && base.intervalS * faultsPerDraw > runS;
@@ -169,7 +171,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     );
     return {
       ...this.#fixed,
-      ...(this.#quietRate !== null && !isBusy && { rate: String(this.#quietRate) }),
+      ...(this.#busyRate !== null && { rate: String(Math.ceil(this.#busyRate * (isBusy ? 1 : quietShare))) }),
       workload,
       set: [...set, ...(this.#fixed.set ?? [])],
       nemesis,
