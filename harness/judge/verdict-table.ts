@@ -175,7 +175,10 @@ export const verdictTable: readonly VerdictRow[] = [
         (window) => isEffective(window) && window.prediction === 'cannot' && isNothing(window.during),
       );
       if (first === undefined) return [];
-      const others = more.length === 0 ? '' : ` and window${more.length === 1 ? '' : 's'} ${more.map(({ number }) => number).join(', ')}`;
+      const others =
+        more.length === 0
+          ? ''
+          : ` and window${more.length === 1 ? '' : 's'} ${more.map(({ number }) => number).join(', ')}`;
       return [`no operation succeeded during ${windowName(first)}${others}, as ${system.quorumText} predicts`];
     },
   },
