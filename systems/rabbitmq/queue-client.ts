@@ -12,6 +12,8 @@ const connectTimeoutMs = 2_000;
 const drainTimeoutMs = 4_000;
 /** Messages held by a failed client are requeued within this time. */
 const quietMs = 1_000;
+/** A quorum queue gives one consumer at most 2000 messages that it has not acknowledged. */
+const messagesPerConsumer = 1_500;
 
 type Client = Readonly<{ connection: ChannelModel; channel: ConfirmChannel }>;
 
@@ -72,10 +74,13 @@ async function drain(address: string): Promise<readonly unknown[]> {
     const { channel } = client;
     const elements: unknown[] = [];
     let isCancelled = false;
-    await channel.consume(queueName, (message) => {
-      if (message === null) isCancelled = true;
-      else elements.push(elementOf(message));
-    });
+    const { messageCount } = await channel.checkQueue(queueName);
+    for (let covered = 0; covered <= messageCount; covered += messagesPerConsumer) {
+      await channel.consume(queueName, (message) => {
+        if (message === null) isCancelled = true;
+        else elements.push(elementOf(message));
+      });
+    }
     let seen = -1;
     while (seen < elements.length || (await channel.checkQueue(queueName)).messageCount > 0) {
       seen = elements.length;
