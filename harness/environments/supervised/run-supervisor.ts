@@ -17,13 +17,15 @@ export type SupervisorWatch = Readonly<{
 
 /** The time that an abandoned supervisor has to save the logs and the data. */
 const savingMs = 10_000;
+/** Without these, V8 lets the heap grow for many minutes, and gains no speed by that. */
+const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
 
 /** Runs a simulation to its end. Its programs end with the supervisor, which ends with this process. @throws OperatingError */
 export async function runSupervisor(request: SimulationRequest, watch: SupervisorWatch): Promise<SimulationEnd> {
   const { onMessage, stop, abandon } = watch;
   const found = namespaces();
   invariant('options' in found, 'the environment has checked the namespaces');
-  const program = [process.execPath, fileURLToPath(supervisorProgram)];
+  const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
   // Detached, so that Ctrl-C in the terminal reaches only the command.
   const child = spawn('unshare', [...found.options, ...program], { detached: true, stdio: 'pipe' });
   const closed = once(child, 'close');
