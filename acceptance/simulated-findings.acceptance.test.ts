@@ -56,7 +56,7 @@ test.for([
 
 test('zookeeper-stale-reads is found, and repeats 3 times', async ({ shell }) => {
   const { sentence } = await foundAndRepeated(shell, ['--system', 'zookeeper', '--workload', 'register'], 3);
-  expect(sentence).toMatch(/^Stale read/);
+  expect(sentence).toMatch(/^(Stale read|Not linearizable)/); // the anomaly has no name if the writes overlap
 });
 
 test('the unsafe quorums of the Flexible Paxos example are found, and repeat 3 times', async ({ shell }) => {
