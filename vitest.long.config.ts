@@ -7,8 +7,8 @@ const never = ['**/node_modules/**', 'store/**', 'dist/**'];
 const computing = [
   'checker/**/*',
   'simulator/**/*',
-  'cli/{documented-output,quorum-fault-runs,repeatable-runs,simulated-programs,transaction-runs}',
-  'cli/simulation/simulation',
+  'cli/{documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
+  'cli/simulation/{exact-search,simulation}',
   'harness/environments/compose/read-project',
   'harness/environments/supervised/system-calls',
   'harness/judge/{forged-files,sabotaged-harness}',
