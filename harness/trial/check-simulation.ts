@@ -1,13 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { type Op, readHistory } from '#checker';
-import { invariant } from '#foundation';
-import { firstDifference } from '#supervisor';
+import { invariant, visibleText } from '#foundation';
 import type { RunFacts, WindowFacts } from '../judge/run-facts.ts';
 import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { judgeHistory } from '../run/judge-history.ts';
-import type { RunFiles } from '../run/run-store.ts';
+import { type RunDifference, runDifference } from '../run/run-difference.ts';
 import { workloadOfRun } from '../run/workloads.ts';
 import { type ReportedRun, runAndReport } from '../runner/run-and-report.ts';
 import { NotSimulated } from '../runner/supervise-run.ts';
@@ -41,7 +39,7 @@ export async function checkSimulation({ test, directory, tell }: SimulationCheck
     tell(await answersFinding(test, ofClients, signal));
     faultFindings(facts).forEach(tell);
     const second = await run('second');
-    tell(repeatFinding(first.files, second.files, test.plan.nodes));
+    tell(repeatFinding(runDifference(first.files, second.files, test.plan.nodes)));
   } catch (error) {
     if (!(error instanceof NotSimulated)) throw error;
     tell({ kind: 'problem', text: `simulation: ${error.message}` });
@@ -79,23 +77,11 @@ function windowFinding({ kind, text, outcome, evidence }: WindowFacts): CheckFin
   return { kind: isHarmless ? 'skipped' : 'problem', text: `${kind}: "${text}": ${evidence}` };
 }
 
-/** The trace has no contents of files, so the history and the logs are compared too. */
-function repeatFinding(first: RunFiles, second: RunFiles, nodes: readonly string[]): CheckFinding {
+function repeatFinding(difference: RunDifference | null): CheckFinding {
+  if (difference === null)
+    return { kind: 'ok', text: 'repeat: a second run had the same system calls, packets, history and logs' };
+  const [one, other] = [difference.one, difference.other].map((record) => record ?? 'it has ended');
   const advice = 'A program depends on something that is not simulated, such as a file outside {data} that changes.';
-  const difference = firstDifference(first.trace, second.trace, nodes);
-  if (difference !== null) {
-    const [one, other] = [difference.one, difference.other].map((event) => event ?? 'the run has ended');
-    const text = `repeat: the runs differ at event ${difference.number}. First run: ${one}. Second run: ${other}. ${advice}`;
-    return { kind: 'problem', text };
-  }
-  for (const path of [first.history, ...nodes.map((node) => join(first.nodes, node, 'node.log'))]) {
-    const name = relative(first.directory, path);
-    const [one = [], other = []] = [path, join(second.directory, name)].map((file) =>
-      readFileSync(file, 'latin1').split('\n'),
-    );
-    const line = (one.length < other.length ? other : one).findIndex((_, place) => one[place] !== other[place]);
-    if (line >= 0)
-      return { kind: 'problem', text: `repeat: the runs differ in line ${line + 1} of ${name}. ${advice}` };
-  }
-  return { kind: 'ok', text: 'repeat: a second run had the same system calls, packets, history and logs' };
+  const text = `repeat: the runs differ at ${difference.place}. First run: ${one}. Second run: ${other}. ${advice}`;
+  return { kind: 'problem', text: visibleText(text) };
 }
