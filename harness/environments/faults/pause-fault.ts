@@ -53,17 +53,14 @@ export class PauseFault implements ActiveFault {
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const life = await node.life();
     if (life === null) return { inForce: false, healed: true, evidence: `${node.node} is not running` };
-    const isHealthy = life.state === stopped ? await answers(node) : await becomesHealthy(node);
-    const health = isHealthy ? 'is ready' : 'is not ready';
+    const isHealthy = life.state === stopped ? await node.isHealthy() : await becomesHealthy(node);
+    // The kernel accepts connections for a paused program.
+    const answers = isHealthy && node.hasOnlyConnected?.() !== true;
+    const health = answers ? 'is ready' : isHealthy ? 'accepts connections' : 'is not ready';
     return {
-      inForce: life.state === stopped && !isHealthy,
+      inForce: life.state === stopped && !answers,
       healed: life.state !== null && life.state !== stopped && isHealthy,
       evidence: `${node.node}, ${life.process}, is in state ${life.state ?? 'unknown'} and ${health}`,
     };
   }
-}
-
-/** The kernel accepts connections for a paused program. */
-async function answers(node: FaultyNode): Promise<boolean> {
-  return (await node.isHealthy()) && node.hasOnlyConnected?.() !== true;
 }
