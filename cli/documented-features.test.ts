@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
-import { missingSupervision } from '#harness/environments';
 import type { TestedSystem } from '#harness/plan';
 import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
 import { loadSystem, type SystemDefinition } from '#systems';
+import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
 import { testedDefinition } from '../systems/definition/tested-definition.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
@@ -62,7 +62,7 @@ test('the table has the known columns, and rows', () => {
 });
 
 for (const [place, [column, setups]] of Object.entries(columns).entries()) {
-  const isAbsent = column === 'definition, `sim`' && missingSupervision() !== null;
+  const isAbsent = column === 'definition, `sim`' && isSupervisorAbsent;
   test.skipIf(isAbsent).each(features)(`$example works as the column "${column}" says`, async ({ example, cells }) => {
     const answers = new Set<string>();
     for (const setup of setups) answers.add(await cellOf(example, setup));

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { missingSupervision } from '#harness/environments';
+import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let folder = '';
@@ -40,7 +40,7 @@ async function check(start?: string): Promise<readonly [number | null, readonly 
   return [status, stdout.split('\n').map((line) => line.trim().replace(/ {2,}/, ' '))];
 }
 
-describe.skipIf(missingSupervision() !== null)('a simulated definition', () => {
+describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
   test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
     const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
     await startBallotproof('run', '--system', definition(), ...options.split(' '), '--store', folder).ended;

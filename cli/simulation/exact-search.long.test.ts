@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
 import { readPlan, runFiles } from '#harness/run';
+import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
-test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a changed program is noticed', async () => {
+test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a changed program is noticed', async ({
+  skip,
+}) => {
+  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
   const folder = mkdtempSync(join(tmpdir(), 'exact-search-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const name of ['cached-kv', 'cached-kv.yaml']) {

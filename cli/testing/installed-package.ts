@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { missingSupervision } from '#harness/environments';
+import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
 
 // Installs the package into user projects with each package manager, and runs it on the system's Node. Needs the npm registry. All
 // installed and cached files are in one temporary directory.
@@ -49,7 +49,7 @@ async function expectSimulation(project: string): Promise<void> {
   const system = join(projectRoot, 'examples/systems/my-kv-process.yaml');
   const args = ['ballotproof', 'run', 'register', '--system', system, '--nemesis', 'none', '--time-limit', '2'];
   const simulated = [...args, '--environment', 'sim'];
-  if (missingSupervision() === null) {
+  if (!isSupervisorAbsent) {
     expect(await run('npx', simulated, project)).toMatch(/^VALID[^]*Hash of \d+ system calls/);
     expect(await run('npx', ['ballotproof', 'replay', 'store/latest'], project)).toContain('the same run');
   }
