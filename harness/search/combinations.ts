@@ -33,7 +33,7 @@ const faultsPerDraw = 2;
 const faultsMax = 3;
 /** Operations cost more CPU time than idle simulated seconds. So most simulations have this share of the rate of `run`. */
 const quietShare = 1 / 4;
-/** A definition may ask for more to widen a race on real nodes. */
+/** Some definitions have a high default rate for real nodes. A simulation at that rate would take minutes. */
 const simulatedRateMax = 200;
 const busyChance = 1 / 4;
 

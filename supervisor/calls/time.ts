@@ -10,7 +10,7 @@ const TIMER_ABSTIME = 1;
 const yieldNs = 20 * US;
 /** Runtimes poll with sleeps of microseconds, and each one costs a stop. A sleep may always take longer than asked. */
 const sleepMinNs = MS;
-/** Linux does not keep such short times either. The seed draws their length, so Go's monitor thread is sometimes prompt and mostly not. */
+/** The seed draws the length of a very short sleep. Go's monitor thread polls with such sleeps, so it causes fewer stops. */
 const nap = { belowNs: 50 * US, lastsNsMax: 20 * MS } as const;
 
 export const timeCalls: Handlers = {
