@@ -27,10 +27,10 @@ export const pollCalls: Handlers = {
   poll: (thread) => poll(thread, { ...pollList(thread), timeoutNs: inMilliseconds(thread.int(2)) }),
   ppoll: (thread) =>
     poll(thread, { ...pollList(thread), ...timed(thread, thread.argument(2), 1), maskAt: thread.argument(3) }),
-  select: (thread) => poll(thread, { ...selectSets(thread), ...timed(thread, thread.argument(4), US) }),
+  select: (thread) => select(thread, timed(thread, thread.argument(4), US)),
   pselect6: (thread) => {
     const maskAt = thread.argument(5) === 0 ? 0 : thread.memory.readWord(thread.argument(5));
-    poll(thread, { ...selectSets(thread), ...timed(thread, thread.argument(4), 1), maskAt });
+    select(thread, { ...timed(thread, thread.argument(4), 1), maskAt });
   },
 };
 
@@ -103,7 +103,7 @@ function pollList(thread: Thread): Pick<Poll, 'watched' | 'clear'> {
   };
 }
 
-function selectSets(thread: Thread): Pick<Poll, 'watched' | 'clear'> {
+function select(thread: Thread, waiting: Omit<Poll, 'watched' | 'clear'>): void {
   const count = Math.max(0, thread.int(0));
   const size = Math.ceil(count / 8);
   const sets = [
@@ -111,16 +111,20 @@ function selectSets(thread: Thread): Pick<Poll, 'watched' | 'clear'> {
     { address: thread.argument(2), events: POLL.OUT },
     { address: thread.argument(3), events: POLL.PRIORITY },
   ].filter(({ address }) => address !== 0);
-  return {
-    watched: () =>
-      sets.flatMap(({ address, events }) => {
-        if (events === POLL.PRIORITY) return []; // there is no urgent data, and `poll` would report a hang-up
-        const bits = thread.memory.read(address, size);
-        const members = Array.from({ length: count }, (_, at) => at).filter(
-          (at) => (bits.readUInt8(at >> 3) & (1 << (at % 8))) !== 0,
-        );
-        return members.map((member) => ({ descriptor: thread.copyOf(member), events }));
-      }),
-    clear: () => sets.forEach(({ address }) => thread.memory.write(address, Buffer.alloc(size))),
-  };
+  const listed = sets.flatMap(({ address, events }) => {
+    const bits = thread.memory.read(address, size);
+    const members = Array.from({ length: count }, (_, at) => at).filter(
+      (at) => (bits.readUInt8(at >> 3) & (1 << (at % 8))) !== 0,
+    );
+    return members.map((member) => ({ descriptor: thread.copyOf(member), events }));
+  });
+  // The kernel would overlook a descriptor beyond the table of the process, whose size is not the same on every machine.
+  if (listed.some(({ descriptor }) => descriptor < 0)) thread.answer(-ERROR.EBADF);
+  else
+    poll(thread, {
+      ...waiting,
+      // There is no urgent data, and `poll` would report a hang-up.
+      watched: () => listed.filter(({ events }) => events !== POLL.PRIORITY),
+      clear: () => sets.forEach(({ address }) => thread.memory.write(address, Buffer.alloc(size))),
+    });
 }

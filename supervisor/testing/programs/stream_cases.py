@@ -47,10 +47,17 @@ def test_a_loop_of_polls_without_a_timeout_lets_time_pass():
 
 
 def test_a_poll_reports_a_closed_descriptor():
-    equal(error_of(select.select, [99], [], [], 5), 'EBADF')
+    equal(error_of(select.select, [50], [], [], 5), 'EBADF')
+    equal(error_of(select.select, [], [], [50], 5), 'EBADF')
     poller = select.poll()
-    poller.register(99)
-    equal(poller.poll(5000), [(99, select.POLLNVAL)])
+    poller.register(50)
+    equal(poller.poll(5000), [(50, select.POLLNVAL)])
+
+
+@simulated
+def test_select_reports_a_closed_descriptor_beyond_the_table_of_the_kernel():
+    for seconds in [0, 5]:
+        equal(error_of(select.select, [1000], [], [], seconds), 'EBADF')
 
 
 def test_select_writes_the_time_that_is_left():
