@@ -1,4 +1,4 @@
-import { closeSync, mkdirSync, openSync, symlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { check, NativeBuffer, syscall } from '#tracer';
 import { CALL, FAMILY, FLAG } from './linux.ts';
@@ -11,6 +11,8 @@ import type { SimulationRequest } from './protocol.ts';
 const RLIMIT = { STACK: 3, CORE: 4 } as const;
 const INTERFACE = { SET_FLAGS: 0x8914, SET_ADDRESS: 0x8916, UP: 1 } as const;
 const SOCK_DGRAM = 2;
+const F_SETFD = 2;
+const FD_CLOEXEC = 1;
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
 export function prepareSandbox({ directory, home, nodes }: SimulationRequest): void {
@@ -25,10 +27,17 @@ export function prepareSandbox({ directory, home, nodes }: SimulationRequest): v
     mkdirSync(dirname(places.staged + path), { recursive: true });
     writeFileSync(places.staged + path, text);
   }
+  withholdDescriptors();
   process.umask(0o022);
   setSoftLimit(RLIMIT.STACK, 8 * 2 ** 20); // it decides where libraries are mapped
   setSoftLimit(RLIMIT.CORE, 0);
   showInterfaces(hostAddress(253));
+}
+
+/** The user's shell may have left some open. They would be a way out of the simulation, and differ from run to run. */
+function withholdDescriptors(): void {
+  for (const descriptor of readdirSync('/proc/self/fd').map(Number))
+    if (descriptor > 2) syscall(CALL.fcntl, descriptor, F_SETFD, FD_CLOEXEC);
 }
 
 function setSoftLimit(resource: number, value: number): void {

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -39,6 +39,16 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
     expect(reason).toEqual({ kind: 'until' });
     expect(readFileSync(join(run.directory, 'nodes/n1/data/minute'), 'utf8')).toBe('10');
     expect(Math.max(...memoryBytes) - Number(memoryBytes[0])).toBeLessThan(100e6); // of 1000 MB on offer
+  });
+
+  test('gives a node none of the descriptors that the command has inherited', async () => {
+    const { callNumber, check, syscall } = await import('#tracer');
+    // Node would close a low one in its children. A shell may leave a high one open.
+    const duplicateFrom = 0;
+    const inherited = check(syscall(callNumber('fcntl'), 2, duplicateFrom, 200), 'fcntl');
+    onTestFinished(() => closeSync(inherited));
+    using run = await call(['list_descriptors']);
+    expect(run.logs[0]).toBe('0 1 2\n');
   });
 
   test('refuses UDP', async () => {

@@ -40,6 +40,10 @@ def flood():
             file.write(str(minute))
 
 
+def list_descriptors():
+    say(*(descriptor for descriptor in range(1024) if error_of(os.fstat, descriptor) is None))
+
+
 def dial_unix(path):
     socket.socket(socket.AF_UNIX).connect(path)
 
