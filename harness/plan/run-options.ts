@@ -228,10 +228,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     flag: '--rate <per second>',
     help: 'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended; 50 if all faults are quorum faults',
     default: '200',
-    parse: (text) => {
-      const range = { min: 0, max: 100_000, unit: 'operations per second', word: 'max' };
-      return { ratePerSecond: text === 'max' ? text : decimalNumber('--rate', text.replace(/(?<=.)\/s$/, ''), range) };
-    },
+    parse: (text) => ({ ratePerSecond: askedRate(text) }),
     print: ({ ratePerSecond }) => ratePerSecond,
   },
   concurrency: {
@@ -290,4 +287,10 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
 
 function wholeMs(option: string, text: string): number {
   return Math.round(durationMs(option, text, { bare: 'seconds' }));
+}
+
+/** The value of `--rate`. @throws UsageError */
+export function askedRate(text: string): number | 'max' {
+  const range = { min: 0, max: 100_000, unit: 'operations per second', word: 'max' };
+  return text === 'max' ? text : decimalNumber('--rate', text.replace(/(?<=.)\/s$/, ''), range);
 }

@@ -2,7 +2,7 @@ import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#fou
 import { namedFaults, type SurvivedFault, survivedFaults } from '#nemesis';
 import type { Rng } from '#ports';
 import { prepareRun } from '../plan/prepare-run.ts';
-import { type RunRequest, runOptions } from '../plan/run-options.ts';
+import { askedRate, type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import type { HuntSearch } from './search.ts';
@@ -68,9 +68,9 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
     const { workloads, customFaults = {}, defaults } = system.plan(fixed, 'register');
-    const rate = Number(defaults?.rate ?? runOptions.rate.default);
-    const lowersRate = fixed.environment === 'sim' && fixed.rate === undefined && rate > 0;
-    this.#busyRate = lowersRate ? Math.min(rate, simulatedRateMax) : null;
+    const lowersRate = fixed.environment === 'sim' && fixed.rate === undefined;
+    const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
+    this.#busyRate = rate === 0 ? null : Math.min(rate === 'max' ? simulatedRateMax : rate, simulatedRateMax);
     refuseUnknownNames(system, workloads, Object.keys(customFaults));
     const wanted =
       fixed.workload === undefined ? workloads.filter((name) => !without.includes(name)) : [fixed.workload];

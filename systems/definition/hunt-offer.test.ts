@@ -120,3 +120,14 @@ test('a YAML definition has the same key, and an error names its line', () => {
   });
   expect(() => load('{ settings: { bach: [1] } }')).toThrow(/store\.yaml:3.*unknown setting "bach"/);
 });
+
+test.each([
+  ['100', {}, [25, 100]],
+  ['3k', {}, [50, 200]],
+  ['max', {}, [50, 200]],
+  ['3000', { rate: '500' }, [500]],
+])('simulations of a definition with the rate %s and the options %j have the rates %j', (rate, fixed, rates) => {
+  const local = { process: () => 'serve', load: { rate } };
+  const { plans } = drawn(local, { environment: 'sim', ...fixed }, 20);
+  expect(new Set(plans.map((plan) => plan.ratePerSecond))).toEqual(new Set(rates));
+});
