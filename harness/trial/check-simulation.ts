@@ -18,7 +18,8 @@ const judgeMs = 30_000;
 
 /** A short run with a kill and, if there are links to cut, a partition. */
 export function simulationCheckOptions(nodeCount: number): RunRequest {
-  return { nemesis: nodeCount > 1 ? 'kill,partition' : 'kill', nemesisInterval: '4', timeLimit: '8', rate: '40' };
+  const faults = nodeCount > 1 ? ['kill', 'partition'] : ['kill'];
+  return { nemesis: faults.join(','), nemesisInterval: String(8 / faults.length), timeLimit: '8', rate: '40' };
 }
 
 /** Simulates one seed of a definition twice, and compares the runs. Reports each finding immediately. @throws like `runAndReport` */
