@@ -135,7 +135,7 @@ describe('a schedule', () => {
     const request = { nodes: ['n1'], timeLimitMs: 10_000, intervalMs: 10_000, rng: seededRng(7) };
     const specs = parseFaultSpecs('partition:halves', nodes);
     expect(() => planSchedule({ ...request, specs })).toThrow(
-      '"partition:halves" is impossible in a cluster of 1 nodes.',
+      '"partition:halves" is impossible in a cluster of 1 node.',
     );
   });
 });

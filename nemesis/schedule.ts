@@ -1,4 +1,4 @@
-import { invariant } from '#foundation';
+import { counted, invariant } from '#foundation';
 import type { ClockMode, Rng } from '#ports';
 import type { QuorumFamily, QuorumSystem } from '#quorums';
 import { Deck } from './deck.ts';
@@ -98,7 +98,7 @@ function countWindows({ specs, timeLimitMs, intervalMs }: ScheduleRequest): numb
   const windowCount = Math.floor(timeLimitMs / intervalMs);
   if (windowCount < specs.length) {
     throw new FaultPlanError(
-      `${timeLimitMs / 1000} s is enough for ${windowCount} window${windowCount === 1 ? '' : 's'} of ${intervalMs / 1000} s, too few for ` +
+      `${timeLimitMs / 1000} s is enough for ${counted(windowCount, 'window')} of ${intervalMs / 1000} s, too few for ` +
         `${specs.length} faults (${specs.map((spec) => spec.text).join(', ')}); raise --time-limit to ` +
         `${(specs.length * intervalMs) / 1000} s or lower --nemesis-interval.`,
     );
@@ -119,5 +119,5 @@ function deckOf(spec: FaultSpec, cluster: ClusterShape, rng: Rng): FaultDeck<Fau
 }
 
 function refuse(spec: FaultSpec, { nodes }: ClusterShape): never {
-  throw new FaultPlanError(`"${spec.text}" is impossible in a cluster of ${nodes.length} nodes.`);
+  throw new FaultPlanError(`"${spec.text}" is impossible in a cluster of ${counted(nodes.length, 'node')}.`);
 }

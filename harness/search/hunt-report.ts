@@ -1,11 +1,10 @@
 import type { VerdictKind } from '#checker';
-import { shellQuoted, visibleText } from '#foundation';
+import { counted, shellQuoted, visibleText } from '#foundation';
 import { differenceLines, type RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
-import { counted } from './tally.ts';
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 

@@ -1,4 +1,4 @@
-import { visibleText } from '#foundation';
+import { counted, visibleText } from '#foundation';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
@@ -8,7 +8,6 @@ import { type Combination, Combinations, type FixedOptions, likelyCombinations }
 import { huntCases } from './hunt-cases.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
-import { counted } from './tally.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{

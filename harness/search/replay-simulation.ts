@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { visibleText } from '#foundation';
+import { counted, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
@@ -9,7 +9,7 @@ import { readObservations } from '../run/stored-run.ts';
 import { fingerprintOf, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
 import type { ReplayedPlan } from './replay-plan.ts';
 import type { Attempt } from './search.ts';
-import { counted, tallyOf } from './tally.ts';
+import { tallyOf } from './tally.ts';
 
 /** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
 export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;

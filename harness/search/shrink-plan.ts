@@ -1,6 +1,6 @@
 import { mkdirSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { shellQuoted, UsageError, visibleText } from '#foundation';
+import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
 import { readJson, runFiles, writeJson } from '../run/run-store.ts';
@@ -10,7 +10,7 @@ import { operationCount, planSearch, type RepeatableRun, type SearchPlace, store
 import { removeRun } from './remove-run.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
-import { counted, type Tally, tallyText } from './tally.ts';
+import { type Tally, tallyText } from './tally.ts';
 import { Trials } from './trials.ts';
 
 /** The content of `shrink.json` in the directory of a shrunk run, and the output of `--json`. */

@@ -1,8 +1,8 @@
+import { counted } from '#foundation';
 import type { FaultPlan, FaultStep } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
 import type { Smaller } from './search.ts';
-import { counted } from './tally.ts';
 
 /** The plan of the same system on its first `count` nodes, with the same faults; null: the system cannot have that size. */
 export type Resize = (plan: RunPlan, count: number) => RunPlan | null;

@@ -1,3 +1,4 @@
+import { counted } from '#foundation';
 import type { FaultStep } from '#nemesis';
 import type { ListedOp } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -5,7 +6,6 @@ import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
 import type { FailureClues, IssuedOp } from './failure-clues.ts';
 import type { Smaller } from './search.ts';
 import { closedUp, fewerFaults, fewerNodes, type Resize, smallerPlans } from './smaller-plans.ts';
-import { counted } from './tally.ts';
 
 type Plans = Iterable<Smaller<RunPlan>>;
 type ListedPlan = RunPlan & Readonly<{ operations: readonly ListedOp[] }>;

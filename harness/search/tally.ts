@@ -1,3 +1,4 @@
+import { counted } from '#foundation';
 import type { Attempt } from './search.ts';
 
 /** How the runs of a case ended. `same`: the wanted check failed; `other`: another one failed. */
@@ -37,8 +38,4 @@ export function attemptText(attempt: Attempt, fingerprint: string | null): strin
   if (outcome === 'same') return 'failed in the same way';
   const way = fingerprint === null ? 'failed' : 'failed in another way';
   return `${outcome === 'other' ? way : 'unknown'}: ${attempt.sentence}`;
-}
-
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,3 +1,4 @@
+import { counted } from '#foundation';
 import { settingText } from '../cardinality.ts';
 import type { QuorumSystem, ZoneRule, ZoneSystem } from './system.ts';
 
@@ -11,7 +12,7 @@ export function systemText(system: QuorumSystem): string {
     case 'grid':
       return `grid ${system.rows}x${system.columns}${columnsText(system.fastColumns)}`;
     case 'explicit':
-      return `explicit N=${system.nodes.length} ${phases(system, (sets) => plural(sets.length, 'set'))}`;
+      return `explicit N=${system.nodes.length} ${phases(system, (sets) => counted(sets.length, 'set'))}`;
     case 'zones':
       return `zones ${system.zones.map(zoneText).join(',')} ${phases(system, ruleText)}`;
   }
@@ -25,7 +26,7 @@ function phases<Side>(
 }
 
 function columnsText(count: number | null): string {
-  return count === null ? '' : ` F=${plural(count, 'column')}`;
+  return count === null ? '' : ` F=${counted(count, 'column')}`;
 }
 
 function zoneText({ name, nodes }: ZoneSystem['zones'][number]): string {
@@ -35,8 +36,4 @@ function zoneText({ name, nodes }: ZoneSystem['zones'][number]): string {
 /** `2 of 2,2,2`: two zones with two members each. */
 function ruleText({ zones, members }: ZoneRule): string {
   return `${zones} of ${members.join(',')}`;
-}
-
-function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,4 +1,4 @@
-import { shellQuoted } from '#foundation';
+import { counted, shellQuoted } from '#foundation';
 import { systemJson } from '#quorums';
 import { diagramRows, diagramSvg, diagramText, eventsAround, recordRun, type SimScenario } from '#simulator';
 import { headLines, outcomeLines } from '../replay/scenario-lines.ts';
@@ -43,6 +43,5 @@ export function shrunkText({ before, shrunk, file, tookMs }: ShrunkRun): string 
 
 /** The size of a scenario in words. */
 export function sizeText({ operations, faults, messages }: SimScenario): string {
-  const count = (what: string, { length }: readonly unknown[]): string => `${length} ${what}${length === 1 ? '' : 's'}`;
-  return `${count('operation', operations)}, ${count('fault', faults)} and ${count('message rule', messages)}`;
+  return `${counted(operations.length, 'operation')}, ${counted(faults.length, 'fault')} and ${counted(messages.length, 'message rule')}`;
 }
