@@ -59,7 +59,7 @@ const realBugs: readonly RealBug[] = [
     broken: '12.3',
     fixed: '13.2',
     workload: 'append',
-    options: { system: 'postgres', nemesis: 'none', 'time-limit': '60' },
+    options: { system: 'postgres', nemesis: 'none', 'time-limit': '30' },
   },
   {
     name: 'etcd-watch',
