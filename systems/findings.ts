@@ -59,7 +59,7 @@ const realBugs: readonly RealBug[] = [
     broken: '12.3',
     fixed: '13.2',
     workload: 'append',
-    options: { system: 'postgres', nemesis: 'none', 'time-limit': '30' },
+    options: { system: 'postgres', nemesis: 'none', rate: '1500', 'time-limit': '30' },
   },
   {
     name: 'etcd-watch',

@@ -61,7 +61,7 @@ export const postgres: SystemDefinition = defineSystem({
   hunt: { settings: { isolation: Object.keys(isolationLevels) } }, // each is held to its own promise
   promises: ({ isolation = '' }) => isolationLevels[isolation] ?? 'serializable',
   // A transaction takes about a millisecond. At a lower rate, few of them overlap on an idle machine.
-  load: { concurrency: '20', rate: '1500', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
+  load: { concurrency: '20', rate: '1000', lists: { keysInUse: 3, appendsPerKey: 64, microsMax: 4 } },
   files: () => clientRules,
   command: (_at, _settings, occasion) =>
     [preamble, ...(occasion === 'first' ? [createData] : []), serverCommand()].join('\n'),
