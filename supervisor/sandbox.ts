@@ -34,7 +34,7 @@ export function prepareSandbox({ directory, home, nodes }: SimulationRequest): v
   showInterfaces(hostAddress(253));
 }
 
-/** The user's shell may have left some open. They would be a way out of the simulation, and differ from run to run. */
+/** The user's shell may leave descriptors open. A node could reach the real machine through them. */
 function withholdDescriptors(): void {
   for (const descriptor of readdirSync('/proc/self/fd').map(Number))
     if (descriptor > 2) syscall(CALL.fcntl, descriptor, F_SETFD, FD_CLOEXEC);

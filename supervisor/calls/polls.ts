@@ -118,7 +118,7 @@ function select(thread: Thread, waiting: Omit<Poll, 'watched' | 'clear'>): void 
     );
     return members.map((member) => ({ descriptor: thread.copyOf(member), events }));
   });
-  // The kernel would overlook a descriptor beyond the table of the process, whose size is not the same on every machine.
+  // The kernel ignores a descriptor beyond the table of the process, and would wait. The size of that table depends on the caller.
   if (listed.some(({ descriptor }) => descriptor < 0)) thread.answer(-ERROR.EBADF);
   else
     poll(thread, {

@@ -43,7 +43,7 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
 
   test('gives a node none of the descriptors that the command has inherited', async () => {
     const { callNumber, check, syscall } = await import('#tracer');
-    // Node would close a low one in its children. A shell may leave a high one open.
+    // Node hides low descriptors from its children, but passes high ones on.
     const duplicateFrom = 0;
     const inherited = check(syscall(callNumber('fcntl'), 2, duplicateFrom, 200), 'fcntl');
     onTestFinished(() => closeSync(inherited));
