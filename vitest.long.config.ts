@@ -10,7 +10,7 @@ const computing = [
   'cli/{documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
   'cli/simulation/{exact-search,simulation}',
   'harness/environments/compose/read-project',
-  'harness/environments/supervised/system-calls',
+  'harness/environments/supervised/{native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/report/page/instance-drawing',
   'harness/run/data-bugs',

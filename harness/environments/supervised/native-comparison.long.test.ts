@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { isSupervisorAbsent, programs, python, simulate } from './testing/simulate.ts';
+
+/**
+ * Each makes random calls from the seed in its argument, and prints a line with the result of each. It may use the folder `data`. It
+ * prints only what Linux promises, so nothing that depends on timing or on the file system.
+ */
+const sequences = readdirSync(programs).filter((file) => file.endsWith('_sequences.py'));
+const seed = 1;
+
+describe.skipIf(isSupervisorAbsent)('a program sees the same in the simulator and on Linux', () => {
+  test.each(sequences)('%s', async (program) => {
+    const native = (await runNatively(program)).split('\n');
+    using run = await simulate(program, { seed, args: [String(seed)] });
+    const simulated = (run.logs[0] ?? '').trimEnd().split('\n');
+    const first = native.findIndex((line, index) => line !== simulated[index]);
+    const upToDifference = (lines: readonly string[]): readonly string[] =>
+      first < 0 ? lines : lines.slice(Math.max(0, first - 20), first + 1);
+    expect(upToDifference(simulated), JSON.stringify(run.end.reason)).toEqual(upToDifference(native));
+    expect(run.end.reason).toEqual({ kind: 'exited', exit: { code: 0 } });
+    expect(native.length).toBeGreaterThan(100);
+  });
+});
+
+async function runNatively(program: string): Promise<string> {
+  const cwd = mkdtempSync(join(tmpdir(), 'ballotproof-native-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  mkdirSync(join(cwd, 'data'));
+  const args = ['-S', '-B', join(programs, program), String(seed)];
+  return (await execa(python(), args, { cwd, timeout: 300_000 })).stdout;
+}
