@@ -28,7 +28,7 @@ export function valueIn(answer: HttpAnswer, part: AnswerPart): unknown {
   return part.isBase64 && typeof found === 'string'
     ? fromText(Buffer.from(found, 'base64').toString())
     : typeof found === 'string'
-      ? fromText(found)
+      ? fromText(found, found)
       : found;
 }
 
@@ -43,12 +43,12 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Parses the text as JSON if possible, otherwise returns it unchanged. Empty text is null. */
-function fromText(text: string): unknown {
+/** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
+function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
   if (text.trim() === '') return null;
   try {
     return JSON.parse(text) as unknown;
   } catch {
-    return text.trim();
+    return otherwise;
   }
 }
