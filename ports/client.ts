@@ -44,9 +44,10 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
 
 /**
  * How an attempt ended. `indefinite` with `sent: false`: no byte of the attempt was sent. Only this and a logged rejection
- * turn an operation into `fail`. The clients of defined systems add a receipt.
+ * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
+ * client knows that it was another one than its own.
  */
-export type Completion = Readonly<{ receipt?: Receipt }> &
+export type Completion = Readonly<{ receipt?: Receipt; answeredBy?: string }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>
     | Readonly<{ kind: 'rejected'; error: string }>

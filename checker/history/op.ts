@@ -22,6 +22,8 @@ export type Op = Readonly<{
   error?: string;
   /** The home node of the op's client, for example `n2`. */
   node?: string;
+  /** On a completion: the node that answered, if it was not the home node. */
+  answeredBy?: string;
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;
 }>;

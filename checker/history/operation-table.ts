@@ -30,7 +30,7 @@ export type OperationTable = Readonly<{
   ret: Int32Array;
   /** Timestamps for display, in nanoseconds from an arbitrary origin. Null if the source has none. */
   times: Readonly<{ callNs: Float64Array; retNs: Float64Array }> | null;
-  /** Each client's home node, for display: an index into `nodes`, or -1 if unknown. Null if the source has no nodes. */
+  /** The node that answered, or else the client's home node, for display: an index into `nodes`, or -1 if unknown. Null if the source has no nodes. */
   homes: Readonly<{ node: Int32Array; nodes: readonly string[] }> | null;
   functions: readonly string[];
   keys: readonly (string | number)[];

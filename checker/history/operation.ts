@@ -17,6 +17,8 @@ export type Operation = Readonly<{
   invokeNs: number;
   completeNs: number | null;
   node: string | null;
+  /** The node that answered, if it was not `node`. A table keeps only one node, so its rows have this one as `node`. */
+  answeredBy?: string;
   error: string | null;
   /** True for the last reads, after everything was healed. */
   final: boolean;

@@ -65,6 +65,7 @@ function paired(invoke: Op, completion: Op | null): Operation {
     invokeNs: invoke.timeNs,
     completeNs: completion?.timeNs ?? null,
     node: invoke.node ?? completion?.node ?? null,
+    ...(completion?.answeredBy !== undefined && { answeredBy: completion.answeredBy }),
     error: completion?.error ?? null,
     final: invoke.final ?? false,
   };

@@ -40,7 +40,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
   const expected = (what: string): HistoryError => malformed({ file, line, column: 1 }, what, text);
   const parsed = parsedExactly(text, expected);
   if (!isObject(parsed)) throw expected('one JSON object');
-  const { index, process, type, f, key, timeNs, error, node, final } = parsed;
+  const { index, process, type, f, key, timeNs, error, node, answeredBy, final } = parsed;
   if (index !== expectedIndex) throw expected(`"index": ${expectedIndex}, one more than on the line before`);
   if (process !== 'nemesis' && !isCount(process)) throw expected('"process": a whole number from 0, or "nemesis"');
   if (!isOpType(type)) throw expected('"type": "invoke", "ok", "fail" or "info"');
@@ -51,6 +51,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
     throw expected('"key": a string or a number');
   if (error !== undefined && typeof error !== 'string') throw expected('"error": a string');
   if (node !== undefined && typeof node !== 'string') throw expected('"node": a string');
+  if (answeredBy !== undefined && typeof answeredBy !== 'string') throw expected('"answeredBy": a string');
   if (final !== undefined && typeof final !== 'boolean') throw expected('"final": true or false');
   return {
     index,
@@ -62,6 +63,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
     ...(key === undefined ? {} : { key }),
     ...(error === undefined ? {} : { error }),
     ...(node === undefined ? {} : { node }),
+    ...(answeredBy === undefined ? {} : { answeredBy }),
     ...(final === undefined ? {} : { final }),
   };
 }

@@ -30,6 +30,8 @@ export type Completion = Readonly<{
   /** The response; used only for `ok`. */
   value: unknown;
   timeNs?: number | null;
+  /** The node that answered. It replaces the home node of the invocation. */
+  answeredBy?: string | undefined;
 }>;
 
 const info = endings.indexOf('info');
@@ -189,7 +191,7 @@ export class TableBuilder {
     return this.#end(completion);
   }
 
-  #end({ process, type, f, key = null, value, timeNs = null }: Completion): number {
+  #end({ process, type, f, key = null, value, timeNs = null, answeredBy }: Completion): number {
     const row = process === null ? this.#takeUnnamed(f) : this.#runningRow(this.#processes.numberOf(process));
     this.#assertSame(row, f, key);
     this.#type.set(row, endings.indexOf(type));
@@ -200,6 +202,7 @@ export class TableBuilder {
       this.#output.set(row, output);
     }
     this.#ret.set(row, this.#position++);
+    if (answeredBy !== undefined) this.#setHome(row, answeredBy);
     if (timeNs !== null) {
       this.#retNs.set(row, timeNs);
       this.#hasTimes = true;
@@ -294,8 +297,8 @@ export class TableBuilder {
   }
 
   #setHome(row: number, node: string): void {
-    while (this.#node.length < row) this.#node.push(-1);
-    this.#node.push(placeIn(this.#nodes, node));
+    while (this.#node.length <= row) this.#node.push(-1);
+    this.#node.set(row, placeIn(this.#nodes, node));
   }
 
   #homes(): OperationTable['homes'] {

@@ -19,10 +19,10 @@ import { TableBuilder } from './table-builder.ts';
  */
 export function tableOfOps(ops: readonly HistoryEvent[]): OperationTable {
   const builder = new TableBuilder();
-  for (const { process, type, f, key = null, value, timeNs = null, node = null } of ops) {
+  for (const { process, type, f, key = null, value, timeNs = null, node = null, answeredBy } of ops) {
     if (process === 'nemesis') builder.skip();
     else if (type === 'invoke') builder.invoke({ process, f, key, value, timeNs, node });
-    else builder.complete({ process, type, f, key, value, timeNs });
+    else builder.complete({ process, type, f, key, value, timeNs, answeredBy });
   }
   return builder.build();
 }

@@ -72,8 +72,8 @@ export function objectName(key: unknown, kind: string): string {
 }
 
 /** ` on n1`; empty if the history has no nodes. */
-export function onNode({ node }: Operation): string {
-  return node === null ? '' : ` on ${node}`;
+export function onNode({ node, answeredBy }: Operation): string {
+  return node === null ? '' : ` on ${answeredBy ?? node}`;
 }
 
 /** The time from the end of `one` to the start of `other`: `4.4 s earlier`, `12 ms earlier`, or `earlier` below a millisecond. */

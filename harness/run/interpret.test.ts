@@ -207,3 +207,10 @@ test('saving timers changes no operation, but the generator is not asked while a
     [0, 50, 100],
   ]);
 });
+
+test('a completion names the node that answered, if it is not the home node', async () => {
+  const completion: Completion = { kind: 'ok', value: 0, answeredBy: 'n1' };
+  const { ops } = await run(each(writes(2)), () => ({ afterMs: 5, completion }));
+  const ends = ops.filter(({ type }) => type === 'ok').map(({ node, answeredBy }) => `${node} ${answeredBy}`);
+  expect(ends.toSorted()).toEqual(['n0 n1', 'n1 undefined']);
+});

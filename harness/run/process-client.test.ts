@@ -65,7 +65,7 @@ test('with several ops in flight, a retry acknowledges those that have completed
 
 test('the first definite response wins, whichever attempt returns it', async () => {
   const { client, clock } = clientOf({ n1: { afterMs: 5000, completion: lost }, n2: { afterMs: 20, completion: ok } });
-  expect(await client.perform(op, [n1, { node: 'n2', afterMs: 0 }], 5000)).toEqual(ok);
+  expect(await client.perform(op, [n1, { node: 'n2', afterMs: 0 }], 5000)).toEqual({ ...ok, answeredBy: 'n2' });
   expect(clock.nowNs()).toBe(20e6);
 });
 
@@ -104,7 +104,11 @@ test('a rejection with a receipt counts only if no other attempt can have had an
       [n1, { node: 'n2', afterMs }],
       5000,
     );
-  expect(await outcomeWith({ ...ok, receipt })).toEqual({ ...ok, receipt: { ...receipt, isPassedOn: true } });
+  expect(await outcomeWith({ ...ok, receipt })).toEqual({
+    ...ok,
+    answeredBy: 'n2',
+    receipt: { ...receipt, isPassedOn: true },
+  });
   expect(await outcomeWith(lost)).toEqual(lost);
   expect(await outcomeWith(notSent)).toEqual(rejected);
   expect(await outcomeWith(ok, 1000)).toEqual(rejected);

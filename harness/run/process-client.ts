@@ -94,7 +94,7 @@ export class ProcessClient implements AsyncDisposable {
     for (const planned of attempts) {
       this.#send(request, planned, timeoutMs, answered?.signal)
         .then((given) => {
-          const completion = planned.node === attempts[0]?.node ? given : passedOn(given);
+          const completion = planned.node === attempts[0]?.node ? given : passedOn(given, planned.node);
           const { kind, receipt } = completion;
           if (kind === 'ok' || (kind === 'rejected' && receipt === undefined)) answer.resolve(completion);
           else undecided.push(completion);
@@ -136,10 +136,14 @@ export class ProcessClient implements AsyncDisposable {
   }
 }
 
-/** The completion of an attempt that went to another node than the client's own, on purpose. */
-function passedOn(completion: Completion): Completion {
-  const { receipt } = completion;
-  return receipt === undefined ? completion : { ...completion, receipt: { ...receipt, isPassedOn: true } };
+/** The completion of an attempt that went to `node` and not to the client's own, on purpose. */
+function passedOn(completion: Completion, node: string): Completion {
+  const { kind, receipt, answeredBy = node } = completion;
+  return {
+    ...completion,
+    ...(kind === 'ok' && { answeredBy }),
+    ...(receipt !== undefined && { receipt: { ...receipt, isPassedOn: true } }),
+  };
 }
 
 /** Combines attempts that did not succeed: returns one that may have had an effect, else one that was rejected, if there is any. */

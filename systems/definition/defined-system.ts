@@ -95,6 +95,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         {
           secrets,
           receiptOf,
+          nodeCalled: (said) => directory.called(said)?.name ?? null,
         },
       ),
     isReady: async (address) => {

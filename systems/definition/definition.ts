@@ -26,6 +26,8 @@ export interface Session {
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- the client knows the values of its operations
   perform(f: string, value: any, key?: string, request?: Readonly<{ id: number }>): Promise<unknown>;
+  /** The node that answered the latest operation, if the client may go to others than its own: its name, `host` or `host:port`. */
+  readonly answeredBy?: string | undefined;
   close?(): unknown;
 }
 

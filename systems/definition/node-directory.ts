@@ -16,6 +16,13 @@ export class NodeDirectory {
     return this.#nodes.get(name) ?? null;
   }
 
+  /** The node that a client means by a name, a host or `host:port`. */
+  called(said: string): ClusterNode | null {
+    const [, host = said, port] = /^(.*):(\d+)$/.exec(said) ?? [];
+    if (port === undefined) return this.named(host) ?? this.at(host, null);
+    return this.at(host, Number(port)) ?? this.find(host, Number(port))?.node ?? null;
+  }
+
   /** The node that a client reaches at this address. Processes share their host, and differ in their ports. */
   at(host: string, port: number | null): ClusterNode | null {
     const onHost = [...this.#nodes.values()].filter(({ address }) => address === host);

@@ -22,6 +22,9 @@ export function witnessed(session: Session, given: NonNullable<Exchange['reached
     get exchange() {
       return { reached: given, isPassedOn: false, answers: [answer] };
     },
+    get answeredBy() {
+      return session.answeredBy;
+    },
     perform: async (...operation) => {
       answer = 'none';
       try {

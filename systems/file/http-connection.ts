@@ -38,8 +38,15 @@ export class HttpConnection {
     this.#protocol = tls === null ? 'http:' : 'https:';
   }
 
-  /** Fills in `delivery` as the request proceeds. @throws NotConnected when no connection was made, so that nothing was sent */
-  async send({ host, port, method, target, headers, body }: HttpRequest, delivery: Delivery): Promise<HttpAnswer> {
+  /**
+   * Fills in `delivery` as the request proceeds. `limitMs`: the time for the answer (default: until the connection is closed).
+   * @throws NotConnected when no connection was made, so that nothing was sent; NoAnswer after `limitMs`
+   */
+  async send(
+    { host, port, method, target, headers, body }: HttpRequest,
+    delivery: Delivery,
+    limitMs: number | null = null,
+  ): Promise<HttpAnswer> {
     const { promise, resolve, reject } = Promise.withResolvers<HttpAnswer>();
     const length = body === null ? {} : { 'Content-Length': String(Buffer.byteLength(body)) };
     const sent = request({
@@ -57,6 +64,11 @@ export class HttpConnection {
     const timer = setTimeout(() => {
       if (!delivery.isSent) sent.destroy(new Error(`timeout after ${connectTimeoutMs} ms`));
     }, connectTimeoutMs);
+    const giveUp = (): void => {
+      failed(new NoAnswer(`${host}:${port} did not answer within ${limitMs} ms`));
+      sent.destroy();
+    };
+    const limit = limitMs === null ? undefined : setTimeout(giveUp, limitMs);
     sent.on('socket', (socket) => {
       delivery.isSent = !socket.connecting;
       if (delivery.isSent) return;
@@ -76,6 +88,7 @@ export class HttpConnection {
       return await promise;
     } finally {
       clearTimeout(timer);
+      clearTimeout(limit);
       this.#open.delete(sent);
     }
   }
@@ -84,6 +97,11 @@ export class HttpConnection {
     for (const sent of this.#open) sent.destroy();
     this.#agent.destroy();
   }
+}
+
+/** A request was sent, and its time ended. It may still have an effect. */
+export class NoAnswer extends Error {
+  override readonly name = 'NoAnswer';
 }
 
 function answerFrom({ statusCode = 0, headers }: IncomingMessage, body: string): HttpAnswer {

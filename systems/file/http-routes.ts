@@ -1,9 +1,11 @@
 import type { ClusterNode } from '#ports';
 import { NodeDirectory } from '../definition/node-directory.ts';
+import { HttpPatience } from './http-patience.ts';
 
 /** The nodes of a cluster, and the node to which the clients of each node send their writes. All sessions of a run share it. */
 export class HttpRoutes {
   readonly nodes: NodeDirectory = new NodeDirectory();
+  readonly patience: HttpPatience = new HttpPatience();
   /** By the clients' own node. `isNew`: no operation has gone there yet. */
   readonly #moved = new Map<string, Readonly<{ to: string; isNew: boolean }>>();
 

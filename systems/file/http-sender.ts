@@ -2,7 +2,7 @@ import type { ClusterNode } from '#ports';
 import { DefiniteFailure, NotConnected } from '../definition/definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { clientPort } from './client-port.ts';
-import { type Delivery, HttpConnection, type HttpRequest } from './http-connection.ts';
+import { type Delivery, HttpConnection, type HttpRequest, NoAnswer } from './http-connection.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import type { ClientTls } from './tls-fields.ts';
 
@@ -56,7 +56,7 @@ export class HttpSender {
       last = await this.#follow(request, kind, node).catch((error: unknown) => {
         if (node === home) throw error;
         if (isWrite) routes.leave(home, node.name);
-        if (error instanceof NotConnected) return error;
+        if (error instanceof NotConnected || (error instanceof NoAnswer && !isWrite)) return error;
         throw error;
       });
       if (last instanceof Error) continue;
@@ -83,7 +83,12 @@ export class HttpSender {
     for (let redirect = 0; ; redirect += 1) {
       const delivery: Delivery = { isSent: false, from: null, status: null };
       this.sent.push({ kind, isPassedOn: node !== this.#home, delivery });
-      const answer = await this.#connection.send({ ...request, ...place }, delivery);
+      const isOwn = place.host === this.#home.address && place.port === clientPort(port, this.#home);
+      const sent = { ...request, ...place };
+      const answer = await this.#routes.patience.visit(
+        { address: `${place.host}:${place.port}`, kind, isOwn: isOwn || kind === 'ready' },
+        (limitMs) => this.#connection.send(sent, delivery, limitMs),
+      );
       const { status, headers } = answer;
       const location = headers['location'];
       if (!redirects.includes(status) || fail.includes(status) || typeof location !== 'string') return answer;

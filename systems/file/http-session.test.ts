@@ -7,7 +7,7 @@ import { definedSystem } from '../definition/defined-system.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
 
-type Node = (asked: Asked, data: Map<string, string>) => Answer;
+type Node = (asked: Asked, data: Map<string, string>) => Answer | null;
 
 const plain = 'register:\n  read: GET /kv/{key}\n  write: PUT /kv/{key} {value}\n';
 
@@ -63,13 +63,21 @@ describe('a write that may have had an effect is not sent again', () => {
     const { perform, seen } = await cluster(`notLeader: [503]\n${plain}`, store, follower);
     expect([await perform('write', 1), seen]).toMatchObject([unknown, ['n2 PUT']]);
     expect([await perform('write', 2), seen]).toMatchObject([{ kind: 'ok' }, ['n1 PUT']]);
-    expect([await perform('read'), seen]).toMatchObject([{ value: 2 }, ['n2 GET', 'n1 GET']]);
+    expect([await perform('read'), seen]).toMatchObject([{ value: 2, answeredBy: 'n1' }, ['n2 GET', 'n1 GET']]);
   });
 
   test('unless "fail" lists the status too', async () => {
     const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, store, follower);
     const receipt = { node: 'n2', answers: ['503', '200'] };
     expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok', receipt }, ['n2 PUT', 'n1 PUT']]);
+  });
+
+  test('after another node has stayed silent; the next operation finds the new leader', async () => {
+    const paused: Node = ({ method }) => (method === 'PUT' ? null : [404, '']);
+    const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, paused, store, follower);
+    const silence = { ...unknown, error: expect.stringContaining('did not answer within') };
+    expect([await perform('write', 1), seen]).toMatchObject([silence, ['n3 PUT', 'n1 PUT']]);
+    expect([await perform('write', 2), seen]).toMatchObject([{ kind: 'ok', answeredBy: 'n2' }, ['n2 PUT']]);
   });
 
   test.each([302, 303])('after the redirect %i to the written key', async (status) => {
@@ -80,7 +88,7 @@ describe('a write that may have had an effect is not sent again', () => {
 
 test.each(['localhost:7001', 'n1:7001', '127.0.0.1:7001'])('a redirect finds the leader at %s', async (host) => {
   const { perform, seen } = await cluster(plain, store, ({ path }) => [307, '', { location: `http://${host}${path}` }]);
-  expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok' }, ['n2 PUT', 'n1 PUT']]);
+  expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok', answeredBy: 'n1' }, ['n2 PUT', 'n1 PUT']]);
 });
 
 test('a redirect to another port of this machine is not followed', async () => {

@@ -45,6 +45,14 @@ test('a program learns the workload and the request id, and may get keys as numb
   expect(result).toEqual([['r', 'a3', ['number', 'append', 5]]]);
 });
 
+test('a program may name the node that answered', async () => {
+  using session = sessionOf('JSON.stringify({ type: "ok", ...(op.value === 1 && { node: "n3" }) })');
+  await session.perform('write', 1, 'r0');
+  expect(session.answeredBy).toBe('n3');
+  await session.perform('write', 2, 'r0');
+  expect(session.answeredBy).toBeUndefined();
+});
+
 test('a program may report an unknown outcome', async () => {
   using session = sessionOf('JSON.stringify({ type: "info", error: "timeout" })');
   await expect(session.perform('write', 5, 'r0')).rejects.toMatchObject({ name: 'Error', message: 'timeout' });

@@ -18,6 +18,11 @@ export class PrimaryClient {
     this.#at = at;
   }
 
+  /** The address of the server that `primary` returned last. */
+  get address(): string | undefined {
+    return this.#primary?.address;
+  }
+
   /** A connection to the server that the sentinel reports as the primary. @throws DefiniteFailure when there is none */
   async primary(): Promise<RedisClient> {
     const nowMs = performance.now();

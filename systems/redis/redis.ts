@@ -64,6 +64,9 @@ export function withSentinels(family: 'redis' | 'valkey'): SystemDefinition {
       register: (at, { wait = '0' }) => {
         const client = new PrimaryClient(at);
         return {
+          get answeredBy() {
+            return client.address;
+          },
           close: () => client.close(),
           perform: async (f, value, key = '') => {
             const primary = await client.primary();
@@ -82,6 +85,9 @@ export function withSentinels(family: 'redis' | 'valkey'): SystemDefinition {
       set: (at, { wait = '0' }) => {
         const client = new PrimaryClient(at);
         return {
+          get answeredBy() {
+            return client.address;
+          },
           close: () => client.close(),
           perform: async (f, value) => {
             const primary = await client.primary();

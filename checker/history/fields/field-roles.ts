@@ -79,7 +79,7 @@ const names: Readonly<Record<Exclude<Role, 'type' | 'outcome' | 'unknown'>, stri
   time: 'timens time timestamp ts t at',
   start: 'call start starttime calltime invoketime begin invoke invocation started invoked called sent t0',
   end: 'end endtime returntime completetime finish return complete completion ended finished t1',
-  node: 'node',
+  node: 'answeredby node',
   status: 'status outcome state statuscode httpstatus code resultcode verdict',
   error: 'error err exception errormessage errormsg errmsg errorcode errcode errno rc exitcode failure',
   succeeded: 'ok success succeeded successful isok issuccess ack acked acknowledged committed applied accepted swapped',

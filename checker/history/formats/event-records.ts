@@ -68,7 +68,9 @@ export class EventRecords {
         return { type: 'invoke', f };
       }
       const f = (named?.value ?? null) === null ? undefined : functionOf(named, null, place);
-      const needsCall = f === undefined || found.output !== undefined || found.value?.value === false;
+      const answeredBy = answererOf(found);
+      const needsCall =
+        answeredBy !== undefined || f === undefined || found.output !== undefined || found.value?.value === false;
       // Most events of a large history say `ok` and nothing else about their outcome.
       if (
         phase.said === 'ok' &&
@@ -98,7 +100,7 @@ export class EventRecords {
         statements,
         words: observed.words,
       });
-      const row = builder.complete({ process, type: answer.type, f, key, value: answer.output, timeNs });
+      const row = builder.complete({ process, type: answer.type, f, key, value: answer.output, timeNs, answeredBy });
       observed.end(row, usual, answer, place);
       return !needsCall && answer.type !== 'ok' && answer.basis === 'stated' ? { type: answer.type, f } : null;
     } catch (error) {
@@ -170,4 +172,9 @@ function functionOf(entry: Entry | undefined, value: unknown, place: Place): str
     printed(f),
     'Name the field with --fields f=NAME',
   );
+}
+
+/** The field `answeredBy` has the first rank among those that name a node. */
+function answererOf({ node }: Found): string | undefined {
+  return node?.field.rank === 0 && typeof node.value === 'string' ? node.value : undefined;
 }

@@ -82,7 +82,7 @@ export function pageData(
       outcome: column(({ type }) => outcomes.indexOf(type)),
       f: column(({ f }) => functions.placeOf(f)),
       key: column(({ key }) => (key === null ? -1 : keys.placeOf(String(key)))),
-      node: column(({ node }) => (node === null ? -1 : nodes.indexOf(node))),
+      node: column(({ node, answeredBy = node }) => (answeredBy === null ? -1 : nodes.indexOf(answeredBy))),
       process: column(({ process }) => process),
       text: column(operationText),
       isBlamed: column(({ invokeIndex }) => (blamed.has(invokeIndex) ? 1 : 0)),

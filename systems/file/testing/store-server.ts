@@ -13,9 +13,9 @@ export type Asked = Readonly<{
 export type Answer = readonly [status: number, body: unknown, headers?: Readonly<Record<string, string>>];
 type StoreServer = AsyncDisposable & Readonly<{ port: number }>;
 
-/** A server on loopback. `answer` gets each request and the data. The key is the last part of the path. */
+/** A server on loopback. `answer` gets each request and the data. The key is the last part of the path. Null: no answer. */
 export async function storeServer(
-  answer: (asked: Asked, data: Map<string, string>) => Answer,
+  answer: (asked: Asked, data: Map<string, string>) => Answer | null,
   { host = '127.0.0.1', port = 0 }: Partial<Readonly<{ host: string; port: number }>> = {},
 ): Promise<StoreServer> {
   const data = new Map<string, string>();
@@ -25,10 +25,9 @@ export async function storeServer(
     request.on('data', (chunk: Buffer) => void (body += chunk.toString()));
     request.on('end', () => {
       const { method = '', url: path = '', headers: sent } = request;
-      const [status, said, headers] = answer(
-        { method, path, key: pathname.split('/').at(-1) ?? '', query, headers: sent, body },
-        data,
-      );
+      const given = answer({ method, path, key: pathname.split('/').at(-1) ?? '', query, headers: sent, body }, data);
+      if (given === null) return;
+      const [status, said, headers] = given;
       response.writeHead(status, headers).end(typeof said === 'string' ? said : JSON.stringify(said));
     });
   });
