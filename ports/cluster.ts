@@ -24,8 +24,16 @@ export type StateDigest = Readonly<{ applied: number; digest: string }>;
 /** How a process ended. `signal` is a name, such as `SIGKILL`. */
 export type Exit = Readonly<{ code: number }> | Readonly<{ signal: string }>;
 
-/** The end of a node that no fault caused. `status` describes it in words. `exit` is absent if no process was seen to end. */
-export type UnexpectedExit = Readonly<{ node: string; atNs: number; exit?: Exit; status: string; logTail: string }>;
+/** The end of a node that no fault excuses. `status` describes it in words. `exit` is absent if no process was seen to end. */
+export type UnexpectedExit = Readonly<{
+  node: string;
+  atNs: number;
+  exit?: Exit;
+  status: string;
+  logTail: string;
+  /** What the node was recovering from, such as `a torn write`; absent: it had become ready, or its start was a usual one. */
+  startsAfter?: string;
+}>;
 
 /** Paths of a node's files after `collect`; null: there is no such file. */
 export type CollectedNode = Readonly<{

@@ -24,7 +24,6 @@ export interface NodeDriver
     | 'runBeside'
     | 'hasFirstImage'
     | 'reconfigure'
-    | 'expectEnd'
   > {
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;
@@ -42,6 +41,8 @@ export interface NodeDriver
   start(occasion: () => Promise<StartOccasion>): Promise<Started>;
   /** The pids of the running node on this machine, except descendants of those. Absent: it must not be traced. */
   processes?(): Promise<readonly number[]>;
+  /** Called when a fault begins or ceases to excuse exits. */
+  expectEnd?(isExpected: boolean): void;
   /** Completes a start, while the exit is already watched. */
   afterStart?(): Promise<void>;
   /** Whether `address` leads to the node now (default: true). */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAskedEnd } from './exit.ts';
+import { isAskedEnd, isExcusedEnd } from './exit.ts';
 
 test('an unrequested exit is always unexpected', () => {
   expect(isAskedEnd('none', { code: 0 })).toBe(false);
@@ -20,4 +20,19 @@ test('a crash during shutdown is unexpected for any node', () => {
   expect(isAskedEnd('stop', { code: 139 })).toBe(false);
   expect(isAskedEnd('stop', { signal: 'SIGSEGV' })).toBe(false);
   expect(isAskedEnd('kill', { code: 1 })).toBe(false);
+});
+
+test.each([{ code: 0 }, { code: 2 }, { code: 134 }, { signal: 'SIGABRT' }])('a fault excuses the exit %j', (exit) => {
+  expect([isExcusedEnd(['error:write-eio'], exit), isExcusedEnd([], exit)]).toEqual([true, false]);
+});
+
+test.each([{ signal: 'SIGSEGV' }, { signal: 'SIGILL' }, { code: 136 }, { code: 139 }])(
+  'no fault excuses %j',
+  (exit) => {
+    expect(isExcusedEnd(['disk:failing'], exit)).toBe(false);
+  },
+);
+
+test.each([{ signal: 'SIGBUS' }, { code: 135 }])('only a fault that can fail a mapped file excuses %j', (exit) => {
+  expect([isExcusedEnd(['disk:full'], exit), isExcusedEnd(['disk:flipped'], exit)]).toEqual([true, false]);
 });

@@ -1,10 +1,12 @@
+import { constants } from 'node:os';
 import type { Exit } from '#ports';
 
 /** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
 
-/** As in a shell, the code after a signal is 128 plus its number. These are SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
-const crashCodes: readonly number[] = [132, 133, 134, 135, 136, 139];
+/** A program sends these to itself to stop on purpose. If a sanitizer or a runtime did, the log shows it. */
+const abortSignals = ['SIGABRT', 'SIGTRAP'] as const;
+const bugSignals = ['SIGSEGV', 'SIGILL', 'SIGFPE'] as const;
 
 /** For example `exited with status 1` or `was ended by SIGKILL`. */
 export function exitText(exit: Exit): string {
@@ -15,5 +17,25 @@ export function exitText(exit: Exit): string {
 export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly number[]): boolean {
   if (asked === 'none') return false;
   if ('signal' in exit) return exit.signal === 'SIGKILL' || (asked === 'stop' && exit.signal === 'SIGTERM');
-  return asked === 'stop' && (stopCodes?.includes(exit.code) ?? !crashCodes.includes(exit.code));
+  return (
+    asked === 'stop' && (stopCodes?.includes(exit.code) ?? !isBy(exit, [...abortSignals, ...bugSignals, 'SIGBUS']))
+  );
+}
+
+/** Whether a node may end in this way under `faults`, which make it meet errors. They are words such as `disk:full`. */
+export function isExcusedEnd(faults: readonly string[], exit: Exit): boolean {
+  if (faults.length === 0 || isBy(exit, bugSignals)) return false;
+  return !isBy(exit, ['SIGBUS']) || faults.some(mayFailMappedFiles);
+}
+
+/** Whether the fault may fail an access to a mapped file. Linux reports that with SIGBUS. */
+export function mayFailMappedFiles(fault: string): boolean {
+  return ['disk:full', 'disk:failing', 'disk:short'].includes(fault);
+}
+
+/** In a shell and in a container, the code after a signal is 128 plus its number. */
+function isBy(exit: Exit, signals: readonly NodeJS.Signals[]): boolean {
+  return signals.some((name) =>
+    'signal' in exit ? exit.signal === name : exit.code === 128 + constants.signals[name],
+  );
 }

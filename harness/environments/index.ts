@@ -16,6 +16,7 @@ export {
   reachContainers,
   workingPacketFilter,
 } from './docker/index.ts';
+export { mayFailMappedFiles } from './exit.ts';
 export type { Injectors, PreparedFault } from './faults/begun-faults.ts';
 export { BegunFaults } from './faults/begun-faults.ts';
 export type { FaultyNode, NodeLife } from './faults/faulty-node.ts';

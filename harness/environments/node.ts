@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
 import type {
   FailedStart,
+  Fault,
   NodeAddress,
   NodeCalls,
   NodeOutput,
@@ -15,8 +16,8 @@ import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
-import { type AskedEnd, exitText, isAskedEnd } from './exit.ts';
-import type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
+import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd } from './exit.ts';
+import type { FaultyNode, NodeLife, Recovery } from './faults/faulty-node.ts';
 import { logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
@@ -34,8 +35,12 @@ export type NodeParts = Readonly<{
   onMishap(sentence: string): void;
 }>;
 
-/** One start of a node. `end` is null while it runs. */
-type Incarnation = { askedEnd: AskedEnd; end: Pick<UnexpectedExit, 'exit' | 'status'> | null };
+/** One start of a node. `end` is null while it runs. `startsAfter`: as in `UnexpectedExit`, until it is ready. */
+type Incarnation = {
+  askedEnd: AskedEnd;
+  startsAfter: string | null;
+  end: Pick<UnexpectedExit, 'exit' | 'status'> | null;
+};
 
 const endTimeoutMs = 2_000;
 const replaceTimeoutMs = 10_000;
@@ -63,7 +68,10 @@ export class Node implements FaultyNode, StatedNode {
   /** Whether the log is complete, because the node has not been started since it was stopped. */
   #isLogSaved = false;
   #isClosed = false;
-  #mayEnd = false;
+  /** The faults under which the node may stop with an error. */
+  readonly #excuses = new Set<Fault>();
+  /** While `recover` starts the node: what it recovers from. */
+  #recoversFrom: string | null = null;
 
   constructor(parts: NodeParts) {
     const { driver } = parts;
@@ -147,9 +155,27 @@ export class Node implements FaultyNode, StatedNode {
     if (driver.reconfigure !== undefined) await this.#whileStopped(async () => driver.reconfigure?.());
   }
 
-  expectEnd(isExpected: boolean): void {
-    this.#mayEnd = isExpected;
-    this.driver.expectEnd?.(isExpected);
+  expectEnd(fault: Fault, isExpected: boolean): void {
+    if (isExpected) this.#excuses.add(fault);
+    else this.#excuses.delete(fault);
+    this.driver.expectEnd?.(this.#excuses.size > 0);
+  }
+
+  async recover({ fault, from, timeoutMs }: Recovery, signal: AbortSignal): Promise<void> {
+    try {
+      // A running node may still stop because of an error that it has met.
+      if (this.isRunning) return await this.ready(timeoutMs, signal);
+    } catch (error) {
+      if (this.isRunning) throw error;
+    } finally {
+      this.expectEnd(fault, false);
+    }
+    this.#recoversFrom = from;
+    try {
+      await this.start(timeoutMs, signal);
+    } finally {
+      this.#recoversFrom = null;
+    }
   }
 
   /** Asks the node something; null while it has no address. */
@@ -186,7 +212,10 @@ export class Node implements FaultyNode, StatedNode {
     // Each question may start a client program, so a node that never answers is asked less and less often.
     const patience = { timeoutMs, pauseShare: 1 / 25, signal };
     const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
-    if (isReady && !isOver()) return;
+    if (isReady && !isOver()) {
+      if (this.#current !== null) this.#current.startsAfter = null;
+      return;
+    }
     const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
     const what =
       this.#current?.end?.status ?? `was not ready within ${timeoutMs} ms${refusal === null ? '' : ` (${refusal})`}`;
@@ -286,7 +315,7 @@ export class Node implements FaultyNode, StatedNode {
     if (this.hasStarted) await this.#saveOutput(as);
     this.#isLogSaved = false;
     const started = await this.driver.start(async () => (as === 'replacement' ? as : this.#parts.occasion()));
-    this.#current = { askedEnd: 'none', end: null };
+    this.#current = { askedEnd: 'none', startsAfter: this.#recoversFrom, end: null };
     void this.#watch(this.#current, started);
     if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
     await this.driver.afterStart?.();
@@ -301,9 +330,19 @@ export class Node implements FaultyNode, StatedNode {
       }),
     );
     current.end = end;
-    if (this.#isClosed || this.#mayEnd) return;
+    const excuses = [...this.#excuses].map((fault) =>
+      'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
+    );
+    if (this.#isClosed || (end.exit === undefined ? excuses.length > 0 : isExcusedEnd(excuses, end.exit))) return;
     if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
-    this.#parts.onUnexpectedExit({ node: this.node, ...end, logTail: await this.#logTail() });
+    const { startsAfter } = current;
+    const tail = await this.#logTail();
+    this.#parts.onUnexpectedExit({
+      node: this.node,
+      ...end,
+      ...(startsAfter !== null && { startsAfter }),
+      logTail: tail,
+    });
     const { restartTimeoutMs } = this.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
   }

@@ -25,6 +25,7 @@ async function crashing(state: { isHit: boolean; canDie: boolean }, ending: 'kil
       isAlive = !state.canDie;
     },
     start: async () => void steps.push('start'),
+    recover: async () => void steps.push('start'),
     signal: () => undefined,
     ready: async () => undefined,
     isHealthy: async () => isAlive,

@@ -43,7 +43,7 @@ export class CallFault implements PreparedFault {
       invariant(calls !== undefined, 'a fault at system calls targets nodes that can be traced', { node: node.node });
       if ((await node.life()) !== null) this.#victims.push({ node, calls, hits: [] });
     }
-    if (this.#isError) for (const { node } of this.#victims) node.expectEnd?.(true);
+    if (this.#isError) for (const { node } of this.#victims) node.expectEnd?.(this.fault, true);
     const arming = this.#victims.map(({ calls }) => calls.arm(this.fault.rules));
     await Promise.allSettled(arming);
     await Promise.all(arming);
@@ -80,8 +80,10 @@ export class CallFault implements PreparedFault {
 
   async #restore(node: FaultyNode, signal: AbortSignal): Promise<void> {
     const isEnded = this.#ending !== null || this.#hitVictims.some((victim) => victim.node === node);
-    if (isEnded && (this.#isError || this.fault.ending !== null)) await node.start(this.#parts.readyTimeoutMs, signal);
-    if (this.#isError) node.expectEnd?.(false);
+    const { fault, readyTimeoutMs: timeoutMs } = this.#parts;
+    if (!isEnded) node.expectEnd?.(fault, false);
+    else if (this.#isError) await node.recover({ fault, from: `a failed ${fault.rules[0]?.call}`, timeoutMs }, signal);
+    else if (fault.ending !== null) await node.start(timeoutMs, signal);
   }
 
   async #endAtHit(signal: AbortSignal): Promise<void> {

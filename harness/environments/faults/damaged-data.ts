@@ -45,7 +45,7 @@ export class DamagedData implements PreparedFault {
         await node.kill();
         const damage = await inflict[this.#trouble](dataDirectory);
         if (damage !== null) this.#damage.set(node, damage);
-        node.expectEnd?.(true);
+        node.expectEnd?.(this.fault, true);
         await node.start(this.#readyTimeoutMs, signal).catch(() => undefined); // the probe reports the outcome
       }),
     );
@@ -62,7 +62,7 @@ export class DamagedData implements PreparedFault {
         const damage = this.#damage.get(node);
         if (damage !== undefined && (await node.life()) === null) await undo(damage);
         await node.start(this.#readyTimeoutMs, signal);
-        node.expectEnd?.(false);
+        node.expectEnd?.(this.fault, false);
       }),
     );
   }

@@ -45,7 +45,7 @@ export class DiskFault implements PreparedFault {
   }
 
   async begin(): Promise<void> {
-    for (const { node } of this.#nodes) node.expectEnd?.(true);
+    for (const { node } of this.#nodes) node.expectEnd?.(this.fault, true);
     await Promise.all(this.#nodes.map(({ disk }) => troubles[this.#trouble].begin(disk)));
   }
 
@@ -58,8 +58,8 @@ export class DiskFault implements PreparedFault {
     // the disk must be unused during repair
     if (this.#trouble === 'failing') await Promise.all(this.#nodes.map(({ node }) => node.kill()));
     await Promise.all(this.#nodes.map(({ disk }) => troubles[this.#trouble].end(disk)));
-    await Promise.all(this.#nodes.map(({ node }) => node.start(this.#readyTimeoutMs, signal)));
-    for (const { node } of this.#nodes) node.expectEnd?.(false);
+    const recovery = { fault: this.fault, from: `its disk was ${this.#trouble}`, timeoutMs: this.#readyTimeoutMs };
+    await Promise.all(this.#nodes.map(({ node }) => node.recover(recovery, signal)));
   }
 
   async #observe(node: FaultyNode, disk: FaultyDisk): Promise<NodeObservation> {

@@ -1,4 +1,4 @@
-import type { NodeCalls } from '#ports';
+import type { Fault, NodeCalls } from '#ports';
 import type { FaultyDisk } from '../disk/index.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
@@ -10,6 +10,9 @@ export type NodeLife = Readonly<{
   /** The kernel's letter for the state of the process, `T` when it is stopped; null when it is not known. */
   state: string | null;
 }>;
+
+/** The start of a node after `fault`. `from` completes "n1 cannot start after", for example `a torn write`. */
+export type Recovery = Readonly<{ fault: Fault; from: string; timeoutMs: number }>;
 
 /** A node that faults can hit, in any environment. */
 export interface FaultyNode {
@@ -37,8 +40,10 @@ export interface FaultyNode {
   /** Gives the stopped node the current variables, files and command of its system. Absent: each start reads them. */
   reconfigure?(): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
-  /** While `isExpected`, the node may exit, because a fault ends it or removes a resource that it needs. */
-  expectEnd?(isExpected: boolean): void;
+  /** While `isExpected`, the node may stop with an error, because `fault` removes a resource that it needs. It may never crash. */
+  expectEnd?(fault: Fault, isExpected: boolean): void;
+  /** Like `start`, but the fault excuses only the exit of a process that already runs. A new one has to start. @throws OperatingError */
+  recover(recovery: Recovery, signal: AbortSignal): Promise<void>;
   /** Starts the node with its old data, or as a replacement, unless it runs, and waits until it is ready. @throws OperatingError */
   start(timeoutMs: number, signal: AbortSignal, as?: 'restart' | 'replacement'): Promise<void>;
   /** Waits until the node answers `/health`. @throws OperatingError NODE_NOT_READY */

@@ -27,7 +27,7 @@ export class FullFileTable implements PreparedFault {
 
   async begin(): Promise<void> {
     for (const node of this.#parts.nodes) {
-      node.expectEnd?.(true);
+      node.expectEnd?.(this.fault, true);
       const pid = await pidOf(node);
       const table = pid === null ? null : await fileTable(pid);
       if (pid !== null && table !== null) this.#before.set(pid, table.limit);
@@ -47,8 +47,8 @@ export class FullFileTable implements PreparedFault {
     this.#healed.abort();
     await this.#work;
     for (const [pid, limit] of this.#before) if ((await fileTable(pid)) !== null) await limitFiles(pid, limit);
-    await Promise.all(nodes.map((node) => node.start(readyTimeoutMs, signal)));
-    for (const node of nodes) node.expectEnd?.(false);
+    const recovery = { fault: this.fault, from: 'it could open no files', timeoutMs: readyTimeoutMs };
+    await Promise.all(nodes.map((node) => node.recover(recovery, signal)));
   }
 
   async #refillAgain(clock: Clock): Promise<void> {

@@ -14,6 +14,7 @@ async function probed(left: readonly number[]): Promise<unknown> {
     },
     signal: () => undefined,
     start: async () => undefined,
+    recover: async () => undefined,
     ready: async () => undefined,
     isHealthy: async () => isAlive,
   };

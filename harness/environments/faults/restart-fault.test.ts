@@ -26,6 +26,8 @@ class TestNode implements FaultyNode {
     this.#isUp = true;
   }
 
+  async recover(): Promise<void> {}
+
   async ready(): Promise<void> {}
 
   async isHealthy(): Promise<boolean> {

@@ -29,6 +29,7 @@ function cluster(broken: { kill?: string; start?: string; cut?: boolean } = {}) 
         running.set(node, assigned.get(node) ?? from);
         events.push(node);
       },
+      recover: async () => undefined,
       ready: async () => undefined,
       isHealthy: async () => running.has(node),
       status: async () => ({ node, leads: node === leader, alarms: [] }),

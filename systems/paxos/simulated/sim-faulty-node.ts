@@ -40,6 +40,10 @@ export class SimFaultyNode implements FaultyNode {
     await this.ready(timeoutMs);
   }
 
+  recover({ timeoutMs }: Readonly<{ timeoutMs: number }>): Promise<void> {
+    return this.start(timeoutMs);
+  }
+
   async ready(timeoutMs: number): Promise<void> {
     if (await waitOnClock(this.#clock, () => this.#simulated.isReady, { timeoutMs })) return;
     throw new OperatingError('NODE_NOT_READY', `${this.node} was not ready within ${timeoutMs} ms.`);
