@@ -1,13 +1,12 @@
-import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
+import type { Op } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
 import type { CollectedNode, SystemAudit } from '#ports';
 import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
 import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
+import { auditLogs } from './audit-logs.ts';
 import { declaredQuorums, quorumsOfRun } from './declared-quorums.ts';
-import { processEndAlarm } from './named-processes.ts';
 import { neededQuorums, neededText } from './needed-nodes.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 
@@ -15,13 +14,16 @@ import type { PlannedDefinition } from './planned-definition.ts';
 export type AuditedPlan = Pick<RunPlan, 'nodes' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'> &
   Readonly<{ system: PlannedDefinition; environment?: string }>;
 
-type Alarm = Readonly<{ node: string; message: string }>;
-
 /** Audits the logs of a defined system, and notes what the system does not report. */
-export async function auditDefined(plan: AuditedPlan, files: readonly CollectedNode[]): Promise<SystemAudit> {
+export async function auditDefined(
+  plan: AuditedPlan,
+  files: readonly CollectedNode[],
+  ops: readonly Op[],
+): Promise<SystemAudit> {
   const { system, nodes } = plan;
-  const { name, needs, alarms, hasLeader } = system;
-  const found = await Promise.all(files.map((file) => alarmsIn(file, [...alarms, processEndAlarm])));
+  const { name, needs, hasLeader } = system;
+  const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
+  const logs = await auditLogs(files, { ...system, faults, ops });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
     'state digests',
@@ -35,7 +37,8 @@ export async function auditDefined(plan: AuditedPlan, files: readonly CollectedN
     title: definedTitle(system, nodes.length),
     quorums: declared === null ? neededQuorums(nodes.length, needs ?? undefined) : quorumFamily(declared),
     quorumText: declared === null ? neededText(nodes.length, needs ?? undefined) : systemText(declared),
-    alarms: found.flat(),
+    alarms: logs.alarms,
+    findings: [...logs.findings, ...claims.findings],
     promisesRecovery: system.promisesRecovery === true,
     isExitViolation: true,
     linkUnit: plan.environment === 'sim' ? 'simulated TCP packets' : 'IP packets, in a relay',
@@ -113,14 +116,4 @@ async function versionEvidence(files: readonly CollectedNode[]): Promise<readonl
   const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
   const versions = new Set(texts.map((text) => text.trim()).filter((text) => text !== ''));
   return [...versions].map((version) => `The nodes started with ${version}.`);
-}
-
-/** The distinct log lines that contain one of `patterns`. */
-async function alarmsIn({ node, log }: CollectedNode, patterns: readonly string[]): Promise<readonly Alarm[]> {
-  if (log === null) return [];
-  const messages = new Set<string>();
-  for await (const line of createInterface({ input: createReadStream(log) })) {
-    if (patterns.some((pattern) => line.includes(pattern))) messages.add(line.trim());
-  }
-  return [...messages].map((message) => ({ node, message }));
 }

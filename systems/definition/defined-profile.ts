@@ -34,7 +34,7 @@ export function definedProfile(
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
     audit: async (files, record) => {
-      const audit = await auditDefined(plan, files);
+      const audit = await auditDefined(plan, files, record.ops);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
     },
   };

@@ -130,7 +130,7 @@ export function definedSystem(given: DefinedSystemParts): System {
 
 /** Alarms are searched in logs whose secrets are hidden. @throws UsageError for one that could not be found there */
 function refuseHiddenAlarms({ name, definition: { alarms = [] } }: DefinedSystemParts, secrets: Secrets): void {
-  const hidden = alarms.find((alarm) => hiddenSecrets(alarm, secrets) !== alarm);
+  const hidden = alarms.map(String).find((alarm) => hiddenSecrets(alarm, secrets) !== alarm);
   if (hidden === undefined) return;
   throw new UsageError(
     `${name}: the alarm "${hiddenSecrets(hidden, secrets)}" contains a part of a secret, which is hidden in the logs; choose another secret.`,

@@ -150,8 +150,10 @@ export type SystemDefinition = Readonly<{
    * `--resend` and `--pipeline` need it.
    */
   deduplicates?: boolean;
-  /** Log texts which show that a node has detected damage. */
-  alarms?: readonly string[];
+  /** Log texts which show that a node has detected damage. A text between slashes is a regular expression, unless it is a path. */
+  alarms?: readonly (string | RegExp)[];
+  /** Log lines that are no violation, although they match `alarms` or look like the report of a crash. Written like `alarms`. */
+  allowedAlarms?: readonly (string | RegExp)[];
   /** Custom faults, for `--nemesis NAME`. */
   customFaults?: Readonly<Record<string, CustomFault>>;
   /** @deprecated The earlier name of `customFaults`. */

@@ -8,6 +8,7 @@ import { claimsObjection } from './defined-claims.ts';
 import type { SystemDefinition } from './definition.ts';
 import { huntObjection } from './hunt-offer.ts';
 import { inFolder } from './in-folder.ts';
+import { logPatternsObjection } from './log-pattern.ts';
 import { portsObjection } from './named-ports.ts';
 import { processNameObjection } from './process-name.ts';
 import { textOf } from './session-endpoint.ts';
@@ -126,6 +127,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'us
   without: true,
   promisesRecovery: true,
   alarms: true,
+  allowedAlarms: true,
   customFaults: true,
   ownFaults: true,
   customWorkloads: true,
@@ -178,6 +180,7 @@ function keyObjection(key: string, value: unknown): string | null {
   }
   if (!Object.hasOwn(keys, key)) return `unknown key "${key}"; ${suggestion(key, Object.keys(keys))}`;
   if (key === 'claims' && value !== undefined) return claimsObjection(value);
+  if ((key === 'alarms' || key === 'allowedAlarms') && value !== undefined) return logPatternsObjection(key, value);
   if (key === 'ports' && value !== undefined) return portsObjection(value);
   if (key === 'quorums' && value !== undefined && typeof value !== 'string') {
     return '"quorums" has to be a string: sizes such as "5/3/3", or the path of a quorum file.';

@@ -21,6 +21,8 @@ export type PlannedDefinition = Readonly<{
   /** The file from which claims are collected; null: the log. Absent: the nodes report none. */
   claims?: Readonly<{ file: string | null }>;
   alarms: readonly string[];
+  /** Absent: an earlier release made the run. It searched no log for crashes, and all its alarms are plain texts. */
+  allowedAlarms?: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;
   /** Whether one of the run's workloads is a custom workload of the definition. */

@@ -22,6 +22,7 @@ import { canRunInContainers, definedSystem, externalNodes } from './defined-syst
 import type { Settings, SystemDefinition } from './definition.ts';
 import { keepsData } from './keeps-data.ts';
 import type { LoadedDefinition } from './load-definition.ts';
+import { logPatternText } from './log-pattern.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
 import { planRollingChange } from './plan-rolling-change.ts';
@@ -166,7 +167,8 @@ function planned(
     ...(changeTo !== null && { changeTo: systemJson(changeTo) }),
     ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
     ...plannedClaims(name, definition, given.environment),
-    alarms,
+    alarms: alarms.map(logPatternText),
+    allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     hasLeader: leader !== undefined,
     promisesRecovery: definition.promisesRecovery === true,
     hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,

@@ -6,6 +6,7 @@ import { changeObjection, checkedQuorums, quorumPlaceholders } from '../definiti
 import type { Settings, SystemDefinition } from '../definition/definition.ts';
 import { huntKeys, huntObjection } from '../definition/hunt-offer.ts';
 import { inFolder } from '../definition/in-folder.ts';
+import { logPatternsObjection } from '../definition/log-pattern.ts';
 import { processNameObjection } from '../definition/process-name.ts';
 import { literalText, replacedInShell } from '../definition/shell-words.ts';
 import { versionKeys, versionsObjection } from '../definition/versions.ts';
@@ -43,6 +44,7 @@ export const nodeKeys = [
   'startSeconds',
   'needs',
   'alarms',
+  'allowedAlarms',
   'claims',
   'promisesRecovery',
 ] as const;
@@ -124,8 +126,17 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     ...(claims !== undefined && { claims: claimsField(claims) }),
     ...(fields.get('promisesRecovery')?.oneOf(['true', 'false']) === 'true' && { promisesRecovery: true }),
     data: fields.get('data')?.texts() ?? [],
-    alarms: fields.get('alarms')?.texts() ?? [],
+    alarms: logPatternsIn(fields, 'alarms'),
+    allowedAlarms: logPatternsIn(fields, 'allowedAlarms'),
   };
+}
+
+function logPatternsIn(fields: Fields, key: 'alarms' | 'allowedAlarms'): readonly string[] {
+  const value = fields.get(key);
+  if (value === undefined) return [];
+  const objection = logPatternsObjection(key, value.texts());
+  if (objection !== null) throw value.error(objection);
+  return value.texts();
 }
 
 function versionsIn(fields: Fields, definition: Partial<NodePart>): Pick<NodePart, 'versions'> {

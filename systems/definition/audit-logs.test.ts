@@ -1,0 +1,49 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { Op } from '#checker';
+import { auditLogs, type LoggedRun } from './audit-logs.ts';
+
+/** The alarms and findings of one log. */
+async function audited(text: string, run: Partial<LoggedRun>): Promise<readonly string[]> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'logs-'));
+  const log = join(folder.path, 'node.log');
+  writeFileSync(log, text);
+  const files = [{ node: 'n1', log, journal: null, trace: null }];
+  const { alarms, findings } = await auditLogs(files, { alarms: [], faults: [], ops: [], ...run });
+  return [
+    ...alarms.map(({ message }) => message),
+    ...findings.map(({ verdict, sentence }) => `${verdict}: ${sentence}`),
+  ];
+}
+
+const log = 'started\nWARNING: DATA RACE\n2 lost pages\nWARNING: DATA RACE\n';
+const alarms = ['/[1-9] lost/'];
+
+test('the first report of a kind is quoted', async () => {
+  expect(await audited(log, { alarms, allowedAlarms: [] })).toEqual([
+    '2 lost pages',
+    'invalid: n1 has a data race in line 2 of its log: WARNING: DATA RACE',
+  ]);
+});
+
+test('a run of an earlier release keeps its rule', async () => {
+  expect(await audited(log, { alarms: [...alarms, 'start'] })).toEqual(['started']);
+});
+
+test('allowed lines are no violation, but are mentioned', async () => {
+  expect(await audited(log, { alarms, allowedAlarms: ['DATA RACE', '/^2 l/'] })).toEqual([
+    'valid: "allowedAlarms" excuses 3 of the lines of n1, the first in line 2 of its log: WARNING: DATA RACE',
+  ]);
+});
+
+test('a value that a client wrote is no report', async () => {
+  const ops = [{ type: 'invoke', value: 'WARNING: DATA RACE' } as Op];
+  expect(await audited(log, { allowedAlarms: [], ops })).toEqual([]);
+});
+
+test('a bus error is excused only by a fault that can fail a mapped file', async () => {
+  expect(await audited('Bus error\n', { allowedAlarms: [], faults: ['disk:full'] })).toEqual([]);
+  expect(await audited('Bus error\n', { allowedAlarms: [], faults: ['kill'] })).toHaveLength(1);
+});

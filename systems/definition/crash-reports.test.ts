@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { crashReport } from './crash-reports.ts';
+
+function reportIn(text: string): string | undefined {
+  const lines = text.split('\n');
+  return crashReport(lines.at(-1) ?? '', lines.at(-2) ?? '')?.what;
+}
+
+const reports = {
+  'a data race': [
+    'WARNING: DATA RACE',
+    'WARNING: ThreadSanitizer: data race (pid=7)',
+    'fatal error: concurrent map writes',
+  ],
+  'the report of a sanitizer': [
+    '\u001b[1m\u001b[31m==7==ERROR: AddressSanitizer: stack-buffer-overflow on address 0x7ffc',
+    '==7==WARNING: MemorySanitizer: use-of-uninitialized-value',
+    'log.c:12:5: runtime error: signed integer overflow',
+  ],
+  'damaged memory': ['free(): invalid pointer', '*** stack smashing detected ***: terminated'],
+  'a runtime error': [
+    'panic: runtime error: index out of range [3] with length 2',
+    '2026/01/02 10:00:00 http: panic serving 127.0.0.1:4000: runtime error: invalid memory address',
+    '[store] panic: send on closed channel',
+    'Exception in thread "sync" java.lang.NullPointerException',
+    'ERROR Unexpected exception, exiting abnormally\njava.lang.ArrayIndexOutOfBoundsException: 3',
+    "thread 'main' panicked at src/log.rs:4:9:\ncalled `Option::unwrap()` on a `None` value",
+    "thread 'main' panicked at 'attempt to subtract with overflow', src/log.rs:4:9",
+    "AttributeError: 'NoneType' object has no attribute 'write'",
+    "TypeError: Cannot read properties of undefined (reading 'fd')",
+    "terminate called after throwing an instance of 'std::out_of_range'",
+  ],
+  'a segmentation fault': [
+    'Segmentation fault (core dumped)',
+    './run.sh: line 3:    41 Segmentation fault      ./server',
+    'store-1  | Fatal Python error: Segmentation fault',
+    '#  SIGSEGV (0xb) at pc=0x00007f, pid=7, tid=8',
+    'LOG:  server process (PID 7) was terminated by signal 11: Segmentation fault',
+    'ballotproof: shard ended during a fault, with status 139',
+  ],
+  'a bus error': [
+    '[signal SIGBUS: bus error code=0x2 addr=0x7f]',
+    '==7==ERROR: AddressSanitizer: BUS on unknown address',
+  ],
+};
+
+test.each(Object.entries(reports).flatMap(([what, texts]) => texts.map((text) => [text, what])))(
+  '%j is %s',
+  (text, what) => {
+    expect(reportIn(text)).toBe(what);
+  },
+);
+
+test.each([
+  'panic: write /data/wal: input/output error',
+  'fatal error: cannot sync the log',
+  "thread 'main' panicked at src/log.rs:4:9:\ncalled `Result::unwrap()` on an `Err` value: Os { code: 28 }",
+  'Exception in thread "main" java.io.IOException: No space left on device',
+  'WARN Exception causing close of session\njava.lang.NullPointerException',
+  "terminate called after throwing an instance of 'std::system_error'",
+  'BrokenPipeError: [Errno 32] Broken pipe',
+  'Fatal Python error: Aborted',
+  '==7==ERROR: AddressSanitizer: ABRT on unknown address',
+  '==7==ERROR: LeakSanitizer: detected memory leaks',
+  'Background saving terminated by signal 9',
+  'ballotproof: shard ended during a fault, with status 1',
+  'installed a handler for SIGSEGV',
+  'PUT /note "Segmentation fault"',
+  'self-test: no WARNING: DATA RACE so far',
+])('%j is no crash', (text) => {
+  expect(reportIn(text)).toBeUndefined();
+});
