@@ -71,8 +71,13 @@ function expectRefusal(folder: string, { status, stdout, stderr }: Ended, senten
   expect(processesOf(folder)).toEqual([]);
 }
 
+function expectCause({ status, stdout, stderr }: Ended, sentence: string): void {
+  expect(stderr.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`The simulator may be the cause: ${sentence}`));
+  expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
+}
+
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
-  const outside = 'connects to 127.0.0.1:PORT, which is outside the simulated cluster';
+  const outside = 'got ECONNREFUSED for 127.0.0.1:PORT, which is outside the simulated cluster';
   const unsupported = 'uses the system call msgget, which is not simulated';
 
   test.each([
@@ -84,14 +89,34 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     ['look', 'start', 'spins: .* looks for files in a loop'],
     ['call', 'middle', unsupported],
     ['call', 'sigterm', unsupported],
-    ['dial', 'middle', outside],
-    ['dial', 'exit', outside],
-    ['dial', 'sigterm', outside],
   ])('a server that does "%s" at "%s" gets one line and no verdict', async (deed, moment, sentence) => {
-    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
-    const definition = { process: server(folder, `${deed} ${moment} ${port}`), register };
+    const folder = newFolder();
+    const definition = { process: server(folder, `${deed} ${moment} 0`), register };
     const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
-    expectRefusal(folder, ended, `python\\S* on n1 ${sentence.replace('PORT', String(port))}`);
+    expectRefusal(folder, ended, `python\\S* on n1 ${sentence}`);
+  });
+
+  test('a server that dials a closed port and carries on gets a verdict with a note', async () => {
+    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const store = `exec ${python()} -S ${join(examples, 'my-kv/server.py')} {node} {port} {nodes} {data}`;
+    const definition = {
+      process: `(${server(folder, `dial exit ${port}`)}); ${store}`,
+      register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' },
+    };
+    const { stdout } = await simulateDefined(folder, definition, `${calm} 1`).ended;
+    expect(stdout).toMatch(new RegExp(`- python\\S* on n1 ${outside.replace('PORT', String(port))}`));
+    expect(existsSync(join(folder, 'latest/results.json'))).toBe(true);
+    expect(connections()).toBe(0);
+  });
+
+  test.each([
+    ['dial', outside],
+    ['make_timer', 'got ENOSYS for the system call timer_create, which is not simulated'],
+  ])('a server that exits after "%s" is told the cause', async (deed, sentence) => {
+    const [folder, { port, connections }] = [newFolder(), await outsidePort()];
+    const definition = { process: server(folder, `${deed} exit ${port}`), register };
+    const ended = await simulateDefined(folder, definition, `${calm} 1`).ended;
+    expectCause(ended, `python\\S* on n1 ${sentence.replace('PORT', String(port))}`);
     expect(connections()).toBe(0);
   });
 
@@ -105,10 +130,11 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     const [folder, { port, connections }] = [newFolder(), await outsidePort()];
     const definition = {
       process: server(folder, 'mark start 0'),
+      startSeconds: 1,
       client: `${python()} -S ${join(examples, 'client.py')} {address} ${port} {port}`,
     };
     const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
-    expectRefusal(folder, ended, `the client program python\\S* ${outside.replace('PORT', String(port))}`);
+    expectCause(ended, `the client program python\\S* ${outside.replace('PORT', String(port))}`);
     expect(connections()).toBe(0);
   });
 
@@ -139,7 +165,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   });
 
   test.each([
-    ['partition', 'route.isCut', 'my-kv-process', '0 of \\d links let nothing pass'],
+    ['partition', '!route.isOpen', 'my-kv-process', '0 of \\d links let nothing pass'],
     ['disk:full', 'disk.errorOf(at + length > size)', 'renaming-kv', 'the disk of n1 is fine'],
     ['disk:slow', 'disk.drawSyncNs()', 'renaming-kv', 'the disk of n1 is fine'],
   ])('%s is not proved if the supervisor ignores %s', async (fault, expression, name, evidence) => {

@@ -50,6 +50,8 @@ export class Controller implements ControlChannel {
   }
 
   exited(host: Host, exit: Exit): void {
+    const hasFailed = 'code' in exit ? exit.code !== 0 : !['SIGKILL', 'SIGTERM'].includes(exit.signal);
+    if (hasFailed) this.#world.gaps.noteFailure(host.name);
     if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
     else this.#world.end ??= { kind: 'exited', exit };
   }
@@ -79,7 +81,10 @@ function controlOf(world: World): Control {
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
     tell: (message) => tellCommand({ kind: 'told', message }),
-    start: (node, command) => startProgram(world.named(node), command, nodePlaces(node).directory),
+    start: (node, command) => {
+      network.powerOn(world.named(node));
+      startProgram(world.named(node), command, nodePlaces(node).directory);
+    },
     signal: (node, signal) => {
       const processes = [...world.named(node).processes.values()];
       if (signal === 'SIGKILL') killProcesses(processes);
@@ -105,7 +110,10 @@ function controlOf(world: World): Control {
     arm: (node, rules) => world.named(node).rules.arm(rules),
     disarm: (node) => world.named(node).rules.disarm(),
     hits: (node) => world.named(node).rules.hits,
-    losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
+    losePower: (node, keepsNames) => {
+      network.losePower(world.named(node));
+      return disk(node).losePower(keepsNames);
+    },
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),
   };
 }

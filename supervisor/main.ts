@@ -43,13 +43,13 @@ tellCommand({
   cpuMs: cpuMs(),
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
+  gaps: world.gaps.list((port) => world.network.ports.isKnown(port)),
 });
 process.exit(0);
 
 function run(): EndReason {
   try {
     runWorld(world);
-    if (world.end?.kind === 'exited') world.network.ports.refuseStrangers(Number.POSITIVE_INFINITY);
     return world.end ?? { kind: 'abandoned' };
   } catch (error) {
     if (error instanceof Abandoned) return { kind: 'abandoned' };
@@ -61,7 +61,6 @@ function run(): EndReason {
 function lookOutside(): void {
   if (input.look().hasEnded) world.end ??= { kind: 'abandoned' };
   if (input.takeStop()) world.control.send({ kind: 'stop' });
-  world.network.ports.refuseStrangers(world.agenda.nowNs);
   core.reconsider(() => world.hosts.flatMap((host) => Array.from(host.threads(), ({ tid }) => tid)));
 }
 

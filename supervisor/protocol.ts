@@ -39,7 +39,14 @@ export type SimulationEnd = Readonly<{
   memoryBytes: readonly number[];
   /** The programs that ran, and the files outside the run that they opened for reading. */
   files: readonly string[];
+  gaps: readonly Gap[];
 }>;
+
+/**
+ * Something that a program of `host` asked for and did not get, because it is not simulated. `isNotable`: it may have changed the run, so
+ * the report names it. The others are only named when the run cannot begin.
+ */
+export type Gap = Readonly<{ host: string; sentence: string; isNotable: boolean }>;
 
 /** `refused`: a program did something that is not simulated, which `sentence` names. `abandoned`: the standard input ended. */
 export type EndReason =

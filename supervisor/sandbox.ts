@@ -4,7 +4,7 @@ import { check, NativeBuffer, syscall } from '#tracer';
 import { CALL, FAMILY, FLAG } from './linux.ts';
 import { machineFiles } from './machine-files.ts';
 import { bindDirectory, mountMemory } from './mounts.ts';
-import { hostAddress } from './network/addresses.ts';
+import { interfaceAddress } from './network/addresses.ts';
 import { places } from './places.ts';
 import type { SimulationRequest } from './protocol.ts';
 
@@ -31,7 +31,7 @@ export function prepareSandbox({ directory, home, nodes }: SimulationRequest): v
   process.umask(0o022);
   setSoftLimit(RLIMIT.STACK, 8 * 2 ** 20); // it decides where libraries are mapped
   setSoftLimit(RLIMIT.CORE, 0);
-  showInterfaces(hostAddress(253));
+  showInterfaces(interfaceAddress);
 }
 
 /** The user's shell may leave descriptors open. A node could reach the real machine through them. */

@@ -1,4 +1,5 @@
 import { EVENT, REGISTER, type Report, resume } from '#tracer';
+import { countCall } from './calls/count-call.ts';
 import { wakeChangedFutexes } from './calls/futex.ts';
 import { beginCall, handleCall } from './calls/index.ts';
 import { addThread, adoptChild, type Ended, endProcess } from './lifecycle.ts';
@@ -68,7 +69,9 @@ function end(thread: Thread, report: Ended, isExit: boolean): void {
 }
 
 /** Whichever thread has called `execve`, it is now the main thread and the only one. */
-function replaceProgram({ process }: Thread): void {
+function replaceProgram(caller: Thread): void {
+  const { process } = caller;
+  countCall(caller);
   for (const thread of process.threads) thread.end();
   prepareProgram(addThread(process.pid, process));
 }

@@ -2,6 +2,7 @@ import { invariant, type Rng, seededRng } from '#foundation';
 import { clientsSender } from '#nemesis';
 import type { Exit } from '#ports';
 import { Agenda } from './agenda.ts';
+import { Gaps } from './gaps.ts';
 import { Host } from './host.ts';
 import { Network } from './network/network.ts';
 import { places } from './places.ts';
@@ -34,6 +35,7 @@ export class World {
   readonly agenda: Agenda = new Agenda();
   readonly ids: ProcessIds = new ProcessIds();
   readonly spins: Spins = new Spins();
+  readonly gaps: Gaps = new Gaps();
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;

@@ -7,9 +7,13 @@ import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
-export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files'> &
+export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' | 'gaps'> &
   Readonly<{
     version: 1;
+    /** The `simulationModel` that made the run. Absent: 1. */
+    model?: number;
+    /** What programs asked for and did not get, if it may have changed the run. */
+    gaps?: readonly string[];
     /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. */
@@ -17,11 +21,14 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files'> 
     machine: Readonly<{ kernel: string; node: string }>;
   }>;
 
+/** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
+export const simulationModel = 2;
+
 /** By path, size and time of change, because a hunt would read the same files for each run. */
 const knownHashes = new Map<string, Promise<string>>();
 
 export async function simulationRecord(
-  { kind: _kind, reason: _reason, files: paths, ...figures }: SimulationEnd,
+  { kind: _kind, reason: _reason, files: paths, gaps, ...figures }: SimulationEnd,
   variables: Readonly<Record<string, string>>,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};
@@ -32,7 +39,9 @@ export async function simulationRecord(
   }
   return {
     version: 1,
+    model: simulationModel,
     ...figures,
+    gaps: gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : [])),
     machine: { kernel: release(), node: process.version },
     variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)])),
     files,

@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
-import { places, type SimulationEnd } from '#supervisor';
+import { type Gap, places, type SimulationEnd } from '#supervisor';
 import { exitText } from '../environments/exit.ts';
 import { passedVariables, runSupervisor } from '../environments/supervised/index.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -38,12 +38,11 @@ export async function superviseRun(
   const variables = passedVariables();
   // One thread and one seed for Math.random, so that the clients repeat too.
   const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
-  const failures: Error[] = [];
+  const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
   const onMessage = (told: unknown): void => {
     const message = told as ControllerMessage;
     if (message.kind === 'events') return message.events.forEach((event) => observe(event));
-    const sentence = message.sentence.replaceAll(places.run, files.directory);
-    failures.push(message.isUsage ? new UsageError(sentence) : new OperatingError('CONTROLLER_FAILED', sentence));
+    failures.push(message);
   };
   const end = await runSupervisor(
     {
@@ -65,10 +64,24 @@ export async function superviseRun(
       `${system.name} cannot be simulated: ${reason.sentence}. Use --environment process or docker.`,
     );
   }
-  if (failures[0] !== undefined) throw failures[0];
+  for (const { isUsage, sentence } of failures) {
+    const explained = withGaps(sentence.replaceAll(places.run, files.directory), end.gaps, plan.nodes);
+    throw isUsage ? new UsageError(explained) : new OperatingError('CONTROLLER_FAILED', explained);
+  }
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
   writeJson(files.simulation, await simulationRecord(end, variables));
   return end;
+}
+
+/** Adds the possible causes of a failure: the notable gaps, and all those of the nodes that its sentence names. */
+function withGaps(sentence: string, gaps: readonly Gap[], nodes: readonly string[]): string {
+  const named = nodes.filter((node) => sentence.split(/\W+/).includes(node));
+  const causes = gaps.filter(({ host, isNotable }) =>
+    named.length > 0 && nodes.includes(host) ? named.includes(host) : isNotable,
+  );
+  if (causes.length === 0) return sentence;
+  const list = causes.map((gap) => gap.sentence).join('; ');
+  return `${sentence.replace(/\.?$/, '.')} The simulator may be the cause: ${list}. Try --environment process or docker.`;
 }

@@ -1,3 +1,4 @@
+import { ERROR } from '../linux.ts';
 import type { Thread } from '../thread.ts';
 
 /** Handles the call at which a thread stands. It answers the call, or lets the thread wait. If it does neither, the kernel runs the call. */
@@ -10,4 +11,10 @@ export const runInKernel = (): void => undefined;
 
 export function answering(result: number): Handler {
   return (thread) => thread.answer(result);
+}
+
+/** Answers with an error because `what` is not simulated. It is named later if the program fails. */
+export function answerMissing(thread: Thread, what: string, error: keyof typeof ERROR): void {
+  thread.world.gaps.noteMissing(thread, what, error);
+  thread.answer(-ERROR[error]);
 }

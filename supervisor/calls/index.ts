@@ -6,10 +6,10 @@ import { descriptorCalls } from './descriptors.ts';
 import { fileWriteCalls } from './file-writes.ts';
 import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
-import { answering, type Handler, type Handlers } from './handlers.ts';
+import { answering, answerMissing, type Handler, type Handlers } from './handlers.ts';
 import { machineCalls } from './machine.ts';
 import { pollCalls } from './polls.ts';
-import { processCalls } from './processes.ts';
+import { execCalls, processCalls } from './processes.ts';
 import { readCalls } from './reads.ts';
 import { signalCalls } from './signals.ts';
 import { socketCalls } from './sockets.ts';
@@ -19,17 +19,18 @@ import { writeCalls } from './writes.ts';
 
 /** Programs have a fallback for these, because older kernels lack them. */
 const missingCalls: Handlers = {
-  [`rseq clone3 io_uring_setup io_setup timer_create futex_waitv openat2 statx pidfd_open pidfd_send_signal userfaultfd
-    copy_file_range preadv2 pwritev2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: answering(
-    -ERROR.ENOSYS,
-  ),
+  // The C library tries these two in every program.
+  'rseq clone3': answering(-ERROR.ENOSYS),
+  [`io_uring_setup io_setup timer_create futex_waitv openat2 statx pidfd_open pidfd_send_signal userfaultfd
+    copy_file_range preadv2 pwritev2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
+    answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
 };
 
 /**
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(fileCalls, descriptorCalls, readCalls, machineCalls, missingCalls);
+const quiet = byNumber(fileCalls, descriptorCalls, readCalls, execCalls, machineCalls, missingCalls);
 const counted = byNumber(
   timeCalls,
   timerCalls,

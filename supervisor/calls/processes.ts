@@ -9,13 +9,17 @@ const WNOHANG = 1;
 const rusageBytes = 144;
 const siginfo = { pid: 16, times: 32 } as const;
 
-export const processCalls: Handlers = {
-  'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
+/** Programs try each folder of PATH, so these calls count only when they succeed. */
+export const execCalls: Handlers = {
   'execve execveat': (thread) => {
     thread.mayEndOthers = true;
     // It may be a script, which the new process does not show as its program.
     if (thread.callName === 'execve') thread.world.files.add(pathAt(thread.tid, AT_FDCWD, thread.argument(0)));
   },
+};
+
+export const processCalls: Handlers = {
+  'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
   exit_group: (thread) => {
     thread.mayEndOthers = true;
   },

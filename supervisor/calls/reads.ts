@@ -1,11 +1,11 @@
 /** Reading. A read of a file is quiet; one of a stream counts, and may wait. */
 import { controlDescriptor } from '../ask.ts';
-import type { Descriptor } from '../descriptor.ts';
 import { MESSAGE, POLL, pollNow } from '../linux.ts';
 import type { Thread } from '../thread.ts';
 import { countCall } from './count-call.ts';
 import type { Handlers } from './handlers.ts';
 import { giveRandomBytes } from './machine.ts';
+import { answerError, mayFail } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';
 
 /** MSG_WAITALL waits for at most so much, which fits in the buffer of a socket. */
@@ -24,7 +24,7 @@ export const readCalls: Handlers = {
 function read(thread: Thread, flags: number): void {
   const { streams } = thread.host;
   const known = streams.of(thread);
-  if (known !== undefined && (known.socket?.end?.error ?? 0) === 0) return countRead(thread);
+  if (known !== undefined && !mayFail(known.socket)) return countRead(thread);
   const stream = thread.inspect(thread.int(0));
   if (stream?.isRandom === true) {
     if (thread.callName !== 'read')
@@ -35,8 +35,8 @@ function read(thread: Thread, flags: number): void {
   countRead(thread);
   const { blocks } = stream;
   if (!blocks) streams.add(thread, thread.world.network.socketOf(stream));
-  if ((flags & MESSAGE.DONT_WAIT) !== 0 || !blocks) return reportReset(thread, stream);
-  const wait = streamWait(thread, stream, 'in', () => reportReset(thread, stream));
+  if (answerError(thread, stream, 'in') || (flags & MESSAGE.DONT_WAIT) !== 0 || !blocks) return;
+  const wait = streamWait(thread, stream, 'in', () => void answerError(thread, stream, 'in'));
   if ((flags & MESSAGE.WAIT_ALL) === 0) return thread.waitUntil(wait);
   const wanted = thread.argument(2);
   if (thread.callName !== 'recvfrom' || wanted > waitAllBytesMax)
@@ -48,12 +48,4 @@ function read(thread: Thread, flags: number): void {
 function countRead(thread: Thread): void {
   countCall(thread);
   thread.busyness += 1;
-}
-
-/** The kernel would show a reset connection as one that has ended in order. */
-function reportReset(thread: Thread, stream: Descriptor): void {
-  const end = thread.world.network.socketOf(stream)?.end ?? null;
-  if (end === null || end.error === 0 || stream.unreadBytes > 0) return;
-  thread.answer(-end.error);
-  end.error = 0;
 }

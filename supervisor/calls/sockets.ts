@@ -5,81 +5,85 @@ import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FAMILY, FLAG } from '../linux.ts';
 import { giveAddress, loopback, readAddress } from '../network/addresses.ts';
 import type { Socket } from '../network/network.ts';
-import { SOCK_STREAM, SOL_SOCKET, withFixedBuffer } from '../network/unix-sockets.ts';
+import { intBytes, OPTION } from '../network/socket-options.ts';
+import { SOCK_STREAM, withFixedBuffer } from '../network/unix-sockets.ts';
 import type { Thread } from '../thread.ts';
-import type { Handler, Handlers } from './handlers.ts';
+import { answerMissing, type Handler, type Handlers } from './handlers.ts';
+import { takeError } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';
 
 const SOCK_DGRAM = 2;
 const IPPROTO_TCP = 6;
-const OPTION = { TYPE: 3, ERROR: 4, SEND_BUFFER: 7, RECEIVE_BUFFER: 8, LISTENS: 30, PROTOCOL: 38, DOMAIN: 39 } as const;
+const AF_INET6 = 10;
+const addressBytes = 16;
+/** The first byte of TCP_INFO. */
+const STATE = { ESTABLISHED: 1, SYN_SENT: 2, CLOSE: 7, LISTEN: 10 } as const;
 const optionBytesMax = 256;
-const bufferBytes = 212_992;
 const F_GETFD = 1;
 const renewals = new WeakMap<Thread, Generator<void>>();
+
+type TcpHandler = (thread: Thread, socket: Socket, descriptor: Descriptor) => void;
 
 export const socketCalls: Handlers = {
   socket: (thread) => {
     const [family, type, protocol] = [thread.int(0), thread.int(1) & 15, thread.int(2)];
     if (family === FAMILY.UNIX || family === FAMILY.NETLINK) return;
-    if (family !== FAMILY.INET) return thread.answer(-ERROR.EAFNOSUPPORT);
+    if (family !== FAMILY.INET)
+      return answerMissing(
+        thread,
+        family === AF_INET6 ? 'an IPv6 socket' : `a socket of family ${family}`,
+        'EAFNOSUPPORT',
+      );
     const isTcp = type === SOCK_STREAM && (protocol === 0 || protocol === IPPROTO_TCP);
-    if (!isTcp && type !== SOCK_DGRAM) return thread.answer(-ERROR.EPROTONOSUPPORT);
+    if (!isTcp && type !== SOCK_DGRAM)
+      return answerMissing(thread, `a socket of type ${type} and protocol ${protocol}`, 'EPROTONOSUPPORT');
     // Programs open datagram sockets to ask about interfaces and routes.
     adopt(thread, isTcp ? thread.execute({ 0: FAMILY.UNIX, 2: 0 }) : thread.execute(), !isTcp);
   },
   bind: (thread) => {
     const { network } = thread.world;
-    const socket = network.socketOf(thread.inspect(thread.int(0)));
     const path = unixPathAt(thread, thread.argument(1), thread.int(2));
-    if (path !== null && thread.execute() === 0) network.unixPaths.add(path);
-    if (socket === null) return;
+    const socket = network.socketOf(thread.inspect(thread.int(0)));
     refuseDatagrams(thread, socket);
-    const { ip, port } = readAddress(thread, thread.argument(1));
-    if (network.ports.isOpen(thread.host, port)) return thread.answer(-ERROR.EADDRINUSE);
-    socket.address = { ip, port: port || network.ports.drawEphemeral(thread.host) };
-    thread.answer(0);
+    if (socket === null && path !== null && thread.execute() === 0) network.unixPaths.add(path);
+    onFreshTcp(bind)(thread);
   },
-  listen: onTcp((thread, socket, { copy }) => {
-    const { ports } = thread.world.network;
-    socket.address = { ...socket.address, port: socket.address.port || ports.drawEphemeral(thread.host) };
-    socket.queue ??= ports.listen(thread.host, socket.address.port, copy);
-    thread.answer(socket.queue === null ? -ERROR.EADDRINUSE : 0);
-  }),
+  listen: onFreshTcp((thread, socket, { copy }) =>
+    thread.answer(thread.world.network.ports.listen(thread.host, socket, copy)),
+  ),
   connect: (thread) => {
     checkUnixAddress(thread, thread.argument(1), thread.int(2));
-    if (!renewals.has(thread)) return onTcp(connect)(thread);
-    renew(thread);
+    onFreshTcp(connect)(thread);
   },
   'accept accept4': (thread) => {
     const listener = thread.inspect(thread.int(0));
     const socket = thread.world.network.socketOf(listener);
     const take = (): void => (socket === null ? undefined : accept(thread, socket));
-    if (listener?.blocks === true) thread.waitUntil(streamWait(thread, listener, 'in', take));
+    if (listener?.blocks === true && socket?.queue !== null) thread.waitUntil(streamWait(thread, listener, 'in', take));
     else take();
   },
   getsockname: onTcp((thread, { address }) => {
     giveAddress(thread, address);
     thread.answer(0);
   }),
-  getpeername: onTcp((thread, { end }) => {
-    if (end?.isEstablished === true) giveAddress(thread, end.peer.address);
-    thread.answer(end?.isEstablished === true ? 0 : -ERROR.ENOTCONN);
-  }),
-  setsockopt: onTcp((thread, { options }) => {
-    const size = Math.max(0, Math.min(thread.int(4), optionBytesMax));
-    options.set(`${thread.int(1)}/${thread.int(2)}`, thread.memory.read(thread.argument(3), size));
+  getpeername: onTcp((thread, socket) => {
+    if (socket.end === null || stateOf(socket) !== STATE.ESTABLISHED) return thread.answer(-ERROR.ENOTCONN);
+    giveAddress(thread, socket.end.peer.address);
     thread.answer(0);
   }),
-  getsockopt: onTcp((thread, socket) => {
+  setsockopt: onTcp((thread, { options, end }) => {
+    const value = thread.memory.read(thread.argument(3), Math.max(0, Math.min(thread.int(4), optionBytesMax)));
+    thread.answer(options.set(`${thread.int(1)}/${thread.int(2)}`, value));
+    end?.timeouts.review();
+  }),
+  getsockopt: onTcp((thread, socket, descriptor) => {
     const { memory } = thread;
-    const [level, name, sizeAt] = [thread.int(1), thread.int(2), thread.argument(4)];
-    const size = Math.max(0, Math.min(memory.readInt(sizeAt), optionBytesMax));
-    const value = Buffer.alloc(optionBytesMax);
-    if (level === SOL_SOCKET) value.writeInt32LE(socketOption(socket, name));
-    socket.options.get(`${level}/${name}`)?.copy(value);
-    memory.write(thread.argument(3), value.subarray(0, size));
-    memory.writeInt(sizeAt, size);
+    const sizeAt = thread.argument(4);
+    const size = memory.readInt(sizeAt);
+    if (size < 0) return thread.answer(-ERROR.EINVAL);
+    const value = optionValue(socket, descriptor, `${thread.int(1)}/${thread.int(2)}`).subarray(0, size);
+    memory.write(thread.argument(3), value);
+    memory.writeInt(sizeAt, value.length);
     thread.answer(0);
   }),
 };
@@ -104,12 +108,22 @@ function unixPathAt({ tid, memory }: Thread, address: number, size: number): str
 }
 
 /** The kernel runs the call for all other descriptors. */
-function onTcp(handle: (thread: Thread, socket: Socket, descriptor: Descriptor) => void): Handler {
+function onTcp(handle: TcpHandler): Handler {
   return (thread) => {
     const descriptor = thread.inspect(thread.int(0));
     const socket = thread.world.network.socketOf(descriptor);
     if (descriptor !== null && socket !== null && !socket.isDatagram) handle(thread, socket, descriptor);
   };
+}
+
+/** Like `onTcp`, but a socket whose `connect` has failed is renewed first. */
+function onFreshTcp(handle: TcpHandler): Handler {
+  const handleFresh = onTcp((thread, socket, descriptor) => {
+    if (!socket.hasResult || socket.end?.isEstablished === true) return handle(thread, socket, descriptor);
+    renewals.set(thread, renewal(thread, socket, descriptor.flags & FLAG.NONBLOCK));
+    renew(thread);
+  });
+  return (thread) => (renewals.has(thread) ? renew(thread) : handleFresh(thread));
 }
 
 function adopt(thread: Thread, number: number, isDatagram: boolean): Socket | null {
@@ -119,24 +133,34 @@ function adopt(thread: Thread, number: number, isDatagram: boolean): Socket | nu
   return thread.world.network.addSocket(descriptor, isDatagram);
 }
 
+function bind(thread: Thread, socket: Socket, { copy }: Descriptor): void {
+  const address = readAddress(thread, thread.argument(1));
+  thread.answer(addressError(thread) || thread.world.network.ports.bind(thread.host, socket, copy, address));
+}
+
+/** Of the address that `bind` or `connect` got: 0, or a negated error number. */
+function addressError(thread: Thread): number {
+  if (thread.int(2) < addressBytes) return -ERROR.EINVAL;
+  const family = thread.memory.peek(thread.argument(1), 2).view.getUint16(0, true);
+  // Old programs leave the family at 0.
+  return family === FAMILY.INET || family === 0 ? 0 : -ERROR.EAFNOSUPPORT;
+}
+
 function connect(thread: Thread, socket: Socket, descriptor: Descriptor): void {
   const { network } = thread.world;
-  if (socket.queue !== null || (socket.hasResult && socket.end?.isEstablished === true))
-    return thread.answer(-ERROR.EISCONN);
-  if (socket.hasResult) {
-    renewals.set(thread, renewal(thread, socket, descriptor.flags & FLAG.NONBLOCK));
-    return renew(thread);
-  }
+  if (socket.queue !== null || socket.hasResult) return thread.answer(-ERROR.EISCONN);
   const isFirst = socket.end === null;
+  const wrong = isFirst ? addressError(thread) : 0;
+  if (wrong !== 0) return thread.answer(wrong);
   const { ip, port } = readAddress(thread, thread.argument(1));
   const address = { ip: ip || loopback, port };
   const end =
     socket.end ??
     network.dial(socket, descriptor.copy, { from: thread.host, to: network.ports.hostAt(thread, address), address });
+  if (end === null) return thread.answer(-ERROR.EADDRNOTAVAIL);
   const complete = (): void => {
     socket.hasResult = true;
-    if (!end.isEstablished) end.error = 0;
-    thread.answer(end.isEstablished ? 0 : -ERROR.ECONNREFUSED);
+    thread.answer(end.isEstablished ? 0 : -(takeError(socket, descriptor) || ERROR.ECONNABORTED));
   };
   if (end.isClosed || end.isEstablished) return complete();
   if (!descriptor.blocks) return thread.answer(isFirst ? -ERROR.EINPROGRESS : -ERROR.EALREADY);
@@ -147,19 +171,20 @@ function connect(thread: Thread, socket: Socket, descriptor: Descriptor): void {
   });
 }
 
-/** A unix socket connects only once. So a program that tries again after a refusal first makes these calls, in place of its `connect`. */
-function* renewal(thread: Thread, { options }: Socket, typeFlags: number): Generator<void> {
+/** A unix socket connects only once. So a program that goes on with one after a refusal first makes these calls, in place of its own. */
+function* renewal(thread: Thread, { options, address, isBound }: Socket, typeFlags: number): Generator<void> {
   const number = thread.int(0);
   const closesOnExec = thread.execute({ call: CALL.fcntl, 1: F_GETFD }) === 1;
   yield;
   const fresh = thread.execute({ call: CALL.socket, 0: FAMILY.UNIX, 1: SOCK_STREAM | typeFlags, 2: 0 });
   const socket = adopt(thread, fresh, false);
-  for (const [name, value] of options) socket?.options.set(name, value);
+  if (socket !== null) socket.options = options;
   yield;
   thread.host.streams.forget(number);
   thread.execute({ call: CALL.dup3, 0: fresh, 1: number, 2: closesOnExec ? FLAG.CLOEXEC : 0 });
   yield;
   thread.execute({ call: CALL.close, 0: fresh });
+  if (socket !== null && isBound) thread.world.network.ports.bind(thread.host, socket, thread.copyOf(number), address);
 }
 
 function renew(thread: Thread): void {
@@ -168,28 +193,28 @@ function renew(thread: Thread): void {
 }
 
 /** The kernel hands out connections in the order in which the supervisor made them. */
-function accept(thread: Thread, { queue, options }: Socket): void {
+function accept(thread: Thread, { queue }: Socket): void {
   const socket = adopt(thread, thread.execute({ 1: 0, 2: 0 }), false);
   const end = socket === null ? undefined : queue?.shift();
   if (socket === null || end === undefined) return;
-  [socket.end, socket.address, socket.hasResult, end.options] = [end, end.address, true, socket.options];
-  for (const [name, value] of options) socket.options.set(name, value);
+  [socket.end, socket.address, socket.hasResult, socket.options] = [end, end.address, true, end.options];
   giveAddress(thread, end.peer.address);
 }
 
-function socketOption({ end, queue }: Socket, name: number): number {
-  if (name === OPTION.ERROR && end !== null) {
-    const { error } = end;
-    end.error = 0;
-    return error;
-  }
-  const values: Readonly<Record<number, number>> = {
+function stateOf({ end, queue }: Socket): number {
+  if (end === null || end.isClosed) return queue === null ? STATE.CLOSE : STATE.LISTEN;
+  return end.isEstablished ? STATE.ESTABLISHED : STATE.SYN_SENT;
+}
+
+function optionValue(socket: Socket, descriptor: Descriptor, option: string): Buffer {
+  if (option === OPTION.ERROR) return intBytes(takeError(socket, descriptor));
+  if (option === OPTION.INFO) return Buffer.alloc(optionBytesMax).fill(stateOf(socket), 0, 1);
+  const facts: Readonly<Record<string, number>> = {
     [OPTION.TYPE]: SOCK_STREAM,
-    [OPTION.SEND_BUFFER]: bufferBytes,
-    [OPTION.RECEIVE_BUFFER]: bufferBytes,
-    [OPTION.LISTENS]: queue === null ? 0 : 1,
+    [OPTION.LISTENS]: socket.queue === null ? 0 : 1,
     [OPTION.PROTOCOL]: IPPROTO_TCP,
     [OPTION.DOMAIN]: FAMILY.INET,
   };
-  return values[name] ?? 0;
+  const fact = facts[option];
+  return fact === undefined ? (socket.options.bytes(option) ?? Buffer.alloc(optionBytesMax)) : intBytes(fact);
 }

@@ -1,15 +1,15 @@
 import type { Descriptor } from '../descriptor.ts';
 import { ERROR, POLL, pollNow, SECOND, US } from '../linux.ts';
+import { OPTION } from '../network/socket-options.ts';
 import type { Thread, Wait } from '../thread.ts';
 import { runInKernel } from './handlers.ts';
 
-/** SO_RCVTIMEO and SO_SNDTIMEO, as keys of `Socket.options`. */
-const timeLimits = { in: '1/20', out: '1/21' } as const;
+const timeLimits = { in: OPTION.RECEIVE_TIMEOUT, out: OPTION.SEND_TIMEOUT } as const;
 
 /** The wait of a blocking call until a stream can be read or written, with the time limit of its socket. */
 export function streamWait(thread: Thread, stream: Descriptor, direction: 'in' | 'out', onReady?: () => void): Wait {
   const watched = [{ descriptor: stream.copy, events: direction === 'in' ? POLL.IN : POLL.OUT }];
-  const limit = thread.world.network.socketOf(stream)?.options.get(timeLimits[direction]);
+  const limit = thread.world.network.socketOf(stream)?.options.bytes(timeLimits[direction]);
   const limitNs =
     limit?.length === 16 ? Number(limit.readBigInt64LE(0)) * SECOND + Number(limit.readBigInt64LE(8)) * US : 0;
   return {

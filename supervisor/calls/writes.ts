@@ -8,6 +8,7 @@ import type { Thread } from '../thread.ts';
 import { lengthOf, type Span, spansOf } from './buffers.ts';
 import { writeFile } from './file-writes.ts';
 import type { Handler, Handlers } from './handlers.ts';
+import { answerError, mayFail } from './socket-errors.ts';
 import { checkUnixAddress, refuseDatagrams } from './sockets.ts';
 import { streamWait } from './stream-wait.ts';
 
@@ -39,7 +40,7 @@ export const writeCalls: Handlers = {
   sendfile: (thread) => {
     const [target, length] = [thread.inspect(thread.int(0)), thread.argument(3)];
     if (target?.isFile === true) writeFile(thread, target, null, length);
-    if (target?.blocks !== true) return;
+    if (target === null || answerError(thread, target, 'out') || !target.blocks) return;
     thread.waitUntil(streamWait(thread, target, 'out', () => thread.execute({ 3: Math.min(length, sureBytes) })));
   },
 };
@@ -52,17 +53,19 @@ function write(thread: Thread, form: Form, flags: number, offset: number | null)
   const { rules, streams } = thread.host;
   rules.apply(thread, () => {
     const known = offset === null ? streams.of(thread) : undefined;
-    if (known !== undefined) return sendDirectly(thread, known.socket, form);
+    if (known !== undefined && !mayFail(known.socket)) return sendDirectly(thread, known.socket, form);
     const target = thread.inspect(thread.int(0));
     if (target === null) return;
     if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread, form)));
     const socket = thread.world.network.socketOf(target);
     refuseDatagrams(thread, socket);
-    if (!target.isStream) return;
+    if (!target.isStream || answerError(thread, target, 'out')) return;
+    socket?.end?.noteWrite();
     if (!target.blocks) return streams.add(thread, socket);
     if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
     const spans = spansOf(thread, form);
-    if (lengthOf(spans) <= sureBytes || target.hasDatagrams) return thread.waitUntil(streamWait(thread, target, 'out'));
+    if (lengthOf(spans) <= sureBytes || target.hasDatagrams)
+      return thread.waitUntil(streamWait(thread, target, 'out', () => void answerError(thread, target, 'out')));
     if (form === 'message' && thread.memory.readWord(thread.argument(1) + controlSizeAt) !== 0) {
       // Only the program itself can pass its descriptors. It may get a short write.
       return thread.waitUntil(
@@ -78,6 +81,7 @@ function sendDirectly(thread: Thread, socket: Socket | null, form: Form): void {
   refuseDatagrams(thread, socket);
   const end = socket?.end ?? null;
   if (end === null) return;
+  end.noteWrite();
   const spans = spansOf(thread, form);
   const size = lengthOf(spans);
   if (!end.hasRoomFor(size)) return;
@@ -89,7 +93,7 @@ function writeInParts(thread: Thread, target: Descriptor, spans: readonly Span[]
   const bytes = Buffer.concat(spans.map(({ address, length }) => thread.memory.read(address, length)));
   let done = 0;
   // Before the first byte, the kernel's own call gives the right error or signal.
-  const finish = (): void => (done === 0 ? undefined : thread.answer(done));
+  const finish = (): void => (done === 0 ? void answerError(thread, target, 'out') : thread.answer(done));
   const wait = streamWait(thread, target, 'out', finish);
   const writeMore = (): boolean => {
     while (done < bytes.length) {

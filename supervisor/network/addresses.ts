@@ -11,6 +11,9 @@ export function hostAddress(index: number): number {
   return 0x0a000001 + index;
 }
 
+/** The address that programs find when they list the interfaces. No packet uses it. */
+export const interfaceAddress: number = hostAddress(253);
+
 export function isLoopback(ip: number): boolean {
   return ip >>> 24 === 127;
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { Rng } from '#foundation';
 import { BadLinks } from '#nemesis';
 import { check, NativeBuffer, syscall } from '#tracer';
 import type { Descriptor } from '../descriptor.ts';
@@ -9,24 +10,27 @@ import { type Address, hostAddress, isLoopback, loopback } from './addresses.ts'
 import { ConnectionEnd } from './connection-end.ts';
 import { Ports } from './ports.ts';
 import { Route } from './route.ts';
-import { acceptFrom, connectTo, listenAs, newUnixSocket } from './unix-sockets.ts';
+import { SocketOptions } from './socket-options.ts';
+import { acceptFrom, bindAs, connectTo, listenOn, newUnixSocket } from './unix-sockets.ts';
 
 /** What the supervisor knows about a socket of a program. Of a datagram socket it knows only that it must not be used. */
 export type Socket = {
   readonly isDatagram: boolean;
   address: Address;
+  /** Whether `bind` or `listen` gave it its address. */
+  isBound: boolean;
   /** Null: it is not connected. */
   end: ConnectionEnd | null;
   /** Whether `connect` has told the program how the handshake ended. */
   hasResult: boolean;
   /** The connections that wait for `accept`; null: it does not listen. */
   queue: ConnectionEnd[] | null;
-  /** The options that the program has set, by level and name. They have no effect, except the time limits and SO_LINGER. */
-  readonly options: Map<string, Buffer>;
+  options: SocketOptions;
 };
 
 const EPOLL = { ADD: 1, DELETE: 2, eventBytes: 12, eventsMax: 4096 } as const;
 const switchboardName = 'supervisor';
+const darkChance = 1 / 2;
 
 /** The simulated TCP network. No packet of it is real, and the namespace has no way out. */
 export class Network {
@@ -46,17 +50,22 @@ export class Network {
   readonly #watched = new Map<number, ConnectionEnd>();
   readonly #events = new NativeBuffer(EPOLL.eventBytes * EPOLL.eventsMax);
   readonly #change = new NativeBuffer(16);
+  /** The open ends of all connections, each with the port from which it was dialled. */
+  readonly #open = new Map<ConnectionEnd, number>();
+  readonly #powerRng: Rng;
+  readonly #dark = new Set<Host>();
   #ends = 0;
 
   constructor({ hosts, rng }: World) {
     this.badLinks = new BadLinks(rng.fork('bad links'));
-    this.ports = new Ports(hosts);
+    this.ports = new Ports(hosts, rng.fork('listeners'));
+    this.#powerRng = rng.fork('power of the network');
     this.#routes = hosts.map((from) =>
       hosts.map((to) => new Route({ from: from.name, to: to.name }, rng, this.badLinks)),
     );
     this.#pollers = hosts.map(() => check(syscall(CALL.epoll_create1, FLAG.CLOEXEC), 'epoll_create1'));
     this.#withHanded = hosts.map(() => []);
-    check(listenAs(this.#switchboard, switchboardName), 'listen');
+    check(bindAs(this.#switchboard, switchboardName) || listenOn(this.#switchboard), 'listen');
   }
 
   route(from: Host, to: Host): Route {
@@ -79,23 +88,26 @@ export class Network {
     const socket: Socket = {
       isDatagram,
       address: { ip: 0, port: 0 },
+      isBound: false,
       end: null,
       hasResult: false,
       queue: null,
-      options: new Map(),
+      options: new SocketOptions(),
     };
     this.#sockets.set(inode, socket);
     return socket;
   }
 
-  /** Begins to connect the program's socket `copy` to an address of the host `to`. */
+  /** Begins to connect the program's socket `copy` to an address of the host `to`. Null: no port is free. */
   dial(
     socket: Socket,
     copy: number,
     { from, to, address }: Readonly<{ from: Host; to: Host; address: Address }>,
-  ): ConnectionEnd {
-    const ip = isLoopback(address.ip) ? loopback : hostAddress(from.index);
-    socket.address = { ip, port: socket.address.port || this.ports.drawEphemeral(from) };
+  ): ConnectionEnd | null {
+    const ip = socket.address.ip || (isLoopback(address.ip) ? loopback : hostAddress(from.index));
+    const port = socket.address.port || this.ports.drawEphemeral();
+    if (port === null) return null;
+    socket.address = { ip, port };
     const [own, other] = [
       new ConnectionEnd(this.#ends++, from, socket.address),
       new ConnectionEnd(this.#ends++, to, address),
@@ -105,6 +117,32 @@ export class Network {
     check(connectTo(copy, switchboardName), 'connect');
     own.dial(copy, acceptFrom(this.#switchboard));
     return own;
+  }
+
+  noteOpen(end: ConnectionEnd, dialledFrom: number): void {
+    this.#open.set(end, dialledFrom);
+    this.ports.countEnd(dialledFrom, 1);
+  }
+
+  noteClosed(end: ConnectionEnd): void {
+    const port = this.#open.get(end);
+    if (port !== undefined) this.ports.countEnd(port, -1);
+    this.#open.delete(end);
+  }
+
+  /**
+   * A killed node loses power. If the seed says so, the other nodes get no FIN, and no answer until it starts again. Then it has forgotten
+   * their connections, and resets them. Clients always see the end, because they would only wait instead of testing.
+   */
+  losePower(node: Host): void {
+    if (node.processes.size > 0 || this.#powerRng.fraction() >= darkChance) return;
+    for (const end of this.#open.keys()) if (end.host === node && end.peer.host.isNode) end.vanish();
+    this.#dark.add(node);
+    this.#darken(node);
+  }
+
+  powerOn(node: Host): void {
+    if (this.#dark.delete(node)) this.#darken(node);
   }
 
   watch(end: ConnectionEnd, half: number, isWatched: boolean): void {
@@ -129,6 +167,13 @@ export class Network {
     if (count <= 0) return;
     const ids = Array.from({ length: count }, (_, at) => view.getUint32(EPOLL.eventBytes * at + 4, true));
     for (const id of ids.sort((one, other) => one - other)) this.#watched.get(id)?.collect();
+  }
+
+  #darken(node: Host): void {
+    for (const other of node.world.nodes) {
+      const isDark = this.#dark.has(node) || this.#dark.has(other);
+      [this.route(node, other).isDark, this.route(other, node).isDark] = [isDark, isDark];
+    }
   }
 
   #forgetClosed(): void {

@@ -1,21 +1,25 @@
 import type { Rng } from '#foundation';
 import type { BadLinks, Link } from '#nemesis';
 import { MS, US } from '../linux.ts';
+import { segmentsOf } from './segments.ts';
 
 const headerBytes = 40;
 const troubleNsMax = 6000 * MS;
+const chances = { leavesAlone: 1 / 4, waitsForNext: 1 / 8 } as const;
 
 /** The pause before TCP sends a packet again, after the pause `lastNs`; 0: there was none. */
 export function nextRetryNs(lastNs: number): number {
   return Math.min(Math.max(2 * lastNs, 200 * MS), 3200 * MS);
 }
 
-/** The way from one host to another, or to itself. Its delays come from a random stream of its own. */
+/** The way from one host to another, or to itself. Its delays and segments come from a random stream of its own. */
 export class Route {
   /** The delay that the run adds. */
   extraNs = 0;
   /** The packets that it has held back since it was cut. */
   held = 0;
+  /** Whether one of its hosts has lost power, and answers nothing. */
+  isDark = false;
   readonly #rng: Rng;
   readonly #link: Link;
   readonly #badLinks: BadLinks;
@@ -35,12 +39,31 @@ export class Route {
     return this.#cuts > 0;
   }
 
+  get isOpen(): boolean {
+    return !this.isCut && !this.isDark;
+  }
+
   cut(): void {
     if (this.#cuts++ === 0) this.held = 0;
   }
 
   restore(): void {
     this.#cuts -= 1;
+  }
+
+  /** `isIdle`: no earlier data of the connection is on its way. */
+  segmentsOf(data: Buffer, isIdle: boolean): readonly Buffer[] {
+    return segmentsOf(data, { isLocal: this.#isLocal, isIdle }, this.#rng);
+  }
+
+  /** Whether a write leaves before one that follows at once. Otherwise they leave together. */
+  leavesAlone(): boolean {
+    return this.#rng.fraction() < chances.leavesAlone;
+  }
+
+  /** Whether data that is on its way arrives only with the data that follows it. */
+  waitsForNext(): boolean {
+    return this.#rng.fraction() < chances.waitsForNext;
   }
 
   /** Once or twice the base delay. One packet in 200 between two hosts takes up to 30 ms more. */

@@ -27,8 +27,12 @@ export function withFixedBuffer(socket: number): number {
 }
 
 /** Returns 0 or a negated error number. */
-export function listenAs(socket: number, name: string): number {
-  return withName(CALL.bind, socket, name) || syscall(CALL.listen, socket, backlog);
+export function bindAs(socket: number, name: string): number {
+  return withName(CALL.bind, socket, name);
+}
+
+export function listenOn(socket: number): number {
+  return syscall(CALL.listen, socket, backlog);
 }
 
 export function connectTo(socket: number, name: string): number {
@@ -42,7 +46,7 @@ export function acceptFrom(listener: number): number {
 /** The supervisor does not see `close`, so it asks the kernel. */
 export function isNameTaken(name: string): boolean {
   const probe = newUnixSocket();
-  const result = withName(CALL.bind, probe, name);
+  const result = bindAs(probe, name);
   syscall(CALL.close, probe);
   return result !== 0;
 }

@@ -48,6 +48,10 @@ def call():
     ctypes.CDLL(None).syscall(68, 0, 0)  # msgget
 
 
+def make_timer():
+    ctypes.CDLL(None).syscall(222, 1, 0, ctypes.byref(ctypes.c_int()))
+
+
 def dial():
     socket.socket().connect_ex(('127.0.0.1', int(outside)))
 

@@ -1,0 +1,102 @@
+import { constants } from 'node:os';
+
+const { EINVAL } = constants.errno;
+
+/** Options by level and name. */
+export const OPTION = {
+  REUSE_ADDRESS: '1/2',
+  TYPE: '1/3',
+  ERROR: '1/4',
+  SEND_BUFFER: '1/7',
+  RECEIVE_BUFFER: '1/8',
+  KEEP_ALIVE: '1/9',
+  LINGER: '1/13',
+  REUSE_PORT: '1/15',
+  RECEIVE_TIMEOUT: '1/20',
+  SEND_TIMEOUT: '1/21',
+  LISTENS: '1/30',
+  PROTOCOL: '1/38',
+  DOMAIN: '1/39',
+  NO_DELAY: '6/1',
+  SEGMENT_SIZE: '6/2',
+  CORK: '6/3',
+  KEEP_IDLE: '6/4',
+  KEEP_INTERVAL: '6/5',
+  KEEP_COUNT: '6/6',
+  SYN_COUNT: '6/7',
+  INFO: '6/11',
+  USER_TIMEOUT: '6/18',
+} as const;
+
+/** `initial`: the default of Linux. `range`: the values that it takes; absent: all. `isFlag`: it keeps only 0 or 1. */
+type Rule = Readonly<{ initial: number; range?: readonly [number, number]; isFlag?: true }>;
+
+const flag: Rule = { initial: 0, isFlag: true };
+const rules: Readonly<Record<string, Rule>> = {
+  [OPTION.REUSE_ADDRESS]: flag,
+  [OPTION.REUSE_PORT]: flag,
+  [OPTION.KEEP_ALIVE]: flag,
+  [OPTION.NO_DELAY]: flag,
+  [OPTION.CORK]: flag,
+  [OPTION.SEND_BUFFER]: { initial: 212_992 },
+  [OPTION.RECEIVE_BUFFER]: { initial: 212_992 },
+  [OPTION.SEGMENT_SIZE]: { initial: 1448 },
+  [OPTION.KEEP_IDLE]: { initial: 7200, range: [1, 32_767] },
+  [OPTION.KEEP_INTERVAL]: { initial: 75, range: [1, 32_767] },
+  [OPTION.KEEP_COUNT]: { initial: 9, range: [1, 127] },
+  [OPTION.SYN_COUNT]: { initial: 6, range: [1, 127] },
+  [OPTION.USER_TIMEOUT]: { initial: 0, range: [0, 2 ** 31 - 1] },
+};
+/** The options whose value is a structure, with its size. */
+const structures: Readonly<Record<string, number>> = {
+  [OPTION.LINGER]: 8,
+  [OPTION.RECEIVE_TIMEOUT]: 16,
+  [OPTION.SEND_TIMEOUT]: 16,
+};
+
+/** The options of a TCP socket. Those that the simulation does not know are only stored. */
+export class SocketOptions {
+  readonly #values: Map<string, Buffer>;
+
+  /** An accepted socket begins with the options of its listener. */
+  constructor(inherited?: SocketOptions) {
+    this.#values = new Map(inherited === undefined ? [] : inherited.#values);
+  }
+
+  /** Returns 0, or the negated error number of a value that Linux rejects. */
+  set(option: string, value: Buffer): number {
+    const rule = rules[option];
+    const size = rule === undefined ? structures[option] : 4;
+    if (value.length < (size ?? 0)) return -EINVAL;
+    const number = rule === undefined ? 0 : value.readInt32LE();
+    if (rule?.range !== undefined && (number < rule.range[0] || number > rule.range[1])) return -EINVAL;
+    this.#values.set(option, rule?.isFlag === true ? intBytes(number === 0 ? 0 : 1) : value.subarray(0, size));
+    return 0;
+  }
+
+  /** Null: it is unknown, and has not been set. */
+  bytes(option: string): Buffer | null {
+    const [rule, size] = [rules[option], structures[option]];
+    const initial = rule === undefined ? (size === undefined ? null : Buffer.alloc(size)) : intBytes(rule.initial);
+    return this.#values.get(option) ?? initial;
+  }
+
+  number(option: string): number {
+    return this.#values.get(option)?.readInt32LE() ?? rules[option]?.initial ?? 0;
+  }
+
+  isOn(option: string): boolean {
+    return this.number(option) !== 0;
+  }
+
+  /** Whether SO_LINGER makes a `close` reset the connection. */
+  get resetsAtClose(): boolean {
+    return this.isOn(OPTION.LINGER) && this.#values.get(OPTION.LINGER)?.readInt32LE(4) === 0;
+  }
+}
+
+export function intBytes(value: number): Buffer {
+  const bytes = Buffer.alloc(4);
+  bytes.writeInt32LE(value);
+  return bytes;
+}
