@@ -1,127 +1,96 @@
-/** Changes to files and names, and syncs. On the disk of a node, each is recorded before it happens, so that it can be lost. */
-import { readlinkSync } from 'node:fs';
-import { type ArgumentIndex, AT_FDCWD, pathAt } from '#tracer';
+/** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
+import { constants } from 'node:fs';
+import { AT_FDCWD, pathAt } from '#tracer';
 import type { Descriptor } from '../descriptor.ts';
 import type { Disk } from '../disk/disk.ts';
+import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
-import { machinePath } from '../machine-files.ts';
-import { nodePlaces } from '../places.ts';
 import type { Thread } from '../thread.ts';
-import { answering, type Handler, type Handlers } from './handlers.ts';
-import { sharedPlaceAt } from './shared-memory.ts';
+import { lengthOf, spansOf } from './buffers.ts';
+import type { Handlers } from './handlers.ts';
+import { nameCalls } from './names.ts';
+import { diskOf, sync, syncCalls } from './syncs.ts';
 
-const MS_SYNC = 4;
-const FALLOC_FL_KEEP_SIZE = 1;
-const RENAME_EXCHANGE = 2;
-
-/** Where a path is among the arguments of a call: the index of its folder's descriptor, if there is one, and its own. */
-type PathIndex = readonly [folder: ArgumentIndex | null, path: ArgumentIndex];
+const FALLOCATE = { KEEP_SIZE: 1, PUNCH_HOLE: 2 } as const;
+const RWF = { DSYNC: 2, SYNC: 4, APPEND: 0x10, NO_APPEND: 0x20 } as const;
 
 export const fileWriteCalls: Handlers = {
-  'fsync fdatasync': (thread) =>
+  ...nameCalls,
+  ...syncCalls,
+  pwritev2: (thread) =>
     thread.host.rules.apply(thread, () => {
-      const file = thread.inspect(thread.int(0));
-      if (file === null || file.isStream) return;
-      const disk = diskOf(thread, file.device) ?? probedDisk(thread, file);
-      if (disk === null) thread.answer(0);
-      else sync(thread, disk, file.inode, 0);
+      const [file, offset] = [thread.inspect(thread.int(0)), thread.argument(3)];
+      if (file?.isStream === true) return thread.answer(-ERROR.ENOSYS); // the C library then uses `writev`
+      if (file?.isFile === true)
+        writeFile(thread, file, offset === -1 ? null : offset, lengthOf(spansOf(thread, 'vector')));
     }),
-  'sync syncfs': (thread) => (thread.host.disk === null ? thread.answer(0) : sync(thread, thread.host.disk, null, 0)),
-  // The supervisor does not see writes through a mapping, so they are never lost. But a size or a name may be.
-  msync: (thread) => {
-    const place = (thread.int(2) & MS_SYNC) === 0 ? null : sharedPlaceAt(thread, thread.argument(0));
-    const disk = place === null ? null : diskOf(thread, place.device);
-    if (place !== null && disk !== null) sync(thread, disk, place.inode, 0);
-  },
-  sync_file_range: answering(0), // it promises nothing
   ftruncate: (thread) => {
-    const file = thread.inspect(thread.int(0));
-    if (file?.isFile === true) diskOf(thread, file.device)?.changing(file).beforeTruncate(thread.argument(1));
+    const [file, size] = [thread.inspect(thread.int(0)), thread.argument(1)];
+    if (file?.isFile === true && size >= 0) diskOf(thread, file)?.truncate(file, size, () => thread.execute());
   },
   truncate: (thread) => {
-    const path = withoutLinks(pathOf(thread, [null, 0]), true);
-    const file = statusAt(path);
-    if (file?.isFile() === true)
-      diskOf(thread, file.dev)?.changing({ inode: file.ino, path }).beforeTruncate(thread.argument(1));
+    const path = withoutLinks(pathAt(thread.tid, AT_FDCWD, thread.argument(0)), true);
+    const [{ disk }, file, size] = [thread.host, statusAt(path), thread.argument(1)];
+    if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
+      disk.truncate({ inode: file.ino, path }, size, () => thread.execute());
   },
   fallocate: (thread) => {
     const file = thread.inspect(thread.int(0));
-    const disk = file?.isFile === true ? diskOf(thread, file.device) : null;
-    if (file === null || disk === null) return;
-    const [mode, offset, length] = [thread.int(1), thread.argument(2), thread.argument(3)];
-    const error = disk.errorOf(true);
-    if (error !== 0) return thread.answer(-error);
-    // Space is not reserved, because it would take memory.
-    if (mode === FALLOC_FL_KEEP_SIZE) return thread.answer(0);
-    disk.changing(file).beforeWrite(offset, mode === 0 ? 0 : length);
-    if (mode === 0) thread.execute({ call: CALL.ftruncate, 1: Math.max(file.size, offset + length) });
+    const disk = file?.isFile === true && isWritable(file.flags) ? diskOf(thread, file) : null;
+    if (file !== null && disk !== null) allocate(thread, disk, file);
   },
-  'mkdir rmdir unlink mknod': changingName([null, 0]),
-  'mkdirat unlinkat mknodat': changingName([0, 1]),
-  'link symlink': changingName([null, 1]),
-  linkat: changingName([2, 3]),
-  symlinkat: changingName([1, 2]),
-  rename: renaming([null, 0], [null, 1]),
-  'renameat renameat2': renaming([0, 1], [2, 3]),
 };
 
 /** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
   thread.host.log.noteWrite(file);
-  const disk = diskOf(thread, file.device) ?? probedDisk(thread, file);
+  const disk = diskOf(thread, file);
   if (disk === null) return;
-  const { flags, size } = file;
-  const at = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : size;
-  const error = disk.errorOf(at + length > size);
+  const flags = writeFlags(thread, file);
+  if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
+  const from = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : file.size;
+  const isAligned = from % sectorBytes === 0 && length % sectorBytes === 0;
+  if ((flags & constants.O_DIRECT) !== 0 && !isAligned) return thread.answer(-ERROR.EINVAL);
+  const room = disk.trouble === 'full' ? disk.roomIn(file, { from, to: from + length }) : length;
+  const isShort = room > 0 && room < length && ['write', 'pwrite64'].includes(thread.callName);
+  const error = disk.errorOf(room < length && !isShort);
   if (error !== 0) return thread.answer(-error);
-  disk.changing(file).beforeWrite(at, length);
-  if ((flags & FLAG.DSYNC) !== 0) sync(thread, disk, file.inode, thread.execute());
+  const run = (): number => thread.execute(isShort ? { 2: room } : undefined);
+  const written = disk.unsynced(file).write({ from, to: from + length }, run);
+  if (written <= 0) return;
+  disk.touch(file.inode);
+  if ((flags & FLAG.DSYNC) === 0) return;
+  const parts = [{ inode: file.inode, range: { from, to: from + written } }];
+  sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, written);
 }
 
-function sync(thread: Thread, disk: Disk, inode: number | null, result: number): void {
-  thread.waitUntil({
-    deadline: thread.host.clock.after(disk.drawSyncNs()),
-    onTimeout: () => {
-      const error = disk.errorOf(false);
-      if (error === 0) disk.sync(inode);
-      thread.answer(error === 0 ? result : -error);
-    },
-  });
+/** The flags of the descriptor, with those that `pwritev2` gives for one write. */
+function writeFlags(thread: Thread, { flags }: Descriptor): number {
+  const own = thread.callName === 'pwritev2' ? thread.int(5) : 0;
+  const given = (flag: number, meaning: number): number => ((own & flag) === 0 ? 0 : meaning);
+  const added = given(RWF.DSYNC, FLAG.DSYNC) | given(RWF.SYNC, constants.O_SYNC) | given(RWF.APPEND, FLAG.APPEND);
+  return (flags | added) & ~given(RWF.NO_APPEND, FLAG.APPEND);
 }
 
-function changingName(index: PathIndex): Handler {
-  return (thread) => {
-    const path = pathOf(thread, index);
-    if (machinePath(path) !== path) thread.answer(-ERROR.EACCES);
-    else recordName(thread, path, null);
-  };
+/** The kernel refuses wrong arguments, and the modes that not every file system has. */
+function allocate(thread: Thread, disk: Disk, file: Descriptor): void {
+  const [mode, from, length] = [thread.int(1), thread.argument(2), thread.argument(3)];
+  const isPunch = mode === (FALLOCATE.PUNCH_HOLE | FALLOCATE.KEEP_SIZE);
+  if (from < 0 || length <= 0 || (!isPunch && (mode & ~FALLOCATE.KEEP_SIZE) !== 0)) return;
+  const range = { from, to: from + length };
+  const error = disk.errorOf(!isPunch && disk.trouble === 'full' && disk.roomIn(file, range) < length);
+  if (error !== 0) return thread.answer(-error);
+  if (isPunch) {
+    if (disk.unsynced(file).punch(range, () => thread.execute()) < 0) return;
+    disk.reserved.remove(file.inode, range);
+    return disk.touch(file.inode);
+  }
+  if (mode === FALLOCATE.KEEP_SIZE || range.to <= file.size) thread.answer(0);
+  else if (disk.truncate(file, range.to, () => thread.execute({ call: CALL.ftruncate, 1: range.to })) < 0) return;
+  disk.reserved.add(file.inode, range);
 }
 
-function renaming(from: PathIndex, to: PathIndex): Handler {
-  return (thread) => {
-    if (thread.callName === 'renameat2' && (thread.int(4) & RENAME_EXCHANGE) !== 0) return thread.answer(-ERROR.EINVAL);
-    thread.host.rules.apply(thread, () => recordName(thread, pathOf(thread, to), pathOf(thread, from)));
-  };
-}
-
-function recordName(thread: Thread, path: string, from: string | null): void {
-  const names = thread.host.disk?.names;
-  const [target, source] = [withoutLinks(path, false), from === null ? null : withoutLinks(from, false)];
-  if (names?.has(target) === true) names.record(target, source, () => thread.execute() >= 0);
-}
-
-function pathOf(thread: Thread, [folder, path]: PathIndex): string {
-  return pathAt(thread.tid, folder === null ? AT_FDCWD : thread.int(folder), thread.argument(path));
-}
-
-function diskOf({ host: { disk } }: Thread, device: number): Disk | null {
-  return disk?.device === device ? disk : null;
-}
-
-/** The controller proves a fault by writing and syncing a file of its own, which is handled like those of the node. */
-function probedDisk({ process, world }: Thread, { device, copy }: Descriptor): Disk | null {
-  const node = process.isController ? world.nodes.find(({ disk }) => disk?.device === device) : undefined;
-  const isProbe = node !== undefined && readlinkSync(`/proc/self/fd/${copy}`) === nodePlaces(node.name).diskProbe;
-  return isProbe ? node.disk : null;
+function isWritable(flags: number): boolean {
+  return (flags & (constants.O_WRONLY | constants.O_RDWR)) !== 0;
 }

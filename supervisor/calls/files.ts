@@ -1,5 +1,5 @@
 /** Opening files, asking about them, and locking them. */
-import { constants } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { SystemClock } from '#foundation';
 import { type ArgumentIndex, AT_FDCWD, pathAt } from '#tracer';
 import { page } from '../clock/clock-code.ts';
@@ -13,8 +13,11 @@ import { seededLibrary } from '../random-device.ts';
 import { canTakeSignal } from '../signal-state.ts';
 import type { Changes, Thread } from '../thread.ts';
 import { type Handlers, runInKernel } from './handlers.ts';
+import { touchFolderOf } from './names.ts';
+import { mappingCalls } from './shared-memory.ts';
+import { O_PATH } from './syncs.ts';
 
-const stat = { device: 0, inode: 8, owner: 28, times: [72, 88, 104], size: 144 } as const;
+const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], size: 144 } as const;
 /** The real number depends on the other mounts of the machine. This one is of a range for local use. */
 const diskDevice = 240 * 256;
 const LOCK_NB = 4;
@@ -30,6 +33,7 @@ const realStartMs = realClock.wallMs();
 const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/))\//;
 
 export const fileCalls: Handlers = {
+  ...mappingCalls,
   open: (thread) => open(thread, AT_FDCWD, 0, thread.int(1)),
   openat: (thread) => open(thread, thread.int(0), 1, thread.int(2)),
   creat: (thread) => open(thread, AT_FDCWD, 0, constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC),
@@ -62,12 +66,15 @@ function open(thread: Thread, folder: number, pathIndex: ArgumentIndex, flags: n
 
 function openOnDisk(thread: Thread, disk: Disk, path: string, flags: number): void {
   const before = statusAt(path);
-  if (before?.isFile() === true && (flags & constants.O_TRUNC) !== 0)
-    disk.changing({ inode: before.ino, path }).beforeTruncate(0);
-  if (before !== undefined || (flags & constants.O_CREAT) === 0) return;
-  disk.names.record(path, null, () => thread.execute() >= 0);
-  const made = statusAt(path);
-  if (made !== undefined) disk.writtenAtNs.set(made.ino, thread.host.clock.wallNs);
+  if (before?.isFile() === true && (flags & constants.O_TRUNC) !== 0 && (flags & O_PATH) === 0)
+    disk.truncate({ inode: before.ino, path }, 0, () => thread.execute());
+  if ((flags & constants.O_CREAT) === 0 || existsSync(path) || thread.execute() < 0) return;
+  const target = withoutLinks(path, true); // a link may have led nowhere until now
+  const made = statusAt(target);
+  if (made === undefined || !disk.names.has(target)) return;
+  disk.names.recordNewFile(target, made.ino);
+  disk.touch(made.ino);
+  touchFolderOf(disk, target);
 }
 
 /** Whether the path names a descriptor of the thread that leads to its log. */
@@ -99,7 +106,10 @@ function giveStatus(thread: Thread, pathIndex: ArgumentIndex | null, address: nu
   const status = memory.peek(address, stat.size);
   const isOnDisk = status.word(stat.device) === host.disk?.device;
   const writtenAtNs = isOnDisk ? host.disk?.writtenAtNs.get(status.word(stat.inode)) : 0;
-  if (isOnDisk) status.setWord(stat.device, diskDevice);
+  if (isOnDisk) {
+    status.setWord(stat.device, diskDevice);
+    status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
+  }
   const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, epochSeconds);
   for (const at of stat.times) {
     const realMs = status.word(at) * 1000 + status.word(at + 8) / MS;

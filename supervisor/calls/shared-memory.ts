@@ -1,17 +1,75 @@
+/** Files that are mapped with `MAP_SHARED`. */
 import { readFileSync } from 'node:fs';
+import type { Disk, DiskFile } from '../disk/disk.ts';
+import type { Range } from '../disk/file-content.ts';
+import { statusAt } from '../disk/name-journal.ts';
+import type { Host } from '../host.ts';
+import type { Process } from '../process.ts';
 import type { Thread } from '../thread.ts';
+import type { Handlers } from './handlers.ts';
 
-/** A place in a file that is mapped with `MAP_SHARED`. `device` is as in `stat`. */
+export const MAP_SHARED = 1;
+export const PROT_WRITE = 2;
+const MAP_ANONYMOUS = 0x20;
+
+/** A place in a file. `device` is as in `stat`. */
 export type SharedPlace = Readonly<{ device: number; inode: number; offset: number }>;
 
+export type SharedPart = Readonly<{ device: number; inode: number; range: Range; path: string }>;
+
+/** The hosts that have mapped a file of their disk for reading. Only there can `mprotect` make one writable. */
+const readingHosts = new WeakSet<Host>();
+const mappers = new WeakSet<Process>();
+
+/** The disk has to know a file before a program can write to it without a call. */
+export const mappingCalls: Handlers = {
+  mmap: (thread) => {
+    const { host } = thread;
+    const file = (thread.int(3) & MAP_ANONYMOUS) === 0 ? thread.inspect(thread.int(4)) : null;
+    if (file?.isFile !== true || file.device !== host.disk?.device) return;
+    if ((thread.int(2) & PROT_WRITE) === 0) readingHosts.add(host);
+    else watch(thread, host.disk, file);
+  },
+  mprotect: (thread) => {
+    const { disk } = thread.host;
+    if (!readingHosts.has(thread.host)) return;
+    for (const { device, inode, path } of sharedParts(thread, thread.argument(0), thread.argument(1))) {
+      if (device === disk?.device && statusAt(path)?.ino === inode) watch(thread, disk, { inode, path });
+    }
+  },
+};
+
 /** Null: the memory at this address is private. */
-export function sharedPlaceAt({ tid }: Thread, address: number): SharedPlace | null {
-  const maps = readFileSync(`/proc/${tid}/maps`, 'latin1');
-  for (const [, ...fields] of maps.matchAll(/^(\w+)-(\w+) ...s (\w+) (\w+):(\w+) (\d+)/gm)) {
-    const [from = 0, to = 0, offset = 0, major = 0, minor = 0] = fields.map((field) => Number.parseInt(field, 16));
-    if (address < from || address >= to) continue;
+export function sharedPlaceAt(thread: Thread, address: number): SharedPlace | null {
+  const [part] = sharedParts(thread, address, 1);
+  return part === undefined ? null : { device: part.device, inode: part.inode, offset: part.range.from };
+}
+
+/** The parts of files that this memory shows. */
+export function sharedParts({ tid }: Thread, address: number, length: number): readonly SharedPart[] {
+  const maps = readFileSync(`/proc/${tid}/maps`, 'utf8');
+  return [...maps.matchAll(/^(\w+)-(\w+) ...s (\w+) (\w+):(\w+) (\d+) *(.*)/gm)].flatMap(([, ...fields]) => {
+    const [start = 0, end = 0, offset = 0, major = 0, minor = 0] = fields.map((field) => Number.parseInt(field, 16));
+    const [from, to] = [Math.max(start, address), Math.min(end, address + length)];
+    if (from >= to) return [];
     const device = (minor & 0xff) + major * 0x100 + (minor >> 8) * 0x100000;
-    return { device, inode: Number(fields[5]), offset: offset + address - from };
-  }
-  return null;
+    const range = { from: offset + from - start, to: offset + to - start };
+    return [{ device, inode: Number(fields[5]), range, path: fields[6] ?? '' }];
+  });
+}
+
+function watch({ process }: Thread, disk: Disk, file: DiskFile): void {
+  disk.unsynced(file).map();
+  unmapAfter(process);
+}
+
+/** Children inherit mappings, so they last until the host has no process. */
+function unmapAfter(process: Process): void {
+  if (mappers.has(process)) return;
+  mappers.add(process);
+  process.cleanUps.add(() => {
+    const other = [...process.host.processes.values()].find((one) => one !== process);
+    if (other === undefined) process.host.disk?.cache.unmapAll();
+    else unmapAfter(other);
+  });
 }

@@ -8,24 +8,36 @@ import { ERROR, MS, SECOND, US } from '../linux.ts';
 import { bindDirectory, mountMemory, unmount } from '../mounts.ts';
 import { nodePlaces } from '../places.ts';
 import type { DiskTrouble } from '../protocol.ts';
+import { inPages, pageBytes, type Range } from './file-content.ts';
+import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
-import { UnsyncedFile } from './unsynced-file.ts';
+import { PageCache } from './page-cache.ts';
+import { type PowerLoss, powerLosses, totalLoss } from './power-loss.ts';
+import { ReservedSpace } from './reserved-space.ts';
+import { StoredFile } from './stored-file.ts';
+import type { UnsyncedFile } from './unsynced-file.ts';
 
 /** As ext4 does. */
 const commitEveryNs = 5 * SECOND;
 
+/** A regular file: a copy of a descriptor, or a path and its inode. */
+export type DiskFile = Pick<Descriptor, 'inode' | 'copy'> | Readonly<{ inode: number; path: string }>;
+
 /** The data directory of a node. It is in memory during the run, and knows what a power failure would lose. */
 export class Disk {
   readonly device: number;
+  readonly cache: PageCache;
   readonly names: NameJournal;
-  /** The node's wall time at the last write to each inode. */
+  readonly reserved: ReservedSpace = new ReservedSpace();
+  /** The node's wall time at the last change of each inode. */
   readonly writtenAtNs: Map<number, number> = new Map();
   trouble: DiskTrouble | null = null;
   readonly #host: Host;
   readonly #rng: Rng;
   readonly #own: string;
-  readonly #unsynced = new Map<number, UnsyncedFile>();
-  readonly #commitTimer = new Timer(() => this.commit());
+  readonly #commitTimer = new Timer(() => this.#commit());
+  /** Null: the power has never failed. */
+  #nextLosses: PowerLoss[] | null = null;
 
   constructor(host: Host) {
     const { own, data } = nodePlaces(host.name);
@@ -36,8 +48,10 @@ export class Disk {
     mkdirSync(`${this.#own}/data`);
     bindDirectory(`${this.#own}/data`, data);
     this.device = statSync(data).dev;
-    this.names = new NameJournal(data, this.#own);
-    this.commit();
+    const journal = new Journal(() => this.#commitLater());
+    this.cache = new PageCache(journal);
+    this.names = new NameJournal(data, this.#own, journal);
+    this.#commit();
   }
 
   /** The error of a write or sync; 0: none. */
@@ -49,44 +63,55 @@ export class Disk {
     return this.trouble === 'slow' ? this.#rng.int(100 * MS, 600 * MS) : this.#rng.int(100 * US, 2100 * US);
   }
 
-  /** Call it before each change to a file. `file`: a copy of a descriptor, or a path and its inode. */
-  changing(file: Pick<Descriptor, 'inode' | 'copy'> | Readonly<{ inode: number; path: string }>): UnsyncedFile {
-    const path = 'path' in file ? file.path : `/proc/self/fd/${file.copy}`;
-    const unsynced = this.#unsynced.get(file.inode) ?? new UnsyncedFile(path);
-    this.#unsynced.set(file.inode, unsynced);
-    this.writtenAtNs.set(file.inode, this.#host.clock.wallNs);
-    return unsynced;
-  }
-
-  /** Null: all files. */
-  sync(inode: number | null): void {
-    for (const synced of inode === null ? this.#unsynced.keys() : [inode]) this.#forget(synced);
-    this.commit();
-  }
-
-  /** Writes the journal: names and truncations. */
-  commit(): void {
-    const { agenda } = this.#host.world;
-    agenda.set(this.#commitTimer, agenda.nowNs + commitEveryNs);
-    this.names.commit();
-    for (const [inode, file] of this.#unsynced) {
-      file.commitTruncation();
-      if (file.isDeleted) this.#forget(inode);
+  /** How many bytes from the start of the range need no new block. A full disk refuses even an append that fits the last block. */
+  roomIn(file: Descriptor, { from, to }: Range): number {
+    const written = new Set(this.unsynced(file).content.pagesIn({ from, to }));
+    let end = from;
+    while (end < to) {
+      const { from: page } = inPages({ from: end, to });
+      const reservedEnd = this.reserved.endAt(file.inode, end);
+      if (reservedEnd > end) end = reservedEnd;
+      else if (end < file.size && written.has(page)) end = page + pageBytes;
+      else break;
     }
+    return Math.min(end, to) - from;
+  }
+
+  /** Call it before each change to a file. */
+  unsynced(file: DiskFile): UnsyncedFile {
+    return this.cache.file(file.inode, () => new StoredFile('path' in file ? file.path : `/proc/self/fd/${file.copy}`));
+  }
+
+  /** Sets the time of the last change. */
+  touch(inode: number): void {
+    this.writtenAtNs.set(inode, this.#host.clock.wallNs);
+  }
+
+  /** `run` gives the file this size, and returns a negative number if it fails. */
+  truncate(file: DiskFile, size: number, run: () => number): number {
+    const unsynced = this.unsynced(file);
+    const isGrowing = size > unsynced.content.size;
+    const result = unsynced.resize(size, run);
+    if (result < 0) return result;
+    if (!isGrowing) this.reserved.remove(file.inode, { from: size, to: Number.POSITIVE_INFINITY });
+    this.touch(file.inode);
+    return result;
   }
 
   /** With `keepsNames` the journal is written first, as it may be at any time. Returns whether an unsynced file was really lost. */
   losePower(keepsNames: boolean): boolean {
-    const marker = `${this.#own}/unsynced`;
-    writeFileSync(marker, '');
-    this.changing({ inode: statSync(marker).ino, path: marker }).beforeWrite(0, 1);
-    writeFileSync(marker, 'x');
-    if (keepsNames) this.commit();
-    for (const file of this.#unsynced.values()) file.loseChanges();
-    this.names.loseChanges();
-    this.sync(null);
-    const isLost = statSync(marker).size === 0;
-    rmSync(marker);
+    if (keepsNames) this.#commit();
+    this.cache.losePower(this.#drawLoss());
+    // The drawn loss may spare any file, so the proof has a loss of its own.
+    const path = `${this.#own}/unsynced`;
+    writeFileSync(path, '');
+    this.unsynced({ inode: statSync(path).ino, path }).write({ from: 0, to: 1 }, () => {
+      writeFileSync(path, 'x');
+      return 1;
+    });
+    this.cache.losePower(totalLoss);
+    const isLost = statSync(path).size === 0;
+    rmSync(path);
     return isLost;
   }
 
@@ -97,8 +122,23 @@ export class Disk {
     execFileSync('cp', ['-R', '--sparse=always', `${this.#own}/data/.`, data]);
   }
 
-  #forget(inode: number): void {
-    this.#unsynced.get(inode)?.close();
-    this.#unsynced.delete(inode);
+  /**
+   * Every kind of loss occurs before one is repeated. A run may have only one power failure, so the first is total, which shows any missing
+   * sync. A crash at a call is exempt: it is aimed at the middle of a change, where a partial loss does more harm.
+   */
+  #drawLoss(): PowerLoss {
+    this.#nextLosses ??= this.#host.isHalted ? [] : [totalLoss];
+    if (this.#nextLosses.length === 0) this.#nextLosses = this.#rng.shuffled(powerLosses(this.#rng));
+    return this.#nextLosses.pop() as PowerLoss;
+  }
+
+  #commit(): void {
+    this.#commitLater();
+    this.cache.commit();
+  }
+
+  #commitLater(): void {
+    const { agenda } = this.#host.world;
+    agenda.set(this.#commitTimer, agenda.nowNs + commitEveryNs);
   }
 }

@@ -1,51 +1,73 @@
 import { linkSync, lstatSync, mkdirSync, realpathSync, renameSync, rmSync, type Stats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { Journal } from './journal.ts';
 
-/** The changes to names that have not reached the disk. As in ext4, they reach it in order, and all of them with any sync. */
+/** Puts the changes to names in the journal of a disk, with the means to undo them. */
 export class NameJournal {
   readonly #data: string;
   readonly #own: string;
-  #undos: (() => void)[] = [];
-  /** Links to files that have lost their names. */
-  #kept: string[] = [];
+  readonly #journal: Journal;
+  /** For each inode, the links that keep it while it may get a lost name back. */
+  readonly #keptLinks = new Map<number, number>();
 
   /** `own`: a directory on the same mount as `own/data`, which programs see as `data`. */
-  constructor(data: string, own: string) {
+  constructor(data: string, own: string, journal: Journal) {
     this.#data = data;
     this.#own = own;
+    this.#journal = journal;
   }
 
   has(path: string): boolean {
     return path.startsWith(`${this.#data}/`);
   }
 
+  /** How many links of the inode are those of the supervisor. */
+  keptLinks(inode: number): number {
+    return this.#keptLinks.get(inode) ?? 0;
+  }
+
   /** Runs `change`, which makes, removes or replaces the name `path`, and returns whether it succeeded. `from`: its source in a rename. */
   record(path: string, from: string | null, change: () => boolean): void {
     const target = this.#real(path);
     const before = statusAt(target);
-    const kept = `${this.#own}/kept-${this.#kept.length}`;
-    if (before !== undefined && !before.isDirectory()) {
-      linkSync(target, kept);
-      this.#kept.push(kept);
-    }
-    if (!change()) return rmSync(kept, { force: true });
-    this.#undos.push(() => {
+    const kept = before === undefined || before.isDirectory() ? null : this.#keep(target, before.ino);
+    if (!change()) return kept?.release();
+    const undo = (): void => {
       if (from !== null && this.has(from)) renameSync(target, this.#real(from));
       else rmSync(target, { recursive: true, force: true });
-      if (before?.isDirectory() === true) mkdirSync(target, { mode: before.mode });
-      else if (before !== undefined) renameSync(kept, target);
-    });
+      if (before?.isDirectory() === true && from !== path) mkdirSync(target, { mode: before.mode });
+      if (kept !== null) renameSync(kept.path, target);
+      kept?.release();
+    };
+    this.#journal.add({ commit: () => kept?.release(), undo });
   }
 
-  commit(): void {
-    for (const path of this.#kept) rmSync(path, { force: true });
-    this.#kept = [];
-    this.#undos = [];
+  /** Call it when `open` has made a file. */
+  recordNewFile(path: string, inode: number): void {
+    this.#journal.add({ inode, undo: () => rmSync(this.#real(path), { force: true }) });
   }
 
-  loseChanges(): void {
-    for (const undo of this.#undos.toReversed()) undo();
-    this.commit();
+  /** Call it when two names have changed places. */
+  recordExchange(path: string, other: string): void {
+    const [one, two, spare] = [this.#real(path), this.#real(other), `${this.#own}/exchanged`];
+    const undo = (): void => {
+      renameSync(one, spare);
+      renameSync(two, one);
+      renameSync(spare, two);
+    };
+    if (path !== other) this.#journal.add({ undo });
+  }
+
+  #keep(target: string, inode: number): Readonly<{ path: string; release: () => void }> {
+    const path = `${this.#own}/kept-${this.#journal.tick()}`;
+    linkSync(target, path);
+    this.#keptLinks.set(inode, this.keptLinks(inode) + 1);
+    const release = (): void => {
+      rmSync(path, { force: true });
+      if (this.keptLinks(inode) === 1) this.#keptLinks.delete(inode);
+      else this.#keptLinks.set(inode, this.keptLinks(inode) - 1);
+    };
+    return { path, release };
   }
 
   #real(path: string): string {

@@ -1,5 +1,5 @@
 """The disk: power failures, troubles, and faults at system calls."""
-import mmap, random, shutil
+import fcntl, itertools, mmap, random, shutil
 from bed import *
 
 
@@ -34,73 +34,227 @@ def after_power(keeps_names=False):
     return contents()
 
 
+def outcomes(change, keeps_names=False, tries=12, **files):
+    """The different contents that power failures leave after the change. Twelve in a row have every kind of loss."""
+    found = []
+    for _ in range(tries):
+        reset(**files)
+        change()
+        left = after_power(keeps_names)
+        found += [] if left in found else [left]
+    return found
+
+
+def texts(change, old, tries=12):
+    """The same for one file. `change` gets a descriptor."""
+
+    def change_file():
+        with open('data/a', 'r+b') as file:
+            change(file.fileno())
+
+    return {left['a'] for left in outcomes(change_file, tries=tries, a=old)}
+
+
+def runs(text):
+    """`aab` is `ab`, and a zero is `0`."""
+    return ''.join(letter for letter, _ in itertools.groupby(text.replace('\0', '0')))
+
+
 @simulated
-def test_power_loses_appends_overwrites_truncations_and_names():
-    reset(a='old', b='old', c='old', d='old', e='old')
-    before = contents()
-    put('data/a', b'more', os.O_APPEND)
-    put('data/b', b'NE')
-    put('data/c', b'x', os.O_TRUNC)
-    os.mkdir('data/folder')
-    os.rename('data/d', 'data/folder/d')
-    os.unlink('data/e')
-    put('data/e', b'new')
-    equal(after_power(), before)
+def test_power_can_lose_appends_overwrites_truncations_and_names():
+    def change():
+        put('data/a', b'more', os.O_APPEND)
+        put('data/b', b'NE')
+        put('data/c', b'x', os.O_TRUNC)
+        os.mkdir('data/folder')
+        os.rename('data/d', 'data/folder/d')
+        equal(call(316, -100, b'data/a', -100, b'data/folder', 2), 0)  # RENAME_EXCHANGE
+        os.unlink('data/e')
+        put('data/e', b'new')
+
+    before = {name: f'old {name}' for name in 'abcde'}
+    assert before in outcomes(change, **before)
+
+
+@simulated
+def test_power_can_tear_an_append_or_leave_zeros():
+    left = {runs(text) for text in texts(lambda file: os.pwrite(file, b'n' * 9000, 3), 'ooo', 60)}
+    assert {'o', 'on', 'on0', 'o0n'} <= left, left
+
+
+@simulated
+def test_power_can_leave_any_version_of_a_sector():
+    equal(texts(lambda file: [os.pwrite(file, new, 0) for new in [b'bb', b'cc']], 'aa', 120), {'aa', 'bb', 'cc'})
+
+
+@simulated
+def test_power_can_keep_a_later_page_without_an_earlier_one():
+    def mapped(file, protection=mmap.PROT_WRITE):
+        address = call(9, 0, 8192, protection, mmap.MAP_SHARED, file, 0)
+        if protection != mmap.PROT_WRITE:
+            equal(call(10, address, 8192, mmap.PROT_WRITE), 0)
+        ctypes.memset(address, ord('n'), 8192)
+        call(11, address, 8192)
+
+    for write in [lambda file: os.write(file, b'n' * 8192), mapped, lambda file: mapped(file, mmap.PROT_READ)]:
+        left = {runs(text) for text in texts(write, 'o' * 8192)}
+        assert {'o', 'on'} <= left, left
+
+
+@simulated
+def test_a_failed_call_changes_nothing():
+    def fail(file):
+        reader = os.open('data/a', os.O_RDONLY)
+        errors = [
+            error_of(os.open, 'data/a', os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_TRUNC),
+            error_of(os.open, 'data/a', os.O_WRONLY | os.O_DIRECTORY | os.O_TRUNC),
+            error_of(os.ftruncate, reader, 0),
+            error_of(os.truncate, 'data/a/', 0),
+            error_of(os.posix_fallocate, reader, 0, 100),
+            error_of(os.rmdir, 'data/a'),
+            call(18, file, 0, 100, 3),
+        ]
+        equal(errors, ['EEXIST', 'ENOTDIR', 'EINVAL', 'ENOTDIR', 'EBADF', 'ENOTDIR', 'EFAULT'])
+        os.fsync(os.open('data', os.O_RDONLY))
+
+    equal(texts(fail, 'old'), {'old'})
+
+
+@simulated
+def test_a_sync_covers_only_what_was_written_before_it():
+    def change(file):
+        os.pwrite(file, b'b', 0)
+        first = thread(os.fsync, file)
+        time.sleep(0.01)
+        os.pwrite(file, b'c', 0)
+        first.join()
+
+    ask('setDiskTrouble', 'n1', 'slow')
+    left = texts(change, 'a')
+    ask('setDiskTrouble', 'n1', None)
+    equal(left - {'c'}, {'b'})
+
+
+@simulated
+def test_a_sync_covers_only_its_range():
+    def mapped(file):
+        with mmap.mmap(file, 0) as memory:
+            memory[4096:] = b'n'
+            memory.flush(4096, 1)
+
+    for write in [
+        lambda file: os.pwrite(os.open('data/a', os.O_WRONLY | os.O_DSYNC), b'n', 4096),
+        lambda file: os.pwrite(os.open('data/a', os.O_WRONLY | os.O_SYNC), b'n', 4096),
+        lambda file: os.pwritev(file, [b'n'], 4096, os.RWF_DSYNC),
+        mapped,
+    ]:
+        left = texts(lambda file: (os.pwrite(file, b'n', 0), write(file)), 'o' * 4097)
+        equal({runs(text) for text in left} - {'non'}, {'on'})
+
+
+@simulated
+def test_some_syncs_make_nothing_durable():
+    def failing(file):
+        ask('arm', 'n1', [rule('sync', 'EIO')])
+        equal(error_of(os.fsync, file), 'EIO')
+        ask('disarm', 'n1')
+
+    def without_waiting(file):
+        with mmap.mmap(file, 0) as memory:
+            equal(call(26, ctypes.addressof(ctypes.c_char.from_buffer(memory)), 3, 1), 0)  # MS_ASYNC
+
+    for sync in [lambda file: call(277, file, 0, 0, 7), lambda _: call(306, os.open('/dev/shm', os.O_RDONLY)), without_waiting, failing]:
+        assert 'old' in texts(lambda file: (os.write(file, b'new'), sync(file)), 'old')
+
+
+@simulated
+def test_the_data_sync_of_an_overwrite_does_not_write_names():
+    def change(data):
+        os.rename('data/b', 'data/c')
+        put('data/a', data, os.O_DSYNC)
+
+    assert {'a': 'new', 'b': ''} in outcomes(lambda: change(b'new'), a='old', b='')
+    equal(outcomes(lambda: change(b'longer'), a='old', b=''), [{'a': 'longer', 'c': ''}])
 
 
 @simulated
 def test_a_rename_before_the_sync_can_leave_an_empty_file():
-    for syncs, left in [(False, ''), (True, 'new')]:
-        reset(values='old')
+    def replace(syncs):
         put('data/next', b'new', syncs=syncs)
         os.rename('data/next', 'data/values')
-        equal(after_power(keeps_names=True), {'values': left})
+
+    assert {'values': ''} in outcomes(lambda: replace(False), True, values='old')
+    equal(outcomes(lambda: replace(True), True, values='old'), [{'values': 'new'}])
 
 
 @simulated
 def test_names_reach_the_disk_by_themselves():
-    reset()
-    put('data/a', b'new')
-    time.sleep(60)
-    equal(after_power(), {'a': ''})
+    left = outcomes(lambda: (put('data/a', b'new'), time.sleep(6)))
+    assert {'a': ''} in left and {} not in left, left
 
 
 @simulated
 def test_every_way_to_sync_keeps_the_data():
-    def mapped():
+    def mapped(sync):
         with open('data/a', 'w+b') as file:
             os.posix_fallocate(file.fileno(), 0, 3)
             memory = mmap.mmap(file.fileno(), 3)
             memory[:] = b'new'
-            memory.flush()
+            sync(memory, file)
 
     for write in [
         lambda: put('data/a', b'new', os.O_DSYNC),
         lambda: put('data/a', b'new', os.O_SYNC),
         lambda: (put('data/a', b'new'), os.fdatasync(os.open('data/a', os.O_RDONLY))),
         lambda: (put('data/a', b'new'), os.sync()),
-        mapped,
+        lambda: (put('data/a', b'new'), call(306, os.open('data', os.O_RDONLY))),
+        lambda: mapped(lambda memory, _: memory.flush()),
+        lambda: mapped(lambda _, file: os.fsync(file)),
     ]:
-        reset()
-        write()
-        equal(after_power(), {'a': 'new'})
+        equal(outcomes(write), [{'a': 'new'}])
+
+
+def write_mapped_in_child():
+    with open('data/a', 'r+b') as file:
+        memory = mmap.mmap(file.fileno(), 0)
+    fork(lambda: (time.sleep(0.2), memory.write(b'new')))
+
+
+@simulated
+def test_a_mapping_outlives_the_process_that_made_it():
+    def left():
+        start('n2', reset_one)
+        time.sleep(0.5)
+        start('n2', write_mapped_in_child)
+        time.sleep(1)
+        equal(contents('../n2/data'), {'a': 'new'})
+        ask('losePower', 'n2', False)
+        return contents('../n2/data')
+
+    assert any(left() == {'a': 'old'} for _ in range(12))
+
+
+def reset_one():
+    reset(a='old')
 
 
 @simulated
 def test_links_lead_to_the_same_disk():
-    reset(a='old', b='old')
-    os.mkdir('data/real')
-    os.symlink(os.path.abspath('data/real'), 'data/inner')
+    def change():
+        os.mkdir('data/real')
+        os.symlink(os.path.abspath('data/real'), 'data/inner')
+        os.symlink('b', 'data/alias')
+        os.symlink('new', 'data/dangling')
+        put('data/real/c', b'old', syncs=True)
+        os.rename('data/a', 'data/moved')
+        os.unlink('outer/moved')
+        os.unlink('data/inner/c')
+        put('data/b', b'more', os.O_APPEND)
+        put('data/alias', b'', os.O_TRUNC)
+        put('data/dangling', b'')
+
     os.symlink('data', 'outer')
-    os.symlink('b', 'data/alias')
-    put('data/real/c', b'old', syncs=True)
-    before = contents()
-    os.rename('data/a', 'data/moved')
-    os.unlink('outer/moved')
-    os.unlink('data/inner/c')
-    put('data/b', b'more', os.O_APPEND)
-    put('data/alias', b'', os.O_TRUNC)
-    equal(after_power(), before)
+    assert {'a': 'old', 'b': 'old', 'real': {'c': 'old'}} in outcomes(change, a='old', b='old')
 
 
 @simulated
@@ -111,74 +265,75 @@ def test_the_records_of_the_supervisor_do_not_show():
     equal(status_of(os.posix_spawn('data/script', ['script'], {})), 4)
 
 
-class File:
-    def __init__(self):
-        self.now, self.synced, self.cut = bytearray(), b'', None
-
-
-class Model:
-    """Any sync writes all names and truncations, and the contents of one file."""
-
-    def __init__(self):
-        self.names, self.synced_names = {}, {}
-
-    def commit(self):
-        self.synced_names = dict(self.names)
-        for file in self.names.values():
-            file.synced, file.cut = file.synced[: file.cut], None
-
-    def lose_power(self):
-        self.names = dict(self.synced_names)
-        for file in self.names.values():
-            file.now, file.cut = bytearray(file.synced), None
-
-
-def change_both(model, rng):
-    name, other = rng.choices('abc', k=2)
-    path, file = f'data/{name}', model.names.get(name)
-    action = rng.choice(['write'] * 4 + ['append', 'truncate', 'sync', 'sync', 'rename', 'link', 'unlink']) if file else 'create'
-    at, data = rng.choice([0, 4095, 4096, rng.randrange(13000)]), rng.choice('uvwxyz').encode() * rng.randrange(1, 6000)
-    if action == 'create':
-        put(path, b'')
-        model.names[name] = File()
-    elif action in ['write', 'append']:
-        descriptor = os.open(path, os.O_WRONLY | (os.O_APPEND if action == 'append' else 0))
-        os.pwrite(descriptor, data, at) if rng.random() < 0.5 else (os.lseek(descriptor, at, 0), os.writev(descriptor, [data[:9], data[9:]]))
-        os.close(descriptor)
-        at = len(file.now) if action == 'append' else at
-        file.now = file.now.ljust(at, b'\0')
-        file.now[at : at + len(data)] = data
-    elif action == 'truncate':
-        os.truncate(path, at) if at > 0 else put(path, b'', os.O_TRUNC)
-        file.now, file.cut = file.now[:at].ljust(at, b'\0'), at if file.cut is None else min(at, file.cut)
-    elif action == 'sync':
-        put(path, b'', syncs=True)
-        file.synced, file.cut = bytes(file.now), None
-        model.commit()
-    elif action == 'rename':
-        os.rename(path, f'data/{other}')
-        if model.names.get(other) is not file:
-            model.names[other] = model.names.pop(name)
-    elif action == 'link':
-        error_of(os.link, path, f'data/{other}')
-        model.names.setdefault(other, file)
-    else:
-        os.unlink(path)
-        del model.names[name]
-    return action, name, other, at, len(data)
+@simulated
+def test_a_new_name_changes_the_time_of_its_folder():
+    for change in [lambda: put('data/fresh', b''), lambda: os.unlink('data/fresh')]:
+        before = os.stat('data').st_mtime
+        time.sleep(1)
+        change()
+        assert os.stat('data').st_mtime > before
 
 
 @simulated
-def test_random_changes_and_power_failures_agree_with_a_model():
+def test_a_direct_write_must_be_aligned():
+    file = os.open('data/direct', os.O_WRONLY | os.O_CREAT)
+    if error_of(fcntl.fcntl, file, fcntl.F_SETFL, os.O_DIRECT) is None:  # before Linux 6.6, a file in memory refuses the flag
+        equal([error_of(os.pwrite, file, mmap.mmap(-1, 512), at) for at in [1, 512]], ['EINVAL', None])
+
+
+def change_at_random(rng):
+    path, other = (f'data/{name}' for name in rng.choices('abc', k=2))
+    at, data = rng.choice([0, 4095, 4096, rng.randrange(13000)]), rng.choice('uvwxyz').encode() * rng.randrange(1, 6000)
+    if not os.path.exists(path):
+        return put(path, b'')
+    with open(path, 'r+b', buffering=0) as file:
+        rng.choice(
+            [
+                lambda: os.pwrite(file.fileno(), data, at),
+                lambda: (file.seek(at), os.writev(file.fileno(), [data[:9], data[9:]])),
+                lambda: put(path, data, os.O_APPEND),
+                lambda: os.truncate(path, at) if at > 0 else put(path, b'', os.O_TRUNC),
+                lambda: call(285, file.fileno(), rng.choice([0, 3]), at, len(data)),
+                lambda: os.rename(path, other),
+                lambda: error_of(os.link, path, other),
+                lambda: os.unlink(path),
+            ]
+        )()
+
+
+@simulated
+def test_power_leaves_earlier_names_and_earlier_sectors():
+    """The rules in full are tested without a kernel, in page-cache.property.test.ts."""
     reset()
-    model, rng = Model(), random.Random(os.urandom(8))
-    for _ in range(150):
-        steps = [change_both(model, rng) for _ in range(rng.randrange(16))]
-        keeps_names = rng.random() < 0.3
-        if keeps_names:
-            model.commit()
-        model.lose_power()
-        assert after_power(keeps_names) == {name: file.now.decode() for name, file in model.names.items()}, (steps, keeps_names)
+    rng = random.Random(os.urandom(8))
+    state = lambda: {entry.name: (entry.inode(), text_of(entry)) for entry in os.scandir('data')}
+    names = lambda files: {name: inode for name, (inode, _) in files.items()}
+    total_losses = 0
+    for _ in range(120):
+        states = [state(), *((change_at_random(rng), state())[1] for _ in range(rng.randrange(4, 12)))]
+        after_power()
+        left = state()
+        assert names(left) in map(names, states)
+        for inode, text in left.values():
+            versions = [old.ljust(len(text), '\0')[: len(text)] for files in states for same, old in files.values() if same == inode]
+            assert all(text[at : at + 512] in [old[at : at + 512] for old in versions] for at in range(0, len(text), 512))
+        total_losses += left == states[0]
+    assert 38 <= total_losses <= 80, total_losses
+
+
+@simulated
+def test_a_full_disk_has_room_only_in_written_and_reserved_blocks():
+    reset()
+    file = os.open('data/a', os.O_WRONLY | os.O_CREAT)
+    os.ftruncate(file, 4096)
+    equal([call(285, file, mode, at, 4096) for mode, at in [(0, 4096), (1, 8192), (1, 16384)]], [0] * 3)
+    ask('setDiskTrouble', 'n1', 'full')
+    results = [call(18, file, b'x' * 100, 100, at) for at in [0, 4096, 8192, 12278, 12288]]
+    results += [call(285, file, 1, at, 100) for at in [16384, 20480]]
+    os.ftruncate(file, 0)
+    results.append(error_of(os.pwrite, file, b'x', 4096))
+    ask('setDiskTrouble', 'n1', None)
+    equal(results, ['ENOSPC', 100, 100, 10, 'ENOSPC', 0, 'ENOSPC', 'ENOSPC'])
 
 
 @simulated
@@ -208,7 +363,7 @@ def test_a_rule_fails_the_calls_of_its_files_from_the_nth_on():
     equal(error_of(put, 'data/b', b'y', 0, True), 'EIO')
     ask('disarm', 'n1')
     equal([(hits['count'], hits['first']['path']) for hits in ask('hits', 'n1')], [(2, 'data/a.wal'), (1, 'data/b')])
-    equal([contents(), after_power(keeps_names=True)], [{'a.wal': 'x', 'b': 'y'}, {'a.wal': '', 'b': ''}])
+    equal(contents(), {'a.wal': 'x', 'b': 'y'})
 
 
 @simulated
@@ -238,8 +393,7 @@ def store():
 @simulated
 def test_a_node_halts_just_before_or_after_a_call():
     for kind, outcome, keeps_names, left in [
-        ('write', 'halt-after', True, {'next': ''}),
-        ('sync', 'halt-before', False, {}),
+        ('write', 'halt-before', True, {'next': ''}),
         ('sync', 'halt-after', False, {'next': 'new'}),
         ('rename', 'halt-before', True, {'next': 'new'}),
         ('rename', 'halt-after', True, {'values': 'new'}),

@@ -51,7 +51,7 @@ def send(target, source, at):
 
 def status(target):
     found = os.fstat(target) if isinstance(target, int) else os.lstat(target)
-    return stat.S_IFMT(found.st_mode), stat.S_ISREG(found.st_mode) and found.st_size
+    return stat.S_IFMT(found.st_mode), stat.S_ISREG(found.st_mode) and (found.st_size, found.st_nlink)
 
 
 def write_mapped(descriptor, at, content):
@@ -78,9 +78,12 @@ def sync_file_range(descriptor, at, how):
     return call(277, descriptor, at, 0, how)
 
 
-def syncfs(descriptor):
-    """Only the failure, because a sync of the real machine takes long."""
-    return call(306, descriptor)
+def sync_other(path, how):
+    descriptor = os.open(path, how)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
 
 
 def rename_with(old, new, how):
@@ -103,6 +106,11 @@ CALLS = [
     (os.truncate, name, place),
     (write_mapped, file, lambda: abs(place()), data),
     (send, file, file, place),
+    (os.pwritev, file, lambda: [data(), data()], place, lambda: rng.choice([0, os.RWF_DSYNC, os.RWF_SYNC, os.RWF_APPEND])),
+    (fallocate, file, lambda: rng.choice([0, 0, 1, 3]), place, place),
+    (sync_file_range, file, place, lambda: rng.choice([2, 7, 8])),
+    (sync_other, lambda: rng.choice(['data', 'data/a', '/dev/null']), lambda: rng.choice([os.O_RDONLY, os.O_PATH])),
+    (rename_with, name, name, lambda: rng.choice([1, 2, 3])),
     (os.fsync, file),
     (os.fdatasync, file),
     (os.rename, name, name),

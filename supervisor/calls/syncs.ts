@@ -1,0 +1,74 @@
+/** Syncs. One of a node's disk takes time, and covers what was written before it began. No sync reaches a real disk. */
+import { fstatSync, readlinkSync } from 'node:fs';
+import type { Descriptor } from '../descriptor.ts';
+import type { Disk } from '../disk/disk.ts';
+import { wholeFile } from '../disk/file-content.ts';
+import type { SyncRequest } from '../disk/page-cache.ts';
+import { ERROR } from '../linux.ts';
+import { nodePlaces } from '../places.ts';
+import type { Thread } from '../thread.ts';
+import { type Handlers, runInKernel } from './handlers.ts';
+import { sharedParts } from './shared-memory.ts';
+
+export const O_PATH = 0x200000;
+const MS_SYNC = 4;
+
+export const syncCalls: Handlers = {
+  'fsync fdatasync': (thread) =>
+    thread.host.rules.apply(thread, () => {
+      const file = openFile(thread);
+      if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
+      const disk = diskOf(thread, file);
+      if (disk === null) return thread.answer(0);
+      const isDataOnly = thread.callName === 'fdatasync' && file.isFile;
+      sync(thread, disk, { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
+    }),
+  sync: (thread) => (thread.host.disk === null ? thread.answer(0) : sync(thread, thread.host.disk, 'everything', 0)),
+  syncfs: (thread) => {
+    const file = openFile(thread);
+    if (file === null) return;
+    const disk = diskOf(thread, file);
+    if (disk === null) thread.answer(0);
+    else sync(thread, disk, 'everything', 0);
+  },
+  msync: (thread) => {
+    const { disk } = thread.host;
+    if (disk === null || (thread.int(2) & MS_SYNC) === 0) return;
+    const parts = sharedParts(thread, thread.argument(0), thread.argument(1)).filter(
+      ({ device }) => device === disk.device,
+    );
+    if (parts.length === 0) return;
+    const result = thread.execute();
+    // If a part of the memory is not mapped, Linux still syncs the rest.
+    if (result === 0 || result === -ERROR.ENOMEM) sync(thread, disk, { parts, isDataOnly: true }, result);
+  },
+  sync_file_range: runInKernel, // it makes nothing durable
+};
+
+/** The thread gets `result`, unless the disk is broken. */
+export function sync(thread: Thread, disk: Disk, request: SyncRequest, result: number): void {
+  const end = disk.cache.beginSync(request);
+  thread.waitUntil({
+    deadline: thread.host.clock.after(disk.drawSyncNs()),
+    onTimeout: () => {
+      const error = disk.errorOf(false);
+      end(error === 0);
+      thread.answer(error === 0 || thread.callName === 'sync' ? result : -error); // `sync` cannot report an error
+    },
+    onEnd: () => end(false),
+  });
+}
+
+/** The disk that has the file. The controller proves a fault by writing and syncing a file of its own, which is handled like those of the node. */
+export function diskOf({ host, process, world }: Thread, { device, copy }: Descriptor): Disk | null {
+  if (host.disk?.device === device) return host.disk;
+  const node = process.isController ? world.nodes.find(({ disk }) => disk?.device === device) : undefined;
+  const isProbe = node !== undefined && readlinkSync(`/proc/self/fd/${copy}`) === nodePlaces(node.name).diskProbe;
+  return isProbe ? node.disk : null;
+}
+
+/** The file in the first argument. Null: the kernel will refuse it. */
+function openFile(thread: Thread): Descriptor | null {
+  const file = thread.inspect(thread.int(0));
+  return file === null || (file.flags & O_PATH) !== 0 ? null : file;
+}

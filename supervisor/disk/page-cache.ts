@@ -1,0 +1,78 @@
+import { type FileContent, type Range, wholeFile } from './file-content.ts';
+import type { Journal } from './journal.ts';
+import type { PowerLoss } from './power-loss.ts';
+import { UnsyncedFile } from './unsynced-file.ts';
+
+/** What a sync is asked for. `isDataOnly`: as with `fdatasync`, which writes the journal only if the data needs it. */
+export type SyncRequest =
+  | Readonly<{ parts: readonly Readonly<{ inode: number; range: Range }>[]; isDataOnly: boolean }>
+  | 'everything';
+
+/** All that a disk has not written yet: the changes to its files, and its journal. */
+export class PageCache {
+  readonly #journal: Journal;
+  readonly #files = new Map<number, UnsyncedFile>();
+
+  constructor(journal: Journal) {
+    this.#journal = journal;
+  }
+
+  /** Call it before each change to a file. */
+  file(inode: number, open: () => FileContent): UnsyncedFile {
+    const file = this.#files.get(inode) ?? new UnsyncedFile(open(), inode, this.#journal);
+    this.#files.set(inode, file);
+    return file;
+  }
+
+  /** Returns the function that ends the sync. Nothing is durable before that, or if the sync is not done. */
+  beginSync(request: SyncRequest): (isDone: boolean) => void {
+    const { parts, isDataOnly } =
+      request === 'everything'
+        ? { parts: Array.from(this.#files.keys(), (inode) => ({ inode, range: wholeFile })), isDataOnly: false }
+        : request;
+    const syncs = parts.flatMap(({ inode, range }) => this.#files.get(inode)?.beginSync(range) ?? []);
+    const needsJournal =
+      !isDataOnly ||
+      syncs.some((sync) => sync.needsJournal) ||
+      parts.some(({ inode }) => this.#journal.hasEntryOf(inode));
+    const at = this.#journal.tick();
+    return (isDone) => {
+      if (isDone && needsJournal) this.#journal.commitBefore(at);
+      for (const { end } of syncs) end(isDone);
+      this.#closeSettled();
+    };
+  }
+
+  /** Call it when no program is left that could have a mapping. */
+  unmapAll(): void {
+    for (const file of this.#files.values()) file.unmap();
+  }
+
+  commit(): void {
+    this.#journal.commitBefore(this.#journal.tick());
+    this.#closeSettled();
+  }
+
+  losePower(loss: PowerLoss): void {
+    const { moments } = this.#journal;
+    const lostFrom = moments[loss.entries(moments.length)] ?? Number.POSITIVE_INFINITY;
+    this.#journal.commitBefore(lostFrom);
+    const left = new Map(Array.from(this.#files.values(), (file) => [file, new Map<number, Buffer>()]));
+    const dirty = [...left]
+      .flatMap(([file, pages]) => file.dirtyPages(lostFrom).map((page) => ({ ...page, pages })))
+      .toSorted((a, b) => a.changedAt - b.changedAt || a.page - b.page);
+    const contents = loss.pages(dirty);
+    dirty.forEach(({ page, pages }, index) => pages.set(page, contents[index] as Buffer));
+    for (const [file, pages] of left) file.restore(pages, loss.size(file.sizes(lostFrom)));
+    this.#journal.undoAll();
+    this.#closeSettled();
+  }
+
+  #closeSettled(): void {
+    for (const [inode, file] of this.#files) {
+      if (!file.isSettled && !file.content.isDeleted) continue;
+      file.content.close();
+      this.#files.delete(inode);
+    }
+  }
+}
