@@ -7,6 +7,11 @@ export function describeFault(fault: WindowFault): FaultDescription {
   if (fault.kind === 'overlap') return together(fault.faults);
   if (fault.kind !== 'quorum') return faultType(fault.kind).describe(fault, (part) => describeFault(part).text);
   const { stages, variant } = fault;
+  // These stages are many and short. The history has each of them.
+  if (stages.some(({ clientsAt }) => clientsAt !== undefined)) {
+    const last = together(stages.at(-1)?.faults ?? []);
+    return { ...last, text: `quorum ${variant}`, targets: `${stages.length} stages, ending with ${last.targets}` };
+  }
   return {
     ...together(stages.flatMap(({ faults }) => faults)),
     text: `quorum ${stages.length === 1 ? (stages[0]?.name ?? variant) : variant}`,

@@ -4,6 +4,7 @@ import { faultSource, faultType, type LeaderPlan, type SingleKind } from './faul
 import type { FaultEnding, OnNodes } from './faults/fault-type.ts';
 import type { QuorumPlan } from './faults/quorum.ts';
 import type { NamedQuorums } from './quorum/named-quorums.ts';
+import type { QuorumMoment } from './quorum/quorum-moment.ts';
 import { quorumStages } from './quorum/quorum-stages.ts';
 
 /**
@@ -33,13 +34,13 @@ export function overlapOnLeader(
   return { kind: 'overlap', faults };
 }
 
-/** Resolves a plan along quorums to a fault, once `leader` is known. Returns null if the quorums do not allow it. */
+/** Resolves a plan along quorums to a fault, once the leader is known. Returns null if the quorums do not allow it. */
 export function faultOnQuorums(
   { choice, ...moment }: QuorumPlan,
   quorums: NamedQuorums,
-  leader: string,
+  leaders: Pick<QuorumMoment, 'leader' | 'successor'>,
 ): QuorumFault | null {
-  const stages = quorumStages(choice, quorums, { leader, ...moment });
+  const stages = quorumStages(choice, quorums, { ...leaders, ...moment });
   return stages === null ? null : { kind: 'quorum', variant: choice.variant, stages };
 }
 

@@ -19,6 +19,7 @@ const settledRoundMs = 150;
 /** The duration of overlapping faults divided by this number is the gap between their starts. */
 const overlapGaps = 6;
 
+type Found = Readonly<{ fault: WindowFault; target: string | null; leader?: string }>;
 type WindowActive = Pick<ActiveFault, 'probe' | 'heal'> & Readonly<{ fault: WindowFault }>;
 
 export type SchedulePerformance = Readonly<{
@@ -27,6 +28,8 @@ export type SchedulePerformance = Readonly<{
   /** The quorums of the cluster, for faults along quorums. null or absent: the schedule has none. */
   quorums?: QuorumFamily | null;
   recorder: Recorder;
+  /** Is told `clientsAt` of each stage; null: the clients work as usual. Absent: they always do. */
+  directClients?: (nodes: readonly string[] | null) => void;
   signal: AbortSignal;
 }>;
 
@@ -46,15 +49,17 @@ class Performer {
   readonly #cluster: Cluster;
   readonly #quorums: QuorumFamily | null;
   readonly #recorder: Recorder;
+  readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #signal: AbortSignal;
   /** The latest activation of each different fault, with its window. */
   readonly #injected = new Map<string, Readonly<{ active: WindowActive; window: number }>>();
 
-  constructor({ schedule, cluster, quorums = null, recorder, signal }: SchedulePerformance) {
+  constructor({ schedule, cluster, quorums = null, recorder, directClients = () => {}, signal }: SchedulePerformance) {
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
     this.#recorder = recorder;
+    this.#directClients = directClients;
     this.#signal = signal;
   }
 
@@ -82,7 +87,7 @@ class Performer {
       return;
     }
     this.#record(found.fault.kind, { phase: 'inject', window, ...found });
-    const active = await this.#inject(window, found.fault, step);
+    const active = await this.#inject(window, found, step);
     if (active === null) {
       await this.#attempt(window, 'heal', found.fault, () => this.#cluster.faults.healAll(this.#signal));
       return;
@@ -91,14 +96,12 @@ class Performer {
     // A fault that started late, because the leader was hard to find, still lasts for half of its time.
     const earliestNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
     await this.#sleepUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
-    await this.#waitForSuccessor(found.fault);
+    await this.#waitForSuccessor(active.fault);
     await this.#probe(window, active, 'before-heal');
     await this.#heal(window, active);
   }
 
-  async #findFault(
-    plan: FaultPlan,
-  ): Promise<Readonly<{ fault: WindowFault; target: string | null; leader?: string }> | null> {
+  async #findFault(plan: FaultPlan): Promise<Found | null> {
     if (plan.on === 'nodes') return { fault: plan.fault, target: plan.target };
     if (plan.on === 'quorums') return this.#findFaultOnQuorums(plan);
     const isOnLeader = plan.on === 'leader' || plan.parts.some(({ on }) => on === 'leader');
@@ -116,14 +119,18 @@ class Performer {
   async #findFaultOnQuorums(
     plan: Extract<FaultPlan, { on: 'quorums' }>,
   ): Promise<Readonly<{ fault: QuorumFault; target: string; leader: string }> | null> {
-    invariant(this.#quorums !== null, 'a schedule with quorum faults is given the quorums', { plan });
     const needsFastRound = plan.choice.variant === 'tight-fast' && plan.hidesRounds !== true;
     const inFastRound = needsFastRound ? await this.#findLeaderInFastRound() : null;
     const timeoutMs = plan.hidesRounds === true ? successorTimeoutMs : findLeaderTimeoutMs;
     const leader = inFastRound ?? (await findLeader(this.#cluster, timeoutMs, this.#signal));
     if (leader === null) return null;
-    const fault = faultOnQuorums(plan, new NamedQuorums(this.#cluster.nodes, this.#quorums), leader);
+    const fault = faultOnQuorums(plan, this.#namedQuorums(), { leader });
     return fault === null ? null : { fault, target: 'quorums', leader };
+  }
+
+  #namedQuorums(): NamedQuorums {
+    invariant(this.#quorums !== null, 'a schedule with quorum faults is given the quorums');
+    return new NamedQuorums(this.#cluster.nodes, this.#quorums);
   }
 
   /**
@@ -142,9 +149,17 @@ class Performer {
     }
   }
 
-  async #inject(window: number, fault: WindowFault, { healAfterMs }: FaultStep): Promise<WindowActive | null> {
+  async #inject(
+    window: number,
+    { fault, leader }: Found,
+    { healAfterMs, plan }: FaultStep,
+  ): Promise<WindowActive | null> {
+    const withSuccessor = (successor: string): QuorumFault | null =>
+      plan.on === 'quorums' && leader !== undefined
+        ? faultOnQuorums(plan, this.#namedQuorums(), { leader, successor })
+        : null;
     const active = await this.#attempt(window, 'inject', fault, () => {
-      if (fault.kind === 'quorum') return this.#stage(window, fault);
+      if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
       if (fault.kind === 'overlap') return this.#overlap(fault, healAfterMs / overlapGaps);
       return this.#cluster.faults.inject(fault, this.#signal);
     });
@@ -161,17 +176,29 @@ class Performer {
 
   /**
    * Performs all stages and stays in the last one. The earlier ones are too short for a probe; their results are
-   * counted instead.
+   * counted instead. The stages after the first election are planned again, for its winner.
    */
-  async #stage(window: number, fault: QuorumFault): Promise<WindowActive> {
-    const staged = new StagedFault(fault, this.#cluster.faults);
-    for (const [place, stage] of fault.stages.entries()) {
-      if (place > 0) this.#record(fault.kind, { phase: 'stage', window, stage: stage.name, fault });
-      await staged.enter(stage, this.#signal);
-      if (stage.forMs === null) break;
-      await this.#waitOut(stage, stage.forMs);
+  async #stage(
+    window: number,
+    planned: QuorumFault,
+    withSuccessor: (successor: string) => QuorumFault | null,
+  ): Promise<WindowActive> {
+    const staged = new StagedFault(this.#cluster);
+    const firstElection = planned.stages.findIndex(({ untilLedBy }) => untilLedBy !== undefined);
+    let fault = planned;
+    try {
+      for (let place = 0, stage = fault.stages[0]; stage !== undefined; stage = fault.stages[++place]) {
+        if (place > 0) this.#record(fault.kind, { phase: 'stage', window, stage: stage.name, fault });
+        await staged.enter(stage, this.#signal);
+        this.#directClients(stage.clientsAt ?? null);
+        if (stage.forMs === null) break;
+        const leader = await this.#waitOut(stage, stage.forMs);
+        if (place === firstElection && leader !== null) fault = withSuccessor(leader) ?? fault;
+      }
+    } finally {
+      this.#directClients(null);
     }
-    return staged;
+    return { fault, probe: (signal) => staged.probe(signal), heal: (signal) => staged.heal(signal) };
   }
 
   /** The effect of the earlier stages shows only when a new leader takes over without knowing the decisions. */
@@ -180,9 +207,12 @@ class Performer {
     if (among !== undefined) await findLeader(this.#cluster, successorTimeoutMs, this.#signal, { among });
   }
 
-  async #waitOut({ untilRound: roundKind, untilLedBy: among }: FaultStage, forMs: number): Promise<void> {
-    if (roundKind === undefined && among === undefined) await this.#cluster.clock.sleep(forMs, this.#signal);
-    else await findLeader(this.#cluster, forMs, this.#signal, { roundKind, among });
+  /** Returns the leader that ended the stage; null: its time did. */
+  async #waitOut({ untilRound: roundKind, untilLedBy: among }: FaultStage, forMs: number): Promise<string | null> {
+    if (roundKind !== undefined || among !== undefined)
+      return await findLeader(this.#cluster, forMs, this.#signal, { roundKind, among });
+    await this.#cluster.clock.sleep(forMs, this.#signal);
+    return null;
   }
 
   async #probe(window: number, active: WindowActive, when: 'injected' | 'before-heal'): Promise<void> {

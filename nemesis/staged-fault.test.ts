@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Fault, QuorumFault } from '#ports';
+import type { Fault, FaultInjector, QuorumFault } from '#ports';
 import { StagedFault } from './staged-fault.ts';
-import { SimInjector } from './testing/sim-cluster.ts';
+import { SimClock, SimInjector } from './testing/sim-cluster.ts';
 
 const { signal } = new AbortController();
+const clock = new SimClock();
 const cut: Fault = { kind: 'partition', variant: 'test', grudge: { n1: ['n2'] } };
 const sleep: Fault = { kind: 'pause', nodes: ['n3'] };
 const otherCut: Fault = { kind: 'partition', variant: 'test', grudge: { n2: ['n3'] } };
@@ -15,7 +16,7 @@ const fault: QuorumFault = { kind: 'quorum', variant: 'test', stages: [first, se
 describe('a staged fault', () => {
   test('keeps faults that the next stage shares, and ends the others', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault(fault, injector);
+    const staged = new StagedFault({ faults: injector, clock });
     const inForce: (readonly Fault[])[] = [];
     for (const stage of fault.stages) {
       await staged.enter(stage, signal);
@@ -27,9 +28,27 @@ describe('a staged fault', () => {
     expect(injector.inForce.size).toBe(0);
   });
 
+  test('goes on while a node that woke is not ready, and reports in the end that it never was', async () => {
+    const readiness = Promise.withResolvers<void>();
+    const injector = new SimInjector();
+    const faults: FaultInjector = {
+      inject: async (one) => ({
+        ...(await injector.inject(one, signal)),
+        ...(one === sleep && { heal: () => readiness.promise }),
+      }),
+      healAll: () => injector.healAll(signal),
+    };
+    const staged = new StagedFault({ faults, clock });
+    await staged.enter(second, signal);
+    await staged.enter({ ...third, readyWithinMs: 0 }, signal);
+    expect(injector.inForce.has(cut)).toBe(false);
+    readiness.reject(new Error('n3 is not ready'));
+    await expect(staged.heal(signal)).rejects.toThrow('n3 is not ready');
+  });
+
   test('begins new faults before it ends old ones', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault(fault, injector);
+    const staged = new StagedFault({ faults: injector, clock });
     await staged.enter(first, signal);
     injector.onHeal = () => expect(injector.inForce).toContain(otherCut);
     await staged.enter(third, signal);
@@ -39,7 +58,7 @@ describe('a staged fault', () => {
 
   test('is in force if every fault of the stage is, and healed if nothing of any stage is left', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault(fault, injector);
+    const staged = new StagedFault({ faults: injector, clock });
     await staged.enter(second, signal);
     expect(await staged.probe(signal)).toMatchObject({ effective: true, healed: false });
     injector.inForce.delete(sleep);
@@ -49,7 +68,7 @@ describe('a staged fault', () => {
   });
 
   test('is not in force when the injector ignores it', async () => {
-    const staged = new StagedFault(fault, new SimInjector('ignores-inject'));
+    const staged = new StagedFault({ faults: new SimInjector('ignores-inject'), clock });
     for (const stage of fault.stages) {
       await staged.enter(stage, signal);
       expect(await staged.probe(signal)).toMatchObject({ effective: false });
@@ -58,7 +77,7 @@ describe('a staged fault', () => {
 
   test('is not healed while a part of an earlier stage is in force', async () => {
     const injector = new SimInjector('ignores-heal');
-    const staged = new StagedFault(fault, injector);
+    const staged = new StagedFault({ faults: injector, clock });
     await staged.enter(first, signal);
     await staged.enter(third, signal);
     await staged.heal(signal);

@@ -1,4 +1,5 @@
-import type { ActiveFault, Fault, FaultInjector, FaultStage, ProbeResult, QuorumFault } from '#ports';
+import type { ActiveFault, Clock, Fault, FaultInjector, FaultStage, ProbeResult } from '#ports';
+import { without } from './grudge.ts';
 import { probeAll, together } from './probe-all.ts';
 
 /**
@@ -7,23 +8,30 @@ import { probeAll, together } from './probe-all.ts';
  * is healed when nothing of any stage is left.
  */
 export class StagedFault {
-  readonly fault: QuorumFault;
   readonly #injector: FaultInjector;
+  readonly #clock: Clock;
   readonly #begun = new Map<string, ActiveFault>();
   readonly #inForce = new Map<string, ActiveFault>();
+  /** The healings that a stage did not wait for. */
+  readonly #healings: Promise<void>[] = [];
 
-  constructor(fault: QuorumFault, injector: FaultInjector) {
-    this.fault = fault;
+  constructor({ faults: injector, clock }: Readonly<{ faults: FaultInjector; clock: Clock }>) {
     this.#injector = injector;
+    this.#clock = clock;
   }
 
-  async enter({ faults }: FaultStage, signal: AbortSignal): Promise<void> {
+  async enter({ faults, readyWithinMs }: FaultStage, signal: AbortSignal): Promise<void> {
     for (const fault of faults) await this.#begin(fault, signal);
     const wanted = faults.map((fault) => JSON.stringify(fault));
-    await this.#end(
-      [...this.#inForce.keys()].filter((name) => !wanted.includes(name)),
-      signal,
-    );
+    const over = [...this.#inForce.keys()].filter((name) => !wanted.includes(name));
+    if (readyWithinMs === undefined) return await this.#end(over, signal);
+    // Links come back first, so that a node that wakes finds them.
+    const cuts = over.filter((name) => this.#inForce.get(name)?.fault.kind === 'partition');
+    await this.#end(cuts, signal);
+    const healing = this.#end(without(over, cuts), signal);
+    healing.catch(() => undefined); // `heal` throws the error
+    this.#healings.push(healing);
+    await Promise.race([healing, this.#clock.sleep(readyWithinMs, signal)]);
   }
 
   async probe(signal: AbortSignal): Promise<ProbeResult> {
@@ -37,6 +45,7 @@ export class StagedFault {
 
   async heal(signal: AbortSignal): Promise<void> {
     await this.#end([...this.#inForce.keys()], signal);
+    if (this.#healings.length > 0) await Promise.all(this.#healings.splice(0));
   }
 
   async #begin(fault: Fault, signal: AbortSignal): Promise<void> {
@@ -51,8 +60,9 @@ export class StagedFault {
   async #end(names: readonly string[], signal: AbortSignal): Promise<void> {
     await Promise.all(
       names.map(async (name) => {
-        await this.#inForce.get(name)?.heal(signal);
+        const active = this.#inForce.get(name);
         this.#inForce.delete(name);
+        await active?.heal(signal);
       }),
     );
   }

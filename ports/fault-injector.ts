@@ -67,6 +67,10 @@ export type FaultStage = Readonly<{
   untilRound?: 'classic' | 'fast';
   /** The stage ends earlier when one of these nodes leads. Healing waits for that too, up to a time limit. */
   untilLedBy?: readonly string[];
+  /** Each client of these nodes issues one operation at once, and all others wait. Absent: the clients work as usual. */
+  clientsAt?: readonly string[];
+  /** How long to wait for nodes that wake or restart for this stage. They may need a later stage to become ready. Absent: until they are. */
+  readyWithinMs?: number;
 }>;
 
 /** Faults at the limits of quorums: stages that follow each other without a heal between them. */

@@ -2,8 +2,8 @@ import type { Op } from '#checker';
 import type { OperationRules } from './client.ts';
 import type { Rng } from './rng.ts';
 
-/** The state of the run, as a generator sees it. `free`: processes without an outstanding operation. */
-export type GeneratorContext = Readonly<{ nowNs: number; free: readonly number[]; rng: Rng }>;
+/** The state of the run, as a generator sees it. `free`: processes without an outstanding operation. `isBurst`: the rate does not apply. */
+export type GeneratorContext = Readonly<{ nowNs: number; free: readonly number[]; rng: Rng; isBurst?: true }>;
 
 export type PlannedOp = Readonly<{
   process: number;

@@ -3,6 +3,7 @@ export { openingBalance } from './bank.ts';
 export { bundledWorkload, bundledWorkloads, usualAliases } from './bundled-workloads.ts';
 export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
+export { byTurns, type ClientTurn } from './generator/by-turns.ts';
 export type { Intent } from './generator/intent.ts';
 export { type ListedOp, listed } from './generator/listed.ts';
 export { reserve } from './generator/reserve.ts';

@@ -86,7 +86,9 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
       healedNs: timeNs,
     };
   }
-  const { fault } = first.event;
+  // The later stages of a fault are planned again when the next leader is known.
+  const staged = lines.map(({ event }) => event).findLast((event) => event.phase === 'stage');
+  const { fault } = staged ?? first.event;
   const proof = proofOf(lines);
   return {
     number,

@@ -1,14 +1,14 @@
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { quorumDeck } from '../quorum/quorum-deck.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';
-import { type QuorumChoice, quorumVariants } from '../quorum/quorum-variant.ts';
+import { type QuorumChoice, quorumVariants, usualQuorumVariants } from '../quorum/quorum-variant.ts';
 import type { FaultSource } from './fault-type.ts';
 import { variantsOf } from './target-deck.ts';
 
 /** `order`: the order in which nodes are chosen where the quorums allow several. */
 export type QuorumPlan = Readonly<{ on: 'quorums'; choice: QuorumChoice; order: readonly string[] }> & NodeTraits;
 
-const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast'];
+const ofFastRounds: readonly string[] = ['lose-phase1', 'lose-fast', 'collide', 'tight-fast', 'contested-fast'];
 
 /** Faults along the edges of quorums. They become stages of other faults once the leader is known. */
 export const quorum: FaultSource<QuorumPlan> = {
@@ -18,7 +18,7 @@ export const quorum: FaultSource<QuorumPlan> = {
   objection: ({ text, target }) =>
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
   deck: (entry, { nodes, quorums, traits }, rng) => {
-    const choices = quorumDeck(variantsOf(entry, quorumVariants), quorums, rng, traits);
+    const choices = quorumDeck(variantsOf(entry, quorumVariants, usualQuorumVariants), quorums, rng, traits);
     if (
       choices === null &&
       quorums?.has('fast') === false &&

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { namedQuorums } from '../testing/cardinality-quorums.ts';
 import { quorumDeck } from './quorum-deck.ts';
-import { quorumVariants } from './quorum-variant.ts';
+import { quorumVariants, usualQuorumVariants } from './quorum-variant.ts';
 
 test('every second fault is tight, alternating between the kinds, and the others take turns', () => {
-  const deck = quorumDeck(quorumVariants, namedQuorums([10, 8, 3, 7]), seededRng(7));
+  const deck = quorumDeck(usualQuorumVariants, namedQuorums([10, 8, 3, 7]), seededRng(7));
   const dealt = Array.from({ length: 20 }, () => deck?.deal().variant);
   const tight = dealt.filter((_, place) => place % 2 === 0);
   const others = dealt.filter((_, place) => place % 2 === 1);

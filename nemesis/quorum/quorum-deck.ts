@@ -45,7 +45,12 @@ function isTight(variant: QuorumVariant): boolean {
 }
 
 function choicesOf(variant: QuorumVariant): readonly QuorumChoice[] {
-  return variant === 'crash' ? crashChoices : [{ variant }];
+  if (variant === 'crash') return crashChoices;
+  if (variant !== 'contested-classic' && variant !== 'contested-fast') return [{ variant }];
+  return [
+    { variant, picker: 'older' },
+    { variant, picker: 'newer' },
+  ];
 }
 
 /**

@@ -1,5 +1,11 @@
 /** The leader at the moment of a fault, and the order in which nodes are chosen where the quorums allow several. */
-export type QuorumMoment = Readonly<{ leader: string; order: readonly string[] }> & NodeTraits;
+export type QuorumMoment = NodeTraits &
+  Readonly<{
+    leader: string;
+    order: readonly string[];
+    /** The winner of the first election of the fault. The stages up to that election do not depend on it. Absent: not known yet. */
+    successor?: string;
+  }>;
 
 /** How the nodes differ from the built-in node. */
 export type NodeTraits = Readonly<{

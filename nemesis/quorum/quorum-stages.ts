@@ -1,10 +1,12 @@
 import { assertNever } from '#foundation';
 import type { Fault, FaultStage } from '#ports';
 import { grudgeLinks, grudgeOf, without } from '../grudge.ts';
+import { contestedClassic, contestedFast } from './contested-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type QuorumChoice, quorumChoiceText } from './quorum-variant.ts';
+import { restartPromised } from './restart-promised-stages.ts';
 import { tightPartitions } from './tight-partitions.ts';
 import { tightStages } from './tight-stages.ts';
 
@@ -41,6 +43,12 @@ export function quorumStages(
     case 'tight-classic':
     case 'tight-fast':
       return (moment.hidesRounds === true ? tightPartitions : tightStages)(choice.variant, quorums, moment);
+    case 'contested-classic':
+      return contestedClassic(choice.picker, quorums, moment);
+    case 'contested-fast':
+      return contestedFast(choice.picker, quorums, moment);
+    case 'restart-promised':
+      return restartPromised(quorums, moment);
     default:
       return assertNever(choice);
   }

@@ -14,7 +14,9 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `collide`: the proposals of two home nodes reach two different fast quorums;
  * - `bridge`: two separated groups, a phase-1 and a classic quorum, share as few nodes as possible;
  * - `tight-classic`, `tight-fast`: exactly one classic (fast) quorum decides, and no other node learns the decision.
- *   The next leader has to find it with exactly one phase-1 quorum, which shares as few nodes with the first as possible.
+ *   The next leader has to find it with exactly one phase-1 quorum, which shares as few nodes with the first as possible;
+ * - `contested-classic`, `contested-fast`: a new leader has to choose between different votes, of different rounds or of one fast round;
+ * - `restart-promised`: nodes restart between a promise and their first vote, and then meet the old leader.
  */
 export type QuorumVariant =
   | 'crash'
@@ -24,9 +26,13 @@ export type QuorumVariant =
   | 'collide'
   | 'bridge'
   | 'tight-classic'
-  | 'tight-fast';
+  | 'tight-fast'
+  | 'contested-classic'
+  | 'contested-fast'
+  | 'restart-promised';
 
-const variants: Readonly<Record<QuorumVariant, true>> = {
+/** Whether `quorum` without a variant includes it. The others hold the clients back for seconds. */
+const variants: Readonly<Record<QuorumVariant, boolean>> = {
   crash: true,
   'lose-phase1': true,
   'lose-fast': true,
@@ -35,18 +41,30 @@ const variants: Readonly<Record<QuorumVariant, true>> = {
   bridge: true,
   'tight-classic': true,
   'tight-fast': true,
+  'contested-classic': false,
+  'contested-fast': false,
+  'restart-promised': false,
 };
 
 /** All variants, in the order of the table. */
 export const quorumVariants: readonly QuorumVariant[] = Object.keys(variants).filter(isQuorumVariant);
 
+/** The variants of `quorum` if none is named. */
+export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => variants[variant]);
+
 export function isQuorumVariant(word: string): word is QuorumVariant {
   return Object.hasOwn(variants, word);
 }
 
+/** The vote of the node that is meant to make a contested pick: one that has lost (`older`), or the chosen one. Most leaders count it first. */
+export type Picker = 'older' | 'newer';
+
+type Contested = 'contested-classic' | 'contested-fast';
+
 /** One card of the deck. For crashes: the path under test, and whether the leader crashes. */
 export type QuorumChoice =
-  | Readonly<{ variant: Exclude<QuorumVariant, 'crash'> }>
+  | Readonly<{ variant: Exclude<QuorumVariant, 'crash' | Contested> }>
+  | Readonly<{ variant: Contested; picker: Picker }>
   | Readonly<{ variant: 'crash'; path: QuorumPath; excess: 0 | 1; withLeader: boolean }>;
 
 /** All cards of `crash`. */

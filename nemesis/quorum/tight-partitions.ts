@@ -2,11 +2,11 @@ import type { FaultStage } from '#ports';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
+import { stageMs } from './stage-parts.ts';
 import { tightSets } from './tight-sets.ts';
 
 /** Long enough for several decisions, and shorter than usual election timeouts. */
 const exactQuorumMs = 400;
-const electionMsMax = 8_000;
 
 /**
  * A tight fault for nodes whose rounds and timeouts are unknown. Exactly one phase-2 quorum decides, and then exactly one phase-1 quorum
@@ -27,7 +27,7 @@ export function tightPartitions(
   const faults = [quorumPartition(variant, cutOff(nodes, reporters))];
   return [
     { name: `an exact ${path} quorum`, faults: deciding, forMs: exactQuorumMs },
-    { name: 'an exact phase-1 quorum', faults, forMs: electionMsMax, untilLedBy: reporters },
+    { name: 'an exact phase-1 quorum', faults, forMs: stageMs.election, untilLedBy: reporters },
     { name: 'it stays cut off', faults, forMs: null },
   ];
 }

@@ -14,12 +14,12 @@ function staggerFrom(dueNs: number, ratePerSecond: number, source: Generator): G
     next(context) {
       if (ratePerSecond <= 0) return { kind: 'done' };
       // The source is called only when an op is due, so its random numbers do not depend on timing.
-      if (context.nowNs < dueNs) return { kind: 'pending', untilNs: dueNs, generator };
+      if (context.nowNs < dueNs && context.isBurst !== true) return { kind: 'pending', untilNs: dueNs, generator };
       const next = source.next(context);
       if (next.kind === 'done') return next;
       if (next.kind === 'pending') return { ...next, generator: staggerFrom(dueNs, ratePerSecond, next.generator) };
       const gapNs = context.rng.fraction() * 2 * (1e9 / ratePerSecond);
-      const late = context.nowNs - dueNs > lateMaxNs;
+      const late = context.nowNs - dueNs > lateMaxNs || context.isBurst === true;
       const nextDueNs = (late ? context.nowNs : dueNs) + gapNs;
       return { ...next, generator: staggerFrom(nextDueNs, ratePerSecond, next.generator) };
     },
