@@ -17,7 +17,7 @@ export type {
 } from './claims/claim-events.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
 export { Findings, listed } from './claims/findings.ts';
-export { countTightEvents, type TimedClaim } from './claims/tight-events.ts';
+export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';

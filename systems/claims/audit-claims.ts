@@ -4,6 +4,7 @@ import type { CollectedNode, SystemAudit } from '#ports';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type ClaimFacts, claimFacts } from './claim-facts.ts';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';
+import { type ContestedPicks, contestedText } from './contested-picks.ts';
 import { instanceAtFault, instanceVotes } from './instance-votes.ts';
 import { loggedVerdicts } from './logged-verdicts.ts';
 import { storedClaims } from './read-claims.ts';
@@ -35,7 +36,7 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
     }),
   );
   const run = claimedRun(nodes, [quorums, ...later]);
-  const { claims, tight: found } = claimFacts(run);
+  const { claims, tight: found, contestedPicks } = claimFacts(run);
   // An event is tight only for the quorums of its rounds, and logs do not say which those were.
   const counts = later.length === 0 ? found : { classic: 0, fast: 0 };
   const tight = { ...counts, ...tightKinds };
@@ -72,11 +73,17 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
       })),
     ],
     evidence:
-      obstacle === null ? [countsText(claims), ...(later.length === 0 ? tightEvidence(tight, quorums) : [])] : [],
+      obstacle === null
+        ? [
+            countsText(claims),
+            ...(later.length === 0 ? tightEvidence(tight, quorums) : []),
+            ...pickEvidence(contestedPicks),
+          ]
+        : [],
     table: { heading: 'Protocol', rows: rowsOf(claims, counts) },
     violation: broken === null || table === null ? null : { ...broken, ...table },
     notJudged: obstacle === null ? notJudged(claims, tight, later.length > 0) : [],
-    facts: { claims, tight },
+    facts: { claims, tight, contestedPicks },
   };
 }
 
@@ -104,6 +111,10 @@ function countsText({ promises, votes, choices, decided, decidingRounds }: Claim
   const fast = decided.fast === 0 ? '' : ` and ${decided.fast} in fast ones`;
   const rounds = decidingRounds === 1 ? 'one round' : `${decidingRounds} different rounds`;
   return `The nodes logged ${promises} promises, ${votes} votes and ${choices} choices. ${decided.classic} instances were decided in classic rounds${fast}, in ${rounds}.`;
+}
+
+function pickEvidence(picks: ContestedPicks): readonly string[] {
+  return picks.ofRounds + picks.splitVotes === 0 ? [] : [`New leaders made ${contestedText(picks)}.`];
 }
 
 function notJudged(

@@ -1,5 +1,7 @@
-import { type Ballot, countTightEvents, type TimedClaim, VoteIndex } from '#checker';
+import { type Ballot, countTightEvents, type PickClaim, type TimedClaim, VoteIndex } from '#checker';
 import type { LoggedRun } from './claimed-run.ts';
+import { type ContestedPicks, countContestedPicks } from './contested-picks.ts';
+import { loggedPicks } from './logged-picks.ts';
 
 /** The facts that the claims of a run show. They are `claims` among the facts in `results.json`. */
 export type ClaimFacts = Readonly<{
@@ -20,8 +22,10 @@ export type ClaimFacts = Readonly<{
 
 type Chosen = Ballot & Readonly<{ instance: number }>;
 
-/** Counts the claims of a run, and its tight events. Pure. */
-export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight: ClaimFacts['decided'] }> {
+/** Counts the claims of a run, its tight events and its contested picks. Pure. */
+export function claimFacts(
+  run: LoggedRun,
+): Readonly<{ claims: ClaimFacts; tight: ClaimFacts['decided']; contestedPicks: ContestedPicks }> {
   const votes = new VoteIndex({ ...run, family: run.permitted });
   const chosen = [...votes.instances].flatMap((instance) =>
     votes.ballots(instance).flatMap((ballot) => (votes.isQuorum(ballot, ballot.voters) ? { ...ballot, instance } : [])),
@@ -47,9 +51,11 @@ export function claimFacts(run: LoggedRun): Readonly<{ claims: ClaimFacts; tight
       fast: fewestVoters(countedFast),
     },
   };
+  const picks = loggedPicks(run, votes);
   return {
     claims,
-    tight: countTightEvents({ ...run, familyOf: () => run.family, timed: timedClaims(run, votes, chosen) }),
+    contestedPicks: countContestedPicks(run, votes, picks),
+    tight: countTightEvents({ ...run, familyOf: () => run.family, timed: timedClaims(votes, chosen, picks) }),
   };
 }
 
@@ -57,37 +63,12 @@ function fewestVoters(claims: readonly Readonly<{ voters: readonly string[] }>[]
   return claims.reduce<number | null>((min, { voters }) => Math.min(min ?? Infinity, new Set(voters).size), null);
 }
 
-/**
- * Logs have no picks and no common clock. A vote in a later round shows that its leader picked a value. The reports came from the voters of
- * its election, or else from some of the nodes that promised the round: from all of them, if they are a minimal quorum. A reporter voted
- * before it promised, so the decision comes first.
- */
-function timedClaims(
-  { journals, elections }: LoggedRun,
-  votes: VoteIndex,
-  chosen: readonly Chosen[],
-): readonly TimedClaim[] {
-  const elected = new Map(elections.map(({ round, voters }) => [round, voters]));
-  const promised = Map.groupBy(
-    journals.flatMap(({ node, records }) =>
-      records.flatMap((record) => {
-        if (record.kind === 'promise') return { node, key: `${record.round}` };
-        return record.kind === 'promise-instance' ? { node, key: `${record.round} ${record.instance}` } : [];
-      }),
-    ),
-    ({ key }) => key,
-  );
-  const promisers = (key: string): readonly string[] => promised.get(key)?.map(({ node }) => node) ?? [];
-  const picks = [...votes.instances].flatMap((instance) =>
-    [...new Set(votes.ballots(instance).map(({ round }) => round))].map((round): TimedClaim => {
-      const reporters = elected.get(round) ?? [...promisers(`${round}`), ...promisers(`${round} ${instance}`)];
-      return { kind: 'pick', instance, round, reporters, atNs: 1 };
-    }),
-  );
+/** Logs have no common clock. A reporter voted before it promised, so a decision comes before a pick. */
+function timedClaims(votes: VoteIndex, chosen: readonly Chosen[], picks: readonly PickClaim[]): readonly TimedClaim[] {
   return [
     ...chosen.map(
       (ballot): TimedClaim => ({ ...ballot, kind: 'decided', voters: votes.nodes.namesOf(ballot.voters), atNs: 0 }),
     ),
-    ...picks,
+    ...picks.map((pick) => ({ ...pick, atNs: 1 })),
   ];
 }

@@ -2,7 +2,7 @@
 
 GET /kv/KEY reads a value, PUT replaces it (with ?prev=VALUE only if it is that value), and GET /status says whether the node leads.
 Every request, also a read, is a command in the log. A round is a pair of a counter and a node.
-The node prints its promises, votes and choices as JSON lines.
+The node prints its promises, votes, choices and elections as JSON lines.
 """
 
 import argparse
@@ -146,6 +146,7 @@ class Replica:
         reported = sorted((vote for votes in self.promises.values() for vote in votes), key=lambda vote: vote[1])
         latest = {instance: value for instance, _, value in reported}  # the vote of the highest round wins
         print(f"{args.node} leads in round {round[0]}", flush=True)
+        log("election", round=round, voters=sorted(self.promises))
         self.leads, self.proposals, self.voters, self.next_instance = True, {}, {}, self.first
         self.heard = dict.fromkeys(addresses, time.monotonic())
         for instance in range(self.first, max(latest, default=0) + 1):

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import type { CheckedClaim } from './claim.ts';
+import { claimFacts } from './claim-facts.ts';
+import { claimedRun } from './claimed-run.ts';
+
+/** One claim of each of these nodes. */
+type Step = readonly [nodes: string, claim: object];
+
+const vote = (nodes: string, round: number, value: string, kind = 'classic'): Step => [
+  nodes,
+  { event: 'vote', instance: 1, round, value, kind },
+];
+const promise = (nodes: string, round: number): Step => [nodes, { event: 'promise', round }];
+
+/** The numbers of picks between rounds, with the older value in the majority, and between split votes. N=5 L=3 R=3 F=4. */
+function countsOf(...steps: readonly Step[]): readonly number[] {
+  const nodes = ['1', '2', '3', '4', '5'].map((number) => ({
+    node: `n${number}`,
+    mayLack: 'nothing' as const,
+    claims: [promise('12345', 1), ...steps]
+      .filter(([who]) => who.includes(number))
+      .map(([, claim], line) => ({ ...claim, line }) as CheckedClaim),
+  }));
+  const run = claimedRun(nodes, [{ kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: 4 }]);
+  return Object.values(claimFacts(run).contestedPicks);
+}
+
+const overwritten = [vote('12', 1, 'old'), promise('345', 2), vote('345', 2, 'new')];
+const pickBy = (nodes: string): readonly Step[] => [promise(nodes, 3), vote(nodes, 3, 'new')];
+const split = [vote('1234', 1, 'new', 'fast'), vote('5', 1, 'old', 'fast')];
+const election: Step = ['1', { event: 'election', round: 3, voters: ['n1', 'n2', 'n3'] }];
+const learned: Step = ['3', { event: 'choice', instance: 1, value: 'new' }];
+const counted: Step = ['3', { event: 'choice', instance: 1, round: 2, value: 'new', voters: ['n3', 'n4', 'n5'] }];
+
+test.each<[string, readonly Step[], readonly number[]]>([
+  ['two old votes and a chosen one', [...overwritten, ...pickBy('123')], [1, 1, 0]],
+  ['one old vote and two chosen ones', [...overwritten, ...pickBy('134')], [1, 0, 0]],
+  ['only chosen votes', [...overwritten, ...pickBy('345')], [0, 0, 0]],
+  ['an old vote that its node has replaced', [...overwritten, vote('12', 2, 'new'), ...pickBy('123')], [0, 0, 0]],
+  [
+    'different votes of which none is chosen',
+    [vote('12', 1, 'old'), vote('34', 2, 'new'), ...pickBy('123')],
+    [0, 0, 0],
+  ],
+  ['promises that nobody follows up', [...overwritten, promise('123', 3)], [0, 0, 0]],
+  ['more promises than a quorum', [...overwritten, ...pickBy('12345')], [0, 0, 0]],
+  ['more promises, and an election that names the quorum', [...overwritten, election, ...pickBy('12345')], [1, 1, 0]],
+  ['a reporter that has learned the result', [...overwritten, learned, ...pickBy('123')], [0, 0, 0]],
+  ['a reporter that has counted the votes', [...overwritten, counted, ...pickBy('123')], [0, 0, 0]],
+  ['a reporter that learns the result later', [...overwritten, ...pickBy('123'), learned], [1, 1, 0]],
+  ['split votes at the limit', [...split, ...pickBy('345')], [0, 0, 1]],
+  ['split votes without the dissenter', [...split, ...pickBy('234')], [0, 0, 0]],
+  [
+    'split votes that chose nothing',
+    [vote('234', 1, 'new', 'fast'), vote('5', 1, 'old', 'fast'), ...pickBy('345')],
+    [0, 0, 0],
+  ],
+])('%s', (_, steps, counts) => {
+  expect(countsOf(...steps)).toEqual(counts);
+});

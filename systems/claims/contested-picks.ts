@@ -1,0 +1,96 @@
+import type { Ballot, PickClaim, VoteIndex } from '#checker';
+import { counted } from '#foundation';
+import { nodeSetSize } from '#quorums';
+import type { LoggedRun } from './claimed-run.ts';
+
+/** The picks in which a wrong rule would have overwritten a chosen value. They are `contestedPicks` among the facts in `results.json`. */
+export type ContestedPicks = Readonly<{
+  /** A chosen value was reported beside another one from a lower round. */
+  ofRounds: number;
+  /** Those of them in which a value of lower rounds had more reports than the chosen one. */
+  olderInMajority: number;
+  /** The votes of a fast round were split, and the chosen value had as few reports as it can have. */
+  splitVotes: number;
+}>;
+
+export const noContestedPicks: ContestedPicks = { ofRounds: 0, olderInMajority: 0, splitVotes: 0 };
+
+/** A ballot, and the reporters whose last vote it has. */
+type Report = Readonly<{ ballot: Ballot; by: number }>;
+
+/**
+ * Counts the picks for which a phase-1 quorum reported a chosen value and another one. A pick does not count if the reporters are not known
+ * exactly, or if one of them had learned the result, because then the leader may not have looked at the votes. Pure.
+ */
+export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: readonly PickClaim[]): ContestedPicks {
+  const counts = { ...noContestedPicks };
+  if (votes.unread !== 0 || run.ambiguity !== null) return counts;
+  const everybody = votes.nodes.setOf(run.nodes);
+  const elected = new Set(run.elections.map(({ round }) => round));
+  for (const pick of picks) {
+    const reporters = votes.nodes.setOf(pick.reporters);
+    const reports = lastVotes(votes.ballots(pick.instance), reporters, pick.round);
+    const chosen = chosenValue(pick, votes);
+    const rivals = reports.filter(({ ballot }) => ballot.value !== chosen);
+    const newest = reports.find(({ ballot }) => ballot.value === chosen);
+    if (newest === undefined || rivals.length === 0) continue;
+    const isExact = elected.has(pick.round) || isMinimal(reporters, reporters, run.family.isPhase1);
+    if (!isExact || pick.reporters.some((node) => knowsResult(run, node, pick))) continue;
+    const older = rivals.filter(({ ballot }) => ballot.round < newest.ballot.round);
+    if (older.length > 0) counts.ofRounds += 1;
+    if (older.some(({ ballot }) => reportsOf(ballot.value, older) > reportsOf(newest.ballot.value, reports)))
+      counts.olderInMajority += 1;
+    const isSplit =
+      newest.ballot.roundKind === 'fast' && rivals.some(({ ballot }) => ballot.round === newest.ballot.round);
+    if (isSplit && isMinimal(newest.by | (everybody & ~reporters), newest.by, run.family.isFast))
+      counts.splitVotes += 1;
+  }
+  return counts;
+}
+
+/** For example `12 contested picks: 8 between rounds (4 with the older value in the majority), 4 of split votes`. */
+export function contestedText({ ofRounds, olderInMajority, splitVotes }: ContestedPicks): string {
+  const parts = [
+    ...(ofRounds === 0 ? [] : [`${ofRounds} between rounds (${olderInMajority} with the older value in the majority)`]),
+    ...(splitVotes === 0 ? [] : [`${splitVotes} between the split votes of a fast round`]),
+  ];
+  return `${counted(ofRounds + splitVotes, 'contested pick')}${parts.length === 0 ? '' : `: ${parts.join(', and ')}`}`;
+}
+
+/** The last vote of each reporter before `round`; the highest round first. */
+function lastVotes(ballots: readonly Ballot[], reporters: number, round: number): readonly Report[] {
+  let left = reporters;
+  return ballots
+    .filter((ballot) => ballot.round < round)
+    .toSorted((one, other) => other.round - one.round)
+    .flatMap((ballot) => {
+      const by = ballot.voters & left;
+      left &= ~by;
+      return by === 0 ? [] : [{ ballot, by }];
+    });
+}
+
+function chosenValue({ instance, round }: PickClaim, votes: VoteIndex): string | undefined {
+  return votes.ballots(instance).find((ballot) => ballot.round < round && votes.isQuorum(ballot, ballot.voters))?.value;
+}
+
+function reportsOf(value: string, reports: readonly Report[]): number {
+  return reports.reduce((sum, { ballot, by }) => sum + (ballot.value === value ? nodeSetSize(by) : 0), 0);
+}
+
+/** Whether the node has logged a choice for the instance before it promised the round. */
+function knowsResult({ journals, traces }: LoggedRun, node: string, { instance, round }: PickClaim): boolean {
+  const events = traces.find((trace) => trace.node === node)?.events ?? [];
+  if (events.some((event) => event.kind === 'decided' && event.instance === instance && event.round < round))
+    return true;
+  const records = journals.flatMap((journal) => (journal.node === node ? journal.records : []));
+  const learned = records.findIndex((record) => record.kind === 'chosen' && record.instance === instance);
+  const joined = records.findIndex((record) => 'round' in record && record.round === round);
+  return learned !== -1 && (joined === -1 || learned < joined);
+}
+
+/** Whether `set` is a quorum, and stops being one if any one of `members` is removed. */
+function isMinimal(set: number, members: number, isQuorum: (set: number) => boolean): boolean {
+  for (let left = members; left !== 0; left &= left - 1) if (isQuorum(set & ~(left & -left))) return false;
+  return isQuorum(set);
+}
