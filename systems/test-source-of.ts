@@ -11,8 +11,9 @@ import type { TestSource } from './rollout/certify/test-source.ts';
 export async function testSourceOf(candidate: QuorumSystem, options: CertifyOptions): Promise<TestSource> {
   const { system = paxos.name } = options;
   if (system !== paxos.name) return definitionTests(await loadDefinition(system), candidate, { ...options, system });
-  for (const option of ['set', 'image'] as const) {
-    if (options[option] !== undefined) throw new UsageError(`--${option} needs --system with a definition.`);
+  const { set, image, seed, requireContestedPick } = options;
+  for (const [flag, value] of Object.entries({ set, image, seed, 'require-contested-pick': requireContestedPick })) {
+    if (value !== undefined) throw new UsageError(`--${flag} needs --system with a definition.`);
   }
   return builtInTests;
 }

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -47,10 +47,23 @@ test('an unsafe rolling restart is ruled out before anything runs', async () => 
   expect(readdirSync(join(store, 'rolling'))).toEqual(['certificates']);
 });
 
+test('a gate that requires a contested pick does not pass once the claims are deleted', async () => {
+  const withoutClaims = join(store, 'without-claims.yaml');
+  writeFileSync(
+    withoutClaims,
+    readFileSync(example, 'utf8')
+      .replaceAll(/^(claims|dockerfile): .*\n/gm, '')
+      .replace(/^command:[^]*?(?=^process:)/m, ''),
+  );
+  const options = ['--system', withoutClaims, '--require-contested-pick', '--store', join(store, 'gate')];
+  const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
+  expect([status, stdout]).toEqual([2, expect.stringMatching(/^NOT ENOUGH EVIDENCE: .*Add "claims"/)]);
+});
+
 test.each([
   [['5/4/2', '--set', 'a=b'], '--set needs --system'],
   [['5/4/2', '--set', 'a=b', '--system', example], '--set a: flexible-paxos has no'],
-  [['5/4/2', '--system', example, '--environment', 'sim'], 'quorum certify simulates only the built-in node'],
+  [['5/4/2', '--require-contested-pick'], '--require-contested-pick needs --system'],
   [['5/4/2/4', '--system', example], 'have a fast quorum, but flexible-paxos declares none'],
 ])('%j is refused', async (options, message) => {
   const refused = await callBallotproof('quorum', 'certify', ...options, '--store', join(store, 'absent'));

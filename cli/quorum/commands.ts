@@ -164,6 +164,11 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     )
     .option('--set <key=value>', 'a setting of that system; can be given several times', collected)
     .option('--image <name>', 'image of its nodes, instead of the one in the definition')
+    .option(
+      '--require-contested-pick',
+      'end with status 2 if its definition has no "claims", which show contested picks',
+    )
+    .option('--seed <number>', 'seed of its first run; the later runs count up from it (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText('after', certifyHelp)
@@ -218,7 +223,8 @@ Example: ballotproof quorum change 5/4/2/4
 const certifyHelp = `
 Exit status: 0 no objection was found, 1 do not change, 2 there is not enough evidence, 254 wrong usage.
 Example: ballotproof quorum certify 7/4/4/6 --today 7/4/4 --zones 3,2,2 --time-limit 10m
-         ballotproof quorum certify 5/4/2 --today 5/4/3 --system examples/systems/flexible-paxos.yaml`;
+         ballotproof quorum certify 5/4/2 --today 5/4/3 --system examples/systems/flexible-paxos.yaml
+         ballotproof quorum certify 5/3/3/4 --today 5/3/3 --system examples/systems/fast-paxos.yaml --environment sim`;
 
 const measureHelp = `
 Exit status: 0 every path behaved as predicted, 1 one did not, 2 one could not be measured,

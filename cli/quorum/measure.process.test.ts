@@ -43,8 +43,3 @@ test('unsafe quorums are rejected with a one-line error', async () => {
   expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
   expect(stderr).toContain('1 + 2 = 3 is not > 3');
 });
-
-test('a definition is not measured in the simulator', async () => {
-  const refused = await callBallotproof('quorum', 'measure', '--system', 'etcd', '--environment', 'sim');
-  expect(refused).toMatchObject({ status: 254, stderr: expect.stringContaining('simulates only the built-in node') });
-});

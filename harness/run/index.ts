@@ -4,7 +4,7 @@ export type { RunEvent, RunPhase } from './run-event.ts';
 export { runPhases } from './run-event.ts';
 export { nodeFiles } from './run-observations.ts';
 export type { RunFiles } from './run-store.ts';
-export { newDirectory, openRun, readJson, runFiles, writeJson } from './run-store.ts';
+export { newDirectory, openRun, readJson, runFiles, type StoredRun, writeJson } from './run-store.ts';
 export { readSimulationRecord } from './simulation-record.ts';
 export { readObservations, readPlan } from './stored-run.ts';
 export { workloadOf, workloadOfRun } from './workloads.ts';

@@ -14,9 +14,13 @@ const eventsPerMessage = 100;
 
 /**
  * The work of the controller inside a simulation: it tests the cluster as in any run. Its timers, sockets and child processes are
- * simulated, so clients of all kinds need no change. `open` finds the system of the plan.
+ * simulated, so clients of all kinds need no change. `open` finds the system of the plan. `workOf` names other work for the cluster
+ * of a plan, such as a measurement; null: the plan is a test.
  */
-export async function controlSimulation(open: (plan: RunPlan) => Promise<PlannedTest>): Promise<void> {
+export async function controlSimulation(
+  open: (plan: RunPlan) => Promise<PlannedTest>,
+  workOf: (plan: RunPlan) => typeof testCluster | null = () => null,
+): Promise<void> {
   const [files, controllerEvents] = [runFiles(places.run), new ControllerEvents()];
   const events: RunEvent[] = [];
   const observe = (event: RunEvent): void => {
@@ -26,7 +30,7 @@ export async function controlSimulation(open: (plan: RunPlan) => Promise<Planned
   try {
     const test = await open(readPlan(files));
     const [environment, { stop }] = [new SupervisedEnvironment(controllerEvents), controllerEvents];
-    await testCluster(
+    await (workOf(test.plan) ?? testCluster)(
       { id: 'simulated', files },
       { ...test, environment, stop, abandon: new AbortController().signal, observe },
     );

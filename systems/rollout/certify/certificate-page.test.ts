@@ -4,6 +4,7 @@ import { comparison, usualCircumstances } from '#quorums/report';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
+import { picksSentence } from './wanted-picks.ts';
 
 const today: QuorumSystem = { kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: null };
 const candidate: QuorumSystem = { ...today, fast: 4 };
@@ -31,6 +32,7 @@ const certificate: Certificate = {
   isBuiltIn: true,
   paths: [],
   missing: [],
+  contestedPicks: null,
   change: null,
   nodes: '',
   changeOver: '',
@@ -54,6 +56,12 @@ function answerTimeRows(measured: Certificate['measured']): readonly (readonly s
   const rows = section.split('<h2>')[0]?.split('<tr>').slice(2) ?? [];
   return rows.map((row) => Array.from(row.matchAll(/<td>(.*?)<\/td>/g), ([, cell = '']) => cell));
 }
+
+test('the first lines of the page say that no contested pick could be seen', () => {
+  const contestedPicks = { counts: null, sentence: picksSentence(null) };
+  const page = certificatePage({ ...certificate, contestedPicks }, { verdict: 'valid', words: '', reason: '' });
+  expect(page.split('</header>')[0]).toContain('No contested pick could be seen');
+});
 
 test('the page shows predicted and measured latencies side by side, and why they differ', () => {
   const slow = { ...facts, mediansMs: [61] };

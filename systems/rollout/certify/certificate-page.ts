@@ -13,10 +13,11 @@ const rareFraction = 0.05;
 /** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
-  const { proof, counterexample } = certificate;
+  const { proof, counterexample, contestedPicks } = certificate;
   const title = `${today} → ${candidate}`;
   return htmlPage(title, [
     `<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${escapedXml(reason)}.</h1>
+${contestedPicks === null ? '' : `<p>${escapedXml(contestedPicks.sentence)}</p>`}
 <p class="faint">Change of the quorums from ${escapedXml(today)} to ${escapedXml(candidate)}, examined on ${escapedXml(startedAt.slice(0, 10))}</p></header>
 ${counterexample.length === 0 ? '' : `<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${comparisonSection(certificate)}

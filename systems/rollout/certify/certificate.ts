@@ -1,5 +1,6 @@
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
+import type { ContestedPicks } from '../../claims/contested-picks.ts';
 import type { AnswerTime } from './answer-time.ts';
 import { type Change, changeObjection } from './change-over.ts';
 
@@ -56,6 +57,11 @@ export type Certificate = Readonly<{
   measured: readonly AnswerTime[];
   /** Empty for the built-in node. */
   paths: readonly PathResult[];
+  /**
+   * The picks between different votes that the claims of the nodes show. `counts` is null if the definition has no claims. Null: no tests
+   * ran on a definition.
+   */
+  contestedPicks: Readonly<{ counts: ContestedPicks | null; sentence: string }> | null;
   /** The evidence that is missing, each with its remedy; the most basic first. */
   missing: readonly string[];
   /** The file with the delays between the user's nodes; null: they are unknown. */

@@ -22,7 +22,8 @@ import type { Tested, TestSource } from './test-source.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
 export type CertifyOptions = Readonly<
-  Partial<Record<'zones' | 'today' | 'latency' | 'system' | 'image' | 'environment' | 'timeLimit', string>> & {
+  Partial<Record<'zones' | 'today' | 'latency' | 'system' | 'image' | 'environment' | 'timeLimit' | 'seed', string>> & {
+    requireContestedPick?: boolean;
     set?: readonly string[];
     store: string;
   }
@@ -91,7 +92,7 @@ export async function certify({
     version: 1,
     startedAt: started.toISOString(),
     tookMs: Math.round(nowMs()),
-    command: commandOf(file, { ...options, ...(environment !== null && { environment }) }),
+    command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
     candidate: systemText(candidate),
     today: systemText(today),
     safety: report.safety,
@@ -103,6 +104,7 @@ export async function certify({
     counterexample: counterexampleIn(report, file),
     comparison: comparison(today, candidate, circumstances),
     zones: report.zones,
+    contestedPicks: null,
     ...tests,
     delaysFrom: options.latency ?? null,
     environment,
@@ -125,7 +127,13 @@ export async function certify({
 
 /** The answer with its reason and the path of the page, as text. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const evidence = certificate.counterexample.map((line) => `  ${line}`);
+  const { counterexample, contestedPicks, trials } = certificate;
+  const failed = trials.find(({ verdict }) => verdict === 'invalid');
+  const evidence = [
+    ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
+    ...counterexample.map((line) => `  ${line}`),
+    ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
+  ];
   return [`${answer.words}: ${answer.reason}.`, ...evidence, ...warningOf(certificate), `Page: ${page}`].join('\n');
 }
 
@@ -179,7 +187,7 @@ function notSpecified({ latency, zones, today }: CertifyOptions): readonly strin
 }
 
 function commandOf(file: string, options: CertifyOptions): string {
-  const given = (['zones', 'today', 'latency', 'system', 'image', 'environment'] as const).flatMap((name) => {
+  const given = (['zones', 'today', 'latency', 'system', 'image', 'environment', 'seed'] as const).flatMap((name) => {
     const value = options[name];
     return value === undefined ? [] : [`--${name} ${shellQuoted(value)}`];
   });
@@ -188,6 +196,7 @@ function commandOf(file: string, options: CertifyOptions): string {
     shellQuoted(file),
     ...given,
     ...(options.set ?? []).map((setting) => `--set ${shellQuoted(setting)}`),
+    ...(options.requireContestedPick === true ? ['--require-contested-pick'] : []),
     ...(options.timeLimit === undefined ? [] : [`--time-limit ${shellQuoted(options.timeLimit)}`]),
   ].join(' ');
 }

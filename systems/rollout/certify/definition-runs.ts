@@ -18,6 +18,9 @@ import type { Neighbour } from './unsafe-neighbours.ts';
 /** The time of a run beyond its workload. The first half of it is kept free at the end, for a late run to heal and clean up. */
 const aroundRunMs = 30_000;
 const measurementMinMs = 45_000;
+/** Values of `--rate`; null: the default. In a simulation operations cost more time than waiting does. */
+const realRates = { usual: null, underLoad: 'max' } as const;
+const simulatedRates = { usual: '20', underLoad: '100' } as const;
 
 /** Runs tests and measurements on the nodes of a definition, as long as there is time. */
 export class DefinitionRuns {
@@ -26,13 +29,15 @@ export class DefinitionRuns {
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
   readonly #environment: Environment;
+  #seedsUsed = 0;
 
   /** @throws UsageError if the environment cannot be used */
   static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
     const { environment, store, say } = request;
     await removeAllLeftOvers({ store, environment, say });
-    const place = await environmentNamed(environment);
-    await place.reach?.(planOf(target, request.candidate, { nemesis: 'none' }).system, request.signal);
+    const { system, profile } = planOf(target, request.candidate, { nemesis: 'none' });
+    const place = await environmentNamed(environment, [], profile);
+    await place.reach?.(system, request.signal);
     return new DefinitionRuns(target, request, place);
   }
 
@@ -42,13 +47,20 @@ export class DefinitionRuns {
     this.#environment = environment;
   }
 
+  get isSimulated(): boolean {
+    return this.#environment.name === 'sim';
+  }
+
   /** Runs a test in its own process, on a neighbour or on the candidate. Null: there is no time for it. */
   async run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null> {
     const { candidate, store, signal, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
     if (this.#leftMs() < seconds * 1000 + aroundRunMs) return null;
     const quorums = neighbour?.system ?? test.startsWith ?? candidate;
-    const faults = test.faults.length > 1 ? await this.#possible(test.faults, quorums) : test.faults;
+    const seed = this.#nextSeed();
+    const possible = await this.possible(test, quorums);
+    const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
+    const rate = (this.isSimulated ? simulatedRates : realRates)[test.isUnderLoad === true ? 'underLoad' : 'usual'];
     const args = [
       ...runArguments(this.#target, quorums),
       '--nemesis',
@@ -57,18 +69,21 @@ export class DefinitionRuns {
       String(test.windowSeconds),
       '--time-limit',
       String(seconds),
+      ...(rate === null ? [] : ['--rate', rate]),
       ...(test.flags ?? []),
+      '--seed',
+      seed,
     ];
     say(`${neighbour === null ? test.what : `the same on ${nameOf(neighbour)}`}, ${seconds} s`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
     if (result.kind !== 'run') return runOutcome(result, commandText(args), []);
-    const { directory, plan, facts } = result.results;
+    const { directory, facts } = result.results;
     this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
       text.replace(/ in .*/, ''),
     );
-    return runOutcome(result, commandText([...args, '--seed', String(plan.seed)]), leaders);
+    return runOutcome(result, commandText(args), leaders);
   }
 
   /** Measures whether the nodes use the quorums of the candidate. Null: there is no time for it. */
@@ -76,7 +91,7 @@ export class DefinitionRuns {
     const { candidate, store, startedAt, signal, say } = this.#request;
     if (this.#leftMs() < measurementMinMs) return null;
     const { rows } = await measureNodes({
-      test: planOf(this.#target, candidate, { nemesis: 'none' }),
+      test: planOf(this.#target, candidate, { nemesis: 'none', seed: this.#nextSeed() }),
       system: candidate,
       environment: this.#environment,
       storeDirectory: store,
@@ -99,22 +114,27 @@ export class DefinitionRuns {
     });
   }
 
-  #leftMs(): number {
-    const { signal, timeLimitMs, nowMs } = this.#request;
-    return signal.aborted ? 0 : timeLimitMs - nowMs();
-  }
-
-  /** The faults that these quorums and this machine allow. If there is none, all of them, so that the run says why. */
-  async #possible(faults: readonly string[], quorums: QuorumSystem): Promise<readonly string[]> {
+  /** The faults of a test that these quorums and this machine allow. */
+  async possible({ faults }: FaultTest, quorums: QuorumSystem): Promise<readonly string[]> {
     const possible: string[] = [];
     for (const nemesis of faults) {
       try {
-        await environmentNamed(this.#environment.name, faultsOfPlan(planOf(this.#target, quorums, { nemesis }).plan));
+        const { plan, profile } = planOf(this.#target, quorums, { nemesis });
+        await environmentNamed(this.#environment.name, faultsOfPlan(plan), profile);
         possible.push(nemesis);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
       }
     }
-    return possible.length > 0 ? possible : faults;
+    return possible;
+  }
+
+  #leftMs(): number {
+    const { signal, timeLimitMs, nowMs } = this.#request;
+    return signal.aborted ? 0 : timeLimitMs - nowMs();
+  }
+
+  #nextSeed(): string {
+    return String(this.#target.firstSeed + this.#seedsUsed++);
   }
 }

@@ -1,20 +1,22 @@
-import { invariant, UsageError } from '#foundation';
+import { availableParallelism } from 'node:os';
+import { askedSeed, invariant, UsageError } from '#foundation';
 import { defaultEnvironment } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { quorumsArgument } from '../../definition/declared-quorums.ts';
 import type { SystemDefinition } from '../../definition/definition.ts';
 import type { LoadedDefinition } from '../../definition/load-definition.ts';
+import { unpassable } from '../../definition/plan-declared-quorums.ts';
 import { capabilitiesOf } from '../../definition/tested-definition.ts';
 import { loadSystem } from '../../load-system.ts';
-import { refuseSimulation } from '../refuse-simulation.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
-import { changeTest, faultTests } from './fault-tests.ts';
+import { changeTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { planOf, type RunTarget } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
+import { picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
 export async function definitionTests(
@@ -22,21 +24,22 @@ export async function definitionTests(
   candidate: QuorumSystem,
   options: CertifyOptions & Readonly<{ system: string }>,
 ): Promise<TestSource> {
-  refuseSimulation('quorum certify', options.environment);
   const { definition } = loaded;
   const takesQuorums = definition.quorums !== undefined;
   // Without quorums nothing runs, so external nodes need not be reachable.
   const system = takesQuorums ? await loadSystem(loaded) : null;
   const workloads = Object.keys(definition.workloads);
   const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
-  const target: RunTarget | null = system && { ...options, tested: system, workload };
+  const firstSeed = askedSeed(options.seed);
+  const target: RunTarget | null = system && { ...options, tested: system, workload, firstSeed };
   if (target !== null) planOf(target, candidate, { nemesis: 'none' });
   return {
     isBuiltIn: false,
     takesQuorums,
     changeMethod: definition.changeQuorums ?? 'unknown',
-    obstacle: obstacleOf(definition),
+    obstacle: obstacleOf(definition, options),
     defaultTimeLimit: '10m',
+    drawn: { seed: String(firstSeed) },
     defaultEnvironment: async () => {
       if (system?.runsIn('docker') !== true) return 'process';
       const { name, reason } = await defaultEnvironment();
@@ -50,39 +53,67 @@ export async function definitionTests(
   };
 }
 
-function obstacleOf({ quorums, leader }: SystemDefinition): string | null {
+function obstacleOf(
+  { quorums, leader, claims }: SystemDefinition,
+  { requireContestedPick }: CertifyOptions,
+): string | null {
   if (quorums === undefined)
     return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If its quorums are fixed majorities, it cannot take others. Without --system, the built-in node is tested';
-  return leader === undefined ? 'the tests have to find the leader. Add "leader" to the definition' : null;
+  if (leader === undefined) return 'the tests have to find the leader. Add "leader" to the definition';
+  if (claims !== undefined || requireContestedPick !== true) return null;
+  return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
 }
+
+const places: Readonly<Record<string, string>> = {
+  docker: 'in containers',
+  process: 'as processes',
+  sim: 'in the simulator',
+};
 
 async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
   const can = capabilitiesOf(definition, environment);
+  const ofToday = request.testsChange ? unpassable(today, target.tested.name, definition) : null;
   const testsChange =
     request.testsChange &&
+    ofToday === null &&
     can.has('quorum-change') &&
     can.has('persistence') &&
     quorumsArgument(today) !== quorumsArgument(candidate);
   if (testsChange) planOf(target, today, { nemesis: 'none' });
   const runs = await DefinitionRuns.open(target, request);
+  const all = faultTests(candidate, can);
+  const ofControls = all.find(({ isOfControls }) => isOfControls === true);
+  invariant(ofControls !== undefined, 'one test is that of the controls');
+  const tests: FaultTest[] = [];
+  for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
+  const hasClaims = definition.claims !== undefined;
+  const rules = { hasClaims, picks: wantedPicks(candidate) };
   const evidence = await gatherEvidence({
-    tests: [...faultTests(candidate, can), ...(testsChange ? [changeTest(today, candidate)] : [])],
+    ...rules,
+    tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : [])],
+    ofControls,
+    lanes: runs.isSimulated ? availableParallelism() : 1,
     neighbours: unsafeNeighbours(candidate),
     usesAllTime: request.hasTimeLimit,
     run: (test, neighbour) => runs.run(test, neighbour),
     measure: () => runs.measure(),
     say: request.say,
   });
-  const hasClaims = definition.claims !== undefined;
+  const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
+    contestedPicks: { counts, sentence: picksSentence(counts) },
     trials: trialsOf(evidence),
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: evidence.paths,
-    missing: missingEvidence(evidence, { hasClaims }),
-    nodes: `The tests ran on the nodes of ${target.tested.name}, ${environment === 'docker' ? 'in containers' : 'as processes'}.`,
+    missing: missingEvidence(evidence, rules),
+    nodes: `The tests ran on the nodes of ${target.tested.name}, ${places[environment] ?? environment}.`,
     notCovered: [
+      ...all
+        .filter((test) => !tests.includes(test))
+        .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),
+      ...(runs.isSimulated ? ['Real nodes: the simulator cannot see races between two system calls.'] : []),
       ...(hasClaims
         ? []
         : ['The votes of the nodes: only the answers to clients were checked. Add "claims" to the definition.']),
@@ -95,7 +126,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       ...(testsChange
         ? []
         : [
-            'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.',
+            ofToday === null
+              ? 'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.'
+              : `The change itself: the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}.`,
           ]),
       ...(usesFastRounds(candidate)
         ? ['The recovery of collisions with nodes down: it was computed, not measured.']

@@ -3,6 +3,7 @@ import type { Control, PathResult } from './certificate.ts';
 import type { FaultTest } from './fault-tests.ts';
 import type { RunOutcome } from './run-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
+import { missingPicks, type PickKind } from './wanted-picks.ts';
 
 /** What the tests on a definition have shown so far. */
 export type Evidence = Readonly<{
@@ -11,6 +12,9 @@ export type Evidence = Readonly<{
   /** Empty: not measured yet. */
   paths: readonly PathResult[];
 }>;
+
+/** `picks`: the kinds of contested picks that the claims have to show. */
+export type EvidenceRules = Readonly<{ hasClaims: boolean; picks: readonly PickKind[] }>;
 
 /**
  * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
@@ -41,10 +45,7 @@ export function nameOf({ system, phase }: Neighbour): string {
 const moreTime = 'give a longer --time-limit';
 
 /** Everything that `NO OBJECTION FOUND` needs and the evidence lacks, each with its remedy; the most basic first. Pure. */
-export function missingEvidence(
-  evidence: Evidence,
-  { hasClaims }: Readonly<{ hasClaims: boolean }>,
-): readonly string[] {
+export function missingEvidence(evidence: Evidence, { hasClaims, picks }: EvidenceRules): readonly string[] {
   const { tests, controls, paths } = evidence;
   const withOutcome = (wanted: PathResult['outcome']): readonly PathResult[] =>
     paths.filter(({ outcome }) => outcome === wanted);
@@ -60,6 +61,7 @@ export function missingEvidence(
   // Later steps are left out on purpose then, and more time would not bring them.
   const isCutShort = !hasLeaderChange || withOutcome('contradicted').length > 0;
   const tried = isCutShort ? controls.filter((control) => control.runs.length > 0) : controls;
+  const withoutPicks = hasClaims && !isCutShort ? missingPicks(picks, runs) : null;
   return [
     ...(hasLeaderChange
       ? []
@@ -79,6 +81,7 @@ export function missingEvidence(
         `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
       ];
     }),
+    ...(withoutPicks === null ? [] : [withoutPicks]),
     ...(paths.length === 0 && !isCutShort
       ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`]
       : []),

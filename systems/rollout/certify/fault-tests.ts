@@ -1,6 +1,8 @@
 import type { Capability } from '#ports';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { quorumsArgument } from '../../definition/declared-quorums.ts';
+import type { Neighbour } from './unsafe-neighbours.ts';
+import { type PickKind, wantedPicks } from './wanted-picks.ts';
 
 /** One kind of run. `windows`: its number of fault windows. `flags`: further options of `run`. */
 export type FaultTest = Readonly<{
@@ -10,26 +12,52 @@ export type FaultTest = Readonly<{
   windows: number;
   windowSeconds: number;
   flags?: readonly string[];
+  /** Whether the clients work as fast as they can (default: false). */
+  isUnderLoad?: boolean;
+  /** The contested picks that it stages. With claims it is repeated until they are seen. */
+  picks?: readonly PickKind[];
+  /** Whether the negative controls take it too (default: false). */
+  isOfControls?: boolean;
   /** The quorums at the start (default: those under test). */
   startsWith?: QuorumSystem;
 }>;
 
-/** The runs that test a candidate on a definition. The first one is the best at convicting unsafe quorums. */
+/** Each idle client of a node fills one instance of a stage. */
+const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
+
+/** The runs that test a candidate on a definition. Those that find a wrong rule of Paxos come first. */
 export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>): readonly FaultTest[] {
-  const tight = ['quorum:tight-classic', ...(usesFastRounds(candidate) ? ['quorum:tight-fast'] : [])];
-  const limits = [
-    'crash',
-    'keep-classic',
-    'bridge',
-    ...(usesFastRounds(candidate) ? ['lose-phase1', 'lose-fast', 'collide'] : []),
-  ];
+  const isFast = usesFastRounds(candidate);
+  const tight = ['quorum:tight-classic', ...(isFast ? ['quorum:tight-fast'] : [])];
+  const limits = ['crash', 'keep-classic', 'bridge', ...(isFast ? ['lose-phase1', 'lose-fast', 'collide'] : [])];
   const crashes = ['kill@all', 'kill@leader', ...(can.has('disks') ? ['power@all'] : [])];
-  return [
+  const wanted = wantedPicks(candidate);
+  const staged = { windows: 4, windowSeconds: 8, flags: manyClients };
+  const tests: readonly (FaultTest | false)[] = [
+    {
+      what: 'new leaders that get votes of different rounds',
+      faults: ['quorum:contested-classic'],
+      picks: wanted.filter((kind) => kind !== 'splitVotes'),
+      ...staged,
+    },
+    isFast && {
+      what: 'new leaders that get the split votes of a fast round',
+      faults: ['quorum:contested-fast'],
+      picks: wanted.filter((kind) => kind === 'splitVotes'),
+      ...staged,
+    },
+    can.has('persistence') && {
+      what: 'restarts between a promise and a vote',
+      faults: ['quorum:restart-promised'],
+      ...staged,
+      windows: 2,
+    },
     {
       what: 'leader changes after a minimal quorum has decided',
       faults: tight,
-      windows: 2 + tight.length,
+      windows: controlWindows * tight.length,
       windowSeconds: 10,
+      isOfControls: true,
     },
     {
       what: 'faults at the limits of the quorums',
@@ -44,19 +72,24 @@ export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>
       windows: 3,
       windowSeconds: 10,
     },
-    ...(can.has('persistence')
-      ? [
-          {
-            // Only the votes of open instances can be lost unnoticed, so the clients keep many open.
-            what: 'crashes and restarts under load',
-            faults: crashes,
-            windows: 6,
-            windowSeconds: 5,
-            flags: ['--rate', 'max'],
-          },
-        ]
-      : []),
+    can.has('persistence') && {
+      // Only the votes of open instances can be lost unnoticed, so the clients keep many open.
+      what: 'crashes and restarts under load',
+      faults: crashes,
+      windows: 6,
+      windowSeconds: 5,
+      isUnderLoad: true,
+    },
   ];
+  return tests.filter((test) => test !== false);
+}
+
+const controlWindows = 2;
+
+/** The part of a test that aims at the quorum that is too small. */
+export function controlTest(test: FaultTest, { phase }: Neighbour): FaultTest {
+  const faults = [phase === 'fast' ? 'quorum:tight-fast' : 'quorum:tight-classic'];
+  return phase === 'phase1' ? test : { ...test, faults, windows: controlWindows };
 }
 
 /** The change itself, under load. */

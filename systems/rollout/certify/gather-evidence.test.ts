@@ -6,6 +6,7 @@ import { gatherEvidence } from './gather-evidence.ts';
 import type { RunOutcome } from './run-outcome.ts';
 import { sizes } from './testing/sizes.ts';
 import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
+import { wantedPicks } from './wanted-picks.ts';
 
 const valid: RunOutcome = {
   command: '',
@@ -25,6 +26,9 @@ type Nodes = Readonly<{
   path?: PathResult['outcome'];
   runsMax?: number;
   usesAllTime?: boolean;
+  hasClaims?: boolean;
+  lanes?: number;
+  setting?: string;
 }>;
 
 async function certified({
@@ -33,11 +37,19 @@ async function certified({
   path = 'agrees',
   runsMax = 100,
   usesAllTime = false,
+  hasClaims = false,
+  lanes = 1,
+  setting = '5/4/2',
 }: Nodes) {
   let runs = 0;
+  const tests = faultTests(sizes(setting), new Set(['persistence']));
+  const rules = { hasClaims, picks: wantedPicks(sizes(setting)) };
   const evidence = await gatherEvidence({
-    tests: faultTests(sizes('5/4/2'), new Set(['persistence'])),
-    neighbours: unsafeNeighbours(sizes('5/4/2')),
+    ...rules,
+    tests,
+    ofControls: tests.find(({ isOfControls }) => isOfControls === true) as FaultTest,
+    neighbours: unsafeNeighbours(sizes(setting)),
+    lanes,
     usesAllTime,
     run: async (one, neighbour) => {
       if (runs === runsMax) return null;
@@ -55,7 +67,7 @@ async function certified({
     isBuiltIn: false,
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
     controls: evidence.controls.map(controlOf),
-    missing: missingEvidence(evidence, { hasClaims: false }),
+    missing: missingEvidence(evidence, rules),
   } as const;
   return { ...answerOf(judged, null), runs, evidence, missing: judged.missing };
 }
@@ -64,7 +76,7 @@ test('correct nodes take each test once', async () => {
   expect(await certified({})).toMatchObject({
     verdict: 'valid',
     reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
-    runs: 6,
+    runs: 8,
   });
 });
 
@@ -87,7 +99,32 @@ test.each([
 
 test('a violation on the candidate ends the tests', async () => {
   const candidate = ({ faults }: FaultTest) => (faults.includes('pause@leader') ? convicted : {});
-  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 3 });
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 5 });
+  expect(await certified({ candidate, lanes: 2 })).toMatchObject({ words: 'DO NOT', runs: 6 });
+});
+
+const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1 };
+
+test.each([
+  ['ofRounds', /no contested pick between votes of different rounds, /],
+  ['olderInMajority', /with the older value in the majority/],
+  ['splitVotes', /the split votes of a fast round/],
+] as const)('claims without a pick of the kind %s are not enough, and its test is repeated', async (kind, reason) => {
+  const candidate = () => ({ picks: { ...allPicks, [kind]: 0 } });
+  const { evidence, ...answer } = await certified({ candidate, hasClaims: true, setting: '5/3/3/4' });
+  expect(answer).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
+  const repeated = evidence.tests.filter(({ runs }) => runs.length > 1).map(({ test: { faults } }) => faults.join());
+  expect(repeated).toEqual([kind === 'splitVotes' ? 'quorum:contested-fast' : 'quorum:contested-classic']);
+});
+
+test('claims with every kind of pick that the quorums allow are enough', async () => {
+  const candidate = () => ({ picks: { ofRounds: 1, olderInMajority: 0, splitVotes: 0 } });
+  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 8 });
+});
+
+test('quorums that allow no contested pick get no certificate from claims', async () => {
+  const { reason } = await certified({ hasClaims: true, setting: '5/1/5' });
+  expect(reason).toContain('no contested pick can be staged');
 });
 
 test.each<[string, Nodes, RegExp]>([
@@ -114,7 +151,7 @@ test.each<[string, Nodes, RegExp]>([
   ['never start', { candidate: () => ({ verdict: 'failed', hasServed: false }) }, /served no client/],
   ['stall in every run', { candidate: () => ({ verdict: 'unknown' }) }, /proved too little/],
   ['have no time at all', { runsMax: 0 }, /no time to run a test/],
-  ['have no time for a control', { runsMax: 5 }, /no time to try the tests on the unsafe 5\/4\/1/],
+  ['have no time for a control', { runsMax: 7 }, /no time to try the tests on the unsafe 5\/4\/1/],
 ])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
   expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
 });
@@ -129,9 +166,9 @@ test.each<[string, Nodes]>([
 });
 
 test('the candidate takes the test of the controls as often as they need it', async () => {
-  const { verdict, evidence } = await certified({ control: (_, run) => (run < 10 ? {} : convicted) });
+  const { verdict, evidence } = await certified({ control: (_, run) => (run < 12 ? {} : convicted) });
   const counts = [...evidence.tests, ...evidence.controls].map(({ runs }) => runs.length);
-  expect([verdict, counts]).toEqual(['valid', [3, 1, 1, 1, 3, 3]]);
+  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 3, 3]]);
 });
 
 test('slow elections get longer windows', async () => {
@@ -140,5 +177,7 @@ test('slow elections get longer windows', async () => {
 });
 
 test('nodes without data are not killed', () => {
-  expect(faultTests(sizes('5/4/2'), new Set()).filter(({ faults }) => /kill|power/.test(faults.join()))).toEqual([]);
+  expect(
+    faultTests(sizes('5/4/2'), new Set()).filter(({ faults }) => /kill|power|restart/.test(faults.join())),
+  ).toEqual([]);
 });

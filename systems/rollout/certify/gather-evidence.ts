@@ -1,21 +1,26 @@
 import type { PathResult } from './certificate.ts';
-import { controlOf, type Evidence, missingEvidence, nameOf } from './evidence.ts';
-import type { FaultTest } from './fault-tests.ts';
+import { controlOf, type Evidence, type EvidenceRules, missingEvidence, nameOf } from './evidence.ts';
+import { controlTest, type FaultTest } from './fault-tests.ts';
 import type { RunOutcome } from './run-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
+import { picksOf } from './wanted-picks.ts';
 
-export type Gathering = Readonly<{
-  /** The first one is also that of the negative controls. */
-  tests: readonly FaultTest[];
-  neighbours: readonly Neighbour[];
-  /** Whether to go on testing after the evidence is complete, until the time is up. */
-  usesAllTime: boolean;
-  /** Runs a test on a neighbour, or on the candidate. Null: there is no time for it. */
-  run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null>;
-  /** Null: there is no time for it. */
-  measure(): Promise<readonly PathResult[] | null>;
-  say(line: string): void;
-}>;
+export type Gathering = EvidenceRules &
+  Readonly<{
+    tests: readonly FaultTest[];
+    /** The test of the negative controls. It is among `tests`, unless the quorums of the candidate do not allow it. */
+    ofControls: FaultTest;
+    neighbours: readonly Neighbour[];
+    /** Whether to go on testing after the evidence is complete, until the time is up. */
+    usesAllTime: boolean;
+    /** The number of runs at a time. */
+    lanes: number;
+    /** Runs a test on a neighbour, or on the candidate. Null: there is no time for it. */
+    run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null>;
+    /** Null: there is no time for it. */
+    measure(): Promise<readonly PathResult[] | null>;
+    say(line: string): void;
+  }>;
 
 /** Without a time limit from the user, missing evidence is sought in this many rounds. */
 const roundsDefault = 4;
@@ -27,26 +32,28 @@ const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
  * candidate takes the controls' test in every round in which they do, so it is never tested less than they are.
  */
 export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
-  const { usesAllTime, say } = gathering;
+  const { usesAllTime, hasClaims, lanes, say } = gathering;
   const tests = gathering.tests.map((test) => ({ test, runs: [] as RunOutcome[] }));
   const controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] as RunOutcome[] }));
   const evidence = { tests, controls, paths: [] as readonly PathResult[] };
   const hasOutcome = (wanted: PathResult['outcome']): boolean =>
     evidence.paths.some(({ outcome }) => outcome === wanted);
   for (let round = 1; usesAllTime || round <= roundsDefault; round += 1) {
-    const isComplete = missingEvidence(evidence, { hasClaims: true }).length === 0;
+    const isComplete = missingEvidence(evidence, gathering).length === 0;
     if (isComplete && !usesAllTime) break;
     const open = controls.filter((control) => controlOf(control).convicted === 0);
+    const seen = picksOf(tests.flatMap(({ runs }) => runs));
+    const due = tests.filter(
+      ({ test: { picks = [], isOfControls }, runs }) =>
+        isComplete ||
+        !hasValid(runs) ||
+        (hasClaims && picks.some((kind) => seen[kind] === 0)) ||
+        (isOfControls === true && open.length > 0),
+    );
+    for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
     let hasRun = false;
-    for (const [place, one] of tests.entries()) {
-      const isProved = one.runs.some(({ verdict }) => verdict === 'valid');
-      if (isProved && !isComplete && !(place === 0 && open.length > 0)) continue;
-      if (one.runs.length > 0 && !isProved) one.test = withLongerWindows(one.test);
-      const outcome = await gathering.run(one.test, null);
-      if (outcome === null) {
-        if (isComplete) continue; // a shorter test may still fit
-        return evidence;
-      }
+    for await (const [one, outcome] of inBatches(due, lanes, ({ test }) => gathering.run(test, null))) {
+      if (outcome === null) continue; // a shorter test may still fit
       hasRun = true;
       say(`${one.test.what}: ${outcome.verdict}`);
       if (outcome.conflict === null && outcome.twoChosen !== null) {
@@ -60,7 +67,7 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
       // Twice, because one failed start may be an accident.
       if (tests.flatMap(({ runs }) => runs).length > 1 && !someRun(evidence, 'hasServed')) return evidence;
     }
-    if (isComplete && !hasRun) break;
+    if (due.length > 0 && !hasRun) break;
     if (!someRun(evidence, 'hasLeaderChange')) {
       if (round > 1 || tests.every(({ runs }) => runs[0]?.verdict === 'valid')) break;
       continue;
@@ -77,15 +84,33 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
       for (const { path, outcome } of evidence.paths) say(`${path}: ${outcome}`);
       if (hasOutcome('contradicted')) break;
     }
-    for (const control of open) {
-      const outcome = tests[0] === undefined ? null : await gathering.run(tests[0].test, control.neighbour);
+    const ofControls = tests.find(({ test }) => test.isOfControls === true)?.test ?? gathering.ofControls;
+    const tryOn = ({ neighbour }: Evidence['controls'][number]) =>
+      gathering.run(controlTest(ofControls, neighbour), neighbour);
+    for await (const [control, outcome] of inBatches(open, lanes, tryOn)) {
       if (outcome === null) return evidence;
       control.runs.push(outcome);
       say(`${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`);
     }
-    if (!hasRun && !hasOutcome('unmeasured')) break; // nothing is left that another round could add
+    if (!hasRun && open.length === 0 && !hasOutcome('unmeasured')) break; // nothing is left that another round could add
   }
   return evidence;
+}
+
+/** The results in the order of the items. A batch begins only when the results before it were taken. */
+async function* inBatches<Item, Result>(
+  items: readonly Item[],
+  size: number,
+  perform: (item: Item) => Promise<Result>,
+): AsyncGenerator<readonly [Item, Result]> {
+  for (let start = 0; start < items.length; start += size)
+    yield* await Promise.all(
+      items.slice(start, start + size).map(async (item) => [item, await perform(item)] as const),
+    );
+}
+
+function hasValid(runs: readonly RunOutcome[]): boolean {
+  return runs.some(({ verdict }) => verdict === 'valid');
 }
 
 function withOtherQuorums(outcome: RunOutcome): RunOutcome {

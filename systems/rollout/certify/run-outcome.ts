@@ -1,5 +1,6 @@
 import { type CommandResult, verdictOfResult } from '#harness/nightly';
 import type { NamedVerdict } from '#ports';
+import type { ContestedPicks } from '../../claims/contested-picks.ts';
 import type { Trial } from './certificate.ts';
 
 /** What one run on a definition has shown. */
@@ -8,6 +9,8 @@ export type RunOutcome = Omit<Trial, 'what'> &
     /** Whether the nodes served clients. */
     hasServed: boolean;
     hasLeaderChange: boolean;
+    /** Absent: the run has no claims. */
+    picks?: ContestedPicks;
     /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */
     conflict: string | null;
     /** Two values that have the votes of a declared phase-2 quorum. */
@@ -19,11 +22,12 @@ export function runOutcome(result: CommandResult, command: string, leaders: read
   const ended = { command, ...verdictOfResult(result), hasLeaderChange: new Set(leaders).size > 1 };
   if (result.kind !== 'run') return { ...ended, hasServed: false, conflict: null, twoChosen: null };
   const { facts, directory } = result.results;
-  const { tight } = facts as Partial<Pick<Trial, 'tight'>>;
+  const { tight, contestedPicks: picks } = facts as Partial<Pick<Trial, 'tight'> & { contestedPicks: ContestedPicks }>;
   return {
     ...ended,
     directory,
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
+    ...(picks !== undefined && { picks }),
     hasServed: facts.ops.ok > 0,
     ...safetyViolations(facts.verdicts),
   };

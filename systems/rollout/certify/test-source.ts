@@ -11,6 +11,8 @@ export type TestSource = Readonly<{
   /** Why its nodes cannot be tested, with the remedy; null: they can. */
   obstacle: string | null;
   defaultTimeLimit: string;
+  /** The options that were left out and drawn. The command on the page names them. */
+  drawn?: Readonly<{ seed: string }>;
   /** Finding the default may build an image, so it is asked for only if nodes run. @throws UsageError */
   defaultEnvironment(): Promise<string>;
   perform(request: TestsRequest): Promise<Tested>;
@@ -37,4 +39,5 @@ export type TestsRequest = Readonly<{
 export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
->;
+> &
+  Partial<Pick<Certificate, 'contestedPicks'>>;

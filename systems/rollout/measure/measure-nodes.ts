@@ -1,14 +1,11 @@
-import { join } from 'node:path';
-import { OperatingError } from '#foundation';
 import type { PlannedTest } from '#harness/plan';
-import { openRun, workloadOfRun, writeJson } from '#harness/run';
-import { SteadyLoad } from '#harness/trial';
-import type { Cluster, Environment } from '#ports';
-import { crashTolerance, type QuorumPath, type QuorumSystem, systemJson, usesFastRounds } from '#quorums';
+import { openRun, readJson } from '#harness/run';
+import { isSupervised, superviseRun } from '#harness/runner';
+import type { Environment } from '#ports';
+import { crashTolerance, type QuorumSystem, systemJson, usesFastRounds } from '#quorums';
 import { type AvailabilityRow, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
-import { observeFast } from './observe-fast.ts';
-import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
+import type { ObservedRow } from './observe-paths.ts';
 
 /** `test`: a planned run of a definition, with the quorums `system`. Its faults and its time limit are not used. */
 export type NodesMeasurement = Readonly<{
@@ -22,8 +19,6 @@ export type NodesMeasurement = Readonly<{
   say: (line: string) => void;
 }>;
 
-type Observation = (observed: ObservedCluster, cluster: Cluster, load: SteadyLoad) => Promise<readonly ObservedRow[]>;
-
 /** Progress that is missing is sought again on a new cluster, because a leader can lose its leadership on a busy machine. */
 const attemptsMax = 2;
 
@@ -33,11 +28,12 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   const tolerance = crashTolerance(system);
   const directories: string[] = [];
   const rows: AvailabilityRow[] = [];
-  for (const [path, observe] of observationsOf(request)) {
+  for (const observation of observationsOf(system)) {
+    const { path } = observation;
     let observed = [unmeasured('interrupted')];
     for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
       say(`${pathWords[path]}${attempt === 1 ? '' : ', second attempt'}`);
-      observed = [...(await onNewCluster(request, observe, directories))];
+      observed = [...(await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories))];
       if (observed.every(({ agrees, predicted }) => agrees === true || (agrees === false && predicted !== 'progress')))
         break;
     }
@@ -62,43 +58,27 @@ const fastNotes = [
   'Collision recovery was not measured: that needs control over single messages.',
 ];
 
-function observationsOf({ test, system, signal }: NodesMeasurement): readonly (readonly [QuorumPath, Observation])[] {
+function observationsOf(system: QuorumSystem): readonly Observation[] {
+  const quorums = systemJson(system);
   const predictions = usesFastRounds(system) ? (['progress', 'no progress'] as const) : [];
   return [
-    ...predictions.map((predicted): readonly [QuorumPath, Observation] => [
-      'fast',
-      (observed, cluster, load) =>
-        observeFast({ system, predicted, profile: test.profile, observed, cluster, load, signal }),
-    ]),
-    ['classic', (observed) => observeClassic(system, observed)],
-    ['leaderChange', (observed) => observeLeaderChange(system, observed)],
+    ...predictions.map((predicted): Observation => ({ quorums, path: 'fast', predicted })),
+    { quorums, path: 'classic' },
+    { quorums, path: 'leaderChange' },
   ];
 }
 
 async function onNewCluster(
-  { test: { plan, system, profile }, environment, storeDirectory, startedAt, signal }: NodesMeasurement,
-  observe: Observation,
+  { test, environment, storeDirectory, startedAt, signal: stop }: NodesMeasurement,
+  changes: Pick<ObservationPlan, 'observation' | 'seed'>,
   directories: string[],
 ): Promise<readonly ObservedRow[]> {
-  const workload = await workloadOfRun(plan, profile);
-  await environment.reach?.(system, new AbortController().signal); // before the run has a directory
-  const run = openRun({ storeDirectory, plan: { ...plan, scenario: 'availability' }, startedAt });
-  const { directory } = run.files;
-  directories.push(directory);
-  let rows: readonly ObservedRow[];
-  try {
-    await using cluster = await environment.start(system, { runId: run.id, directory, seed: plan.seed }, signal);
-    await using load = new SteadyLoad(plan, workload, cluster);
-    rows = await observe(new ObservedCluster(cluster, load, signal), cluster, load);
-  } catch (error) {
-    if (signal.aborted) rows = [unmeasured('interrupted')];
-    else if (!(error instanceof OperatingError)) throw error;
-    else rows = [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
-  }
-  writeJson(join(directory, 'availability.json'), rows);
-  return rows;
-}
-
-function unmeasured(why: string): ObservedRow {
-  return { killed: null, predicted: 'progress', measured: why, agrees: null };
+  const never = new AbortController().signal;
+  await environment.reach?.(test.system, never); // before the run has a directory
+  const plan: ObservationPlan = { ...test.plan, ...changes, scenario: 'availability' };
+  const run = openRun({ storeDirectory, plan, startedAt });
+  directories.push(run.files.directory);
+  const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
+  await (isSupervised(test) ? superviseRun(run, execution) : observeCluster(run, execution));
+  return readJson(rowsFile(run)) as readonly ObservedRow[];
 }

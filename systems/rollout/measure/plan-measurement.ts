@@ -6,7 +6,6 @@ import { declaredQuorums, quorumsArgument } from '../../definition/declared-quor
 import { loadDefinition } from '../../definition/load-definition.ts';
 import { capabilitiesOf, type DefinedRunPlan, type DefinitionOptions } from '../../definition/tested-definition.ts';
 import { loadSystem } from '../../load-system.ts';
-import { refuseSimulation } from '../refuse-simulation.ts';
 import type { NodesMeasurement } from './measure-nodes.ts';
 
 /** `source`: the value of `--system`. `quorums`: null for those of the definition. */
@@ -22,7 +21,6 @@ export async function planMeasurement({
   say,
   ...options
 }: MeasurementRequest): Promise<Pick<NodesMeasurement, 'test' | 'system' | 'environment'>> {
-  refuseSimulation('quorum measure', options.environment);
   const loaded = await loadDefinition(source);
   const { name, definition } = loaded;
   requireCapabilities(
@@ -39,7 +37,11 @@ export async function planMeasurement({
   };
   const [test] = await prepareTests(await loadSystem(loaded), request, { store, say });
   if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
-  return { test, system: quorumsOf(test), environment: await environmentNamed(test.plan.environment, ['kill']) };
+  return {
+    test,
+    system: quorumsOf(test),
+    environment: await environmentNamed(test.plan.environment, ['kill'], test.profile),
+  };
 }
 
 /** The declared quorums, or else majorities. */

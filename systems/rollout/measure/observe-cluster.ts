@@ -1,0 +1,50 @@
+import { join } from 'node:path';
+import { OperatingError } from '#foundation';
+import type { PlannedTest, RunPlan } from '#harness/plan';
+import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
+import { SteadyLoad } from '#harness/trial';
+import type { Environment } from '#ports';
+import { parseQuorumSystem } from '#quorums';
+import { observeFast } from './observe-fast.ts';
+import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
+import { ObservedCluster } from './observed-cluster.ts';
+
+/** What one cluster of a measurement has to show. Plain data, because a simulated controller reads it from the plan. */
+export type Observation = Readonly<{ quorums: object }> &
+  (Readonly<{ path: 'fast'; predicted: ObservedRow['predicted'] }> | Readonly<{ path: 'classic' | 'leaderChange' }>);
+
+export type ObservationPlan = RunPlan & Readonly<{ observation: Observation }>;
+
+export type ClusterObservation = PlannedTest & Readonly<{ environment: Environment; stop: AbortSignal }>;
+
+/** The file of a run with the rows of its observation. */
+export function rowsFile({ files }: StoredRun): string {
+  return join(files.directory, 'availability.json');
+}
+
+/** Starts the cluster of a run, makes the observation of its plan, and writes the rows to `rowsFile`. */
+export async function observeCluster(run: StoredRun, execution: ClusterObservation): Promise<void> {
+  const { plan, system, profile, environment, stop: signal } = execution;
+  const { observation } = plan as ObservationPlan;
+  const { directory } = run.files;
+  const quorums = parseQuorumSystem(observation.quorums);
+  const workload = await workloadOfRun(plan, profile);
+  let rows: readonly ObservedRow[];
+  try {
+    await using cluster = await environment.start(system, { runId: run.id, directory, seed: plan.seed }, signal);
+    await using load = new SteadyLoad(plan, workload, cluster);
+    const observed = new ObservedCluster(cluster, load, signal);
+    rows = await (observation.path === 'fast'
+      ? observeFast({ system: quorums, predicted: observation.predicted, profile, observed, cluster, load, signal })
+      : { classic: observeClassic, leaderChange: observeLeaderChange }[observation.path](quorums, observed));
+  } catch (error) {
+    if (signal.aborted) rows = [unmeasured('interrupted')];
+    else if (!(error instanceof OperatingError)) throw error;
+    else rows = [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
+  }
+  writeJson(rowsFile(run), rows);
+}
+
+export function unmeasured(why: string): ObservedRow {
+  return { killed: null, predicted: 'progress', measured: why, agrees: null };
+}
