@@ -7,7 +7,7 @@ const never = ['**/node_modules/**', 'store/**', 'dist/**'];
 const computing = [
   'checker/**/*',
   'simulator/**/*',
-  'cli/{documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
+  'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
   'cli/simulation/{exact-search,simulation}',
   'harness/environments/compose/read-project',
   'harness/environments/supervised/{native-comparison,system-calls}',

@@ -1,4 +1,4 @@
-import type { CallRule, RuleHits, SystemCall } from '#ports';
+import type { CallRule, RuleHits, SystemCall, TornFiles } from '#ports';
 
 type Counted = { readonly rule: CallRule; readonly files: RegExp | null; seen: number; hits: RuleHits };
 
@@ -19,9 +19,17 @@ export class CallMatcher {
     return this.#rules.map(({ hits }) => hits);
   }
 
+  /** The files in which the rules look for a write to tear, if they do. */
+  get tornFiles(): TornFiles | undefined {
+    return this.#rules.find(({ rule }) => rule.tears !== undefined)?.rule.tears;
+  }
+
   /** Counts the call, and returns the rule that applies to it; null: it runs as usual. */
   ruleFor(call: SystemCall): CallRule | null {
-    const matching = this.#rules.filter(({ rule, files }) => call.kinds.includes(rule.call) && isOn(files, call));
+    const matching = this.#rules.filter(
+      ({ rule, files }) =>
+        call.kinds.includes(rule.call) && isOn(files, call) && (rule.tears === undefined || call.torn !== undefined),
+    );
     for (const counted of matching) counted.seen += 1;
     return matching.find(({ rule, seen }) => seen >= rule.nth)?.rule ?? null;
   }

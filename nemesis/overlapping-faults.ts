@@ -30,6 +30,10 @@ export class OverlappingFaults {
     return together(await probeAll(this.#active, signal));
   }
 
+  repairs(): readonly string[] {
+    return this.#active.flatMap((active) => active.repairs?.() ?? []);
+  }
+
   async heal(signal: AbortSignal): Promise<void> {
     const { clock, gapMs } = this.#parts;
     const [links, others] = [

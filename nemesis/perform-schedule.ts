@@ -20,7 +20,7 @@ const settledRoundMs = 150;
 const overlapGaps = 6;
 
 type Found = Readonly<{ fault: WindowFault; target: string | null; leader?: string }>;
-type WindowActive = Pick<ActiveFault, 'probe' | 'heal'> & Readonly<{ fault: WindowFault }>;
+type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs'> & Readonly<{ fault: WindowFault }>;
 
 export type SchedulePerformance = Readonly<{
   schedule: readonly FaultStep[];
@@ -231,6 +231,8 @@ class Performer {
       await active.heal(this.#signal);
       return true;
     });
+    const repairs = active.repairs?.() ?? [];
+    if (repairs.length > 0) this.#record(fault.kind, { phase: 'repair', window, fault, repairs });
     if (healed) this.#record(fault.kind, { phase: 'heal', window, fault });
   }
 

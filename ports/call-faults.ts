@@ -15,7 +15,15 @@ export type SystemCall = Readonly<{
   to?: string;
   /** Whether the file gets the standard output or error of the process, or is another record for the harness, such as a trace. */
   isLog: boolean;
+  /** Present only if a rule `tears`, and this write can be torn. */
+  torn?: TornWrite;
 }>;
+
+/** The files whose writes may be torn: those on a device, except some. */
+export type TornFiles = Readonly<{ device: number; sparedInodes: readonly number[] }>;
+
+/** A write of `lengthBytes` at offset `at`. `kept`: its bytes that reach the disk; `replaced`: what the file has there. Both are in base64. */
+export type TornWrite = Readonly<{ inode: number; at: number; lengthBytes: number; kept: string; replaced: string }>;
 
 /**
  * The call waits for `delayMs` first. Then it runs (`run`), or returns an error without running, or the node halts before or after it. No
@@ -33,6 +41,8 @@ export type CallRule = CallAction &
     /** A pattern for the path, such as `*.wal`; null: all files except the log. */
     files: string | null;
     nth: number;
+    /** Limits the rule to writes that a power failure can tear. */
+    tears?: TornFiles;
   }>;
 
 /** How often a rule took effect, and its first call. A rule that halts takes effect when the node has halted. */

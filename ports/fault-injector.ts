@@ -114,6 +114,8 @@ export interface ActiveFault {
   readonly fault: Fault;
   /** Observes whether the fault is in force. Has its own deadline, and does not throw when the fault is not in force. */
   probe(signal: AbortSignal): Promise<ProbeResult>;
+  /** The damage to data that healing has repaired, for example `the flipped bit in byte 7 of wal on n1` (default: none). */
+  repairs?(): readonly string[];
   /** Undoes the fault and waits for the effect: links pass messages, processes run and answer `/health`. */
   heal(signal: AbortSignal): Promise<void>;
 }

@@ -33,7 +33,7 @@ export class CallRules {
   /** Applies the rules to a write, sync or rename. `proceed` handles the call as usual. */
   apply(thread: Thread, proceed: () => void): void {
     const call = this.#isArmed
-      ? stoppedCall(thread.tid, thread.registers, nodePlaces(this.#host.name).directory)
+      ? stoppedCall(thread.tid, thread.registers, nodePlaces(this.#host.name).directory, this.#matcher.tornFiles)
       : null;
     const rule = call === null ? null : this.#matcher.ruleFor(call);
     if (call === null || rule === null) return proceed();

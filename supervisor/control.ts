@@ -114,6 +114,8 @@ function controlOf(world: World): Control {
       network.losePower(world.named(node));
       return disk(node).losePower(keepsNames);
     },
+    watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
+    wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),
   };
 }

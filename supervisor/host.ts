@@ -9,6 +9,7 @@ import { KnownStreams } from './known-streams.ts';
 import { isPolledReady, pollNow, SECOND, type Watched } from './linux.ts';
 import { nodePlaces } from './places.ts';
 import type { Process } from './process.ts';
+import { ReadWatch } from './read-watch.ts';
 import type { Thread } from './thread.ts';
 import type { World } from './world.ts';
 
@@ -28,6 +29,7 @@ export class Host {
   readonly log: HostLog;
   readonly disk: Disk | null;
   readonly rules: CallRules = new CallRules(this);
+  readonly reads: ReadWatch = new ReadWatch(this);
   readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
   readonly rng: Rng;

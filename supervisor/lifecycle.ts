@@ -31,7 +31,7 @@ export function startProgram(host: Host, command: Command, directory: string | n
       if (directory !== null) check(injector.call(CALL.chdir, injector.place(Buffer.from(`${directory}\0`))), 'chdir');
       check(injector.call(CALL.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
       check(injector.call(CALL.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
-      installFilter(injector, callFilter);
+      installFilter(injector, host.reads.filter(callFilter));
     },
   );
   ids.taken(host, pid);

@@ -98,5 +98,8 @@ export interface Control {
   hits(node: string): readonly RuleHits[];
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
+  /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */
+  watchRead(node: string, path: string, at: number): number;
+  wasRead(node: string, byte: number): boolean;
   setDiskTrouble(node: string, trouble: DiskTrouble | null): void;
 }

@@ -1,10 +1,11 @@
 import { constants, readlinkSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileTextOrNull } from '#foundation';
-import type { CallKind, SystemCall } from '#ports';
+import type { CallKind, SystemCall, TornFiles } from '#ports';
 import { callName, callNumbers } from './call-numbers.ts';
 import { RemoteMemory } from './memory.ts';
 import type { Registers } from './ptrace.ts';
+import { tornWrite } from './torn-write.ts';
 
 /** The system calls of each kind. */
 export const numbersOfKind: Readonly<Record<CallKind, readonly number[]>> = {
@@ -19,7 +20,12 @@ const kinds = new Map(
 export const AT_FDCWD = -100;
 
 /** The call at which a thread stands. Null: it is of no known kind, or its descriptor is not open. */
-export function stoppedCall(tid: number, registers: Registers, directory: string): SystemCall | null {
+export function stoppedCall(
+  tid: number,
+  registers: Registers,
+  directory: string,
+  tears?: TornFiles,
+): SystemCall | null {
   const [kind, name] = [kinds.get(registers.call), callName(registers.call)];
   const short = (path: string): string => (path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path);
   if (kind === undefined) return null;
@@ -39,7 +45,15 @@ export function stoppedCall(tid: number, registers: Registers, directory: string
   const isBesideData = path !== short(path) && !/^data(?:\/|$)/.test(short(path));
   const isLog = isBesideData || (path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1)));
   const isAlsoSync = kind === 'write' && path.startsWith('/') && syncsEachWrite(tid, descriptor);
-  return { kinds: isAlsoSync ? ['write', 'sync'] : [kind], name, path: short(path), isLog };
+  const torn =
+    kind === 'write' && tears !== undefined && path.startsWith('/') ? tornWrite(tid, registers, tears) : null;
+  return {
+    kinds: isAlsoSync ? ['write', 'sync'] : [kind],
+    name,
+    path: short(path),
+    isLog,
+    ...(torn !== null && { torn }),
+  };
 }
 
 /** Whether a descriptor has `O_DSYNC`, which is a part of `O_SYNC`. */

@@ -7,6 +7,6 @@ test('a node is not started on a mount point that has lost its disk', async () =
     disk: { requireMounted: () => Promise.reject(new Error('no disk')) },
     start: () => Promise.reject(new Error('started without its data')),
   };
-  const node = new Node({ driver } as unknown as NodeParts);
+  const node = new Node({ driver, system: {} } as unknown as NodeParts);
   await expect(node.start(1000, new AbortController().signal)).rejects.toThrow('no disk');
 });

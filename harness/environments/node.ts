@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { OperatingError, waitUntil } from '#foundation';
 import type {
   FailedStart,
@@ -52,6 +53,7 @@ export class Node implements FaultyNode, StatedNode {
   readonly driver: NodeDriver;
   readonly clocks: NodeClocks;
   readonly calls?: NodeCalls;
+  readonly journal?: string;
   readonly pid?: NonNullable<FaultyNode['pid']>;
   readonly runBeside?: NonNullable<FaultyNode['runBeside']>;
   readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
@@ -79,6 +81,8 @@ export class Node implements FaultyNode, StatedNode {
     this.driver = driver;
     this.node = driver.node;
     this.clocks = driver.clocks;
+    const journal = parts.system.records?.journal;
+    if (journal !== undefined) this.journal = join(driver.files.directory, journal);
     if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
     const processes = driver.processes?.bind(driver);
     if (processes !== undefined)

@@ -28,6 +28,7 @@ export function nemesisLines(event: NemesisEvent, all: readonly string[]): reado
       return event.step === 'inject' ? [{ nodes: all, words: `no ${event.fault.kind}: ${event.error}` }] : [];
     case 'no-target':
     case 'probe':
+    case 'repair':
     case 'heal':
     case 'audit':
       return [];

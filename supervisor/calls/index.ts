@@ -1,5 +1,6 @@
 import { callNumbers } from '#tracer';
 import { ERROR, US } from '../linux.ts';
+import { watchedCalls } from '../read-watch.ts';
 import type { Thread } from '../thread.ts';
 import { countCall } from './count-call.ts';
 import { descriptorCalls } from './descriptors.ts';
@@ -30,7 +31,7 @@ const missingCalls: Handlers = {
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(fileCalls, descriptorCalls, readCalls, execCalls, machineCalls, missingCalls);
+const quiet = byNumber(fileCalls, descriptorCalls, readCalls, watchedCalls, execCalls, machineCalls, missingCalls);
 const counted = byNumber(
   timeCalls,
   timerCalls,
@@ -69,6 +70,7 @@ export function handleCall(thread: Thread): void {
   const { call } = thread.registers;
   const handler = counted[call] ?? quiet[call];
   if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
+  thread.host.reads.note(thread);
   handler(thread);
 }
 

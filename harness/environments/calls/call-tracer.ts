@@ -84,7 +84,7 @@ export class CallTracer {
   }
 
   #hitAt(tid: number): Hit | null {
-    const call = stoppedCall(tid, this.#registersOf(tid), this.#directory);
+    const call = stoppedCall(tid, this.#registersOf(tid), this.#directory, this.#matcher.tornFiles);
     const rule = call === null ? null : this.#matcher.ruleFor(call);
     return call === null || rule === null ? null : { rule, call };
   }

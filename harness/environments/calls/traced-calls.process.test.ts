@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -54,6 +54,24 @@ async function startWriter() {
 describe.skipIf(missingTracing('processes') !== null)('a traced program', () => {
   test('is what doctor tries', async () => {
     expect(await tryTracing()).toBeNull();
+  });
+
+  test.each([
+    ['os.write(file, b"b" * 30)', 500, 12],
+    ['os.writev(file, [b"b" * 5, b"b" * 1100])', 500, 524],
+    ['os.pwrite(os.open("file", os.O_WRONLY), b"b" * 100, 450)', 450, 62],
+  ])('halts at %s, which can be torn at the end of a sector', async (line, at, keptBytes) => {
+    const { calls, ask, send, data, untilHit, content } = await startWriter();
+    await calls.arm([{ ...rule, outcome: 'halt-before', tears: { device: statSync(data).dev, sparedInodes: [] } }]);
+    expect(await ask('os.write(file, b"a" * 500)')).toBe('500');
+    send(line);
+    await untilHit();
+    expect((await calls.hits())[0]?.first?.torn).toMatchObject({
+      at,
+      kept: btoa('b'.repeat(keptBytes)),
+      replaced: btoa('a'.repeat(500 - at)),
+    });
+    expect(content()).toBe('a'.repeat(500));
   });
 
   test('gets errors from the nth call on, also in new children, until it is disarmed', async () => {

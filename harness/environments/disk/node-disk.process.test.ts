@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -30,6 +30,18 @@ describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
     expect(await disk.losePower()).toBe(true);
     expect(await readFile(join(disk.mountPoint, 'synced'), 'utf8')).toBe('something');
     expect(await readFile(join(disk.mountPoint, 'unsynced'), 'utf8').catch(() => '')).toBe('');
+  });
+
+  test('knows whether a byte was read', async () => {
+    const path = join(disk.mountPoint, 'watched');
+    await writeFile(path, Buffer.alloc(2 ** 23, 1));
+    const wasRead = await disk.watchRead(path, 5);
+    expect(await wasRead()).toBe(false);
+    await using file = await open(path);
+    await file.read(Buffer.alloc(1), 0, 1, 2 ** 23 - 1);
+    expect(await wasRead()).toBe(false);
+    await file.read(Buffer.alloc(10), 0, 10, 0);
+    expect(await wasRead()).toBe(true);
   });
 
   test('keeps synced data over a power failure while another mount holds its file system', async () => {

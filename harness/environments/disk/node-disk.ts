@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { OperatingError, waitUntil } from '#foundation';
 import { runProgram } from './run-program.ts';
 import { tryWrite } from './try-write.ts';
+import { watchRead } from './watch-read.ts';
 
 /** Sparse: the file takes only the space that is written. */
 const sizeBytes = 8 * 2 ** 30;
@@ -158,6 +159,11 @@ export class NodeDisk {
     return tryWrite(join(this.mountPoint, probeName));
   }
 
+  /** Watches a byte of a file while the node is down. The result tells whether the node has read it since. */
+  watchRead(path: string, at: number): Promise<() => Promise<boolean>> {
+    return watchRead(path, at);
+  }
+
   async #mount(): Promise<void> {
     // By default ext4 writes a file when it is renamed, which hides a missing sync.
     await runProgram('mount', '-o', 'loop,noauto_da_alloc', this.#file, this.mountPoint);
@@ -255,6 +261,6 @@ async function mountPoints(): Promise<readonly string[]> {
 /** What faults do to a disk, real or simulated. */
 export type FaultyDisk = Pick<
   NodeDisk,
-  'losePower' | 'fill' | 'empty' | 'slowDown' | 'speedUp' | 'breakDown' | 'repair' | 'tryWrite'
+  'losePower' | 'fill' | 'empty' | 'slowDown' | 'speedUp' | 'breakDown' | 'repair' | 'tryWrite' | 'watchRead'
 > &
   Partial<Pick<NodeDisk, 'requireMounted'>>;

@@ -31,6 +31,8 @@ export interface FaultyNode {
   readonly calls?: NodeCalls;
   /** The directory with the data of the node on this machine; null or absent: it is not accessible. */
   readonly dataDirectory?: string | null;
+  /** The only file in it that holds state; absent: any may. */
+  readonly journal?: string;
   /** The process on this machine; null: the node is down. Absent: its process is not accessible. */
   pid?(): Promise<number | null>;
   /** Runs a shell script beside the running node, and returns its output. Absent: the node has no container. */

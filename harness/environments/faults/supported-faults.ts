@@ -25,6 +25,8 @@ export function supportedFaults({
       if (ofVariant !== null) missing[`${kind}:${variant}`] = ofVariant;
     }
   }
+  // A write is torn at its system call.
+  if (missing['disk'] === undefined && typeof lacks.calls === 'string') missing['disk:torn'] = lacks.calls;
   return { faults: injectedKinds.filter((kind) => missing[kind] === undefined), missing };
 }
 

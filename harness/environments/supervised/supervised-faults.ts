@@ -72,6 +72,10 @@ export function supervisedDisk(node: string): FaultyDisk {
       ask('setDiskTrouble', node, null);
     },
     tryWrite: () => tryWrite(nodePlaces(node).diskProbe),
+    watchRead: async (path, at) => {
+      const byte = ask('watchRead', node, path, at);
+      return async () => ask('wasRead', node, byte);
+    },
   };
 }
 

@@ -1,0 +1,52 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { isSupervisorAbsent, python } from '../harness/environments/supervised/testing/simulate.ts';
+import { startBallotproof } from './testing/start-ballotproof.ts';
+
+const store = join(import.meta.dirname, '../harness/environments/faults/testing/log_store.py');
+
+async function summaryOf(nemesis: string, flaw: string): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-disk-faults-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const system = join(folder, 'store.yaml');
+  const process = `ulimit -c 0; exec ${python()} -S ${store} {port} {data} ${flaw}`;
+  writeFileSync(
+    system,
+    JSON.stringify({ nodes: 1, process, register: { read: 'GET /{key}', write: 'PUT /{key}?{value}' } }),
+  );
+  const options = '--environment sim --seed 1 --rate 30 --time-limit 5 --nemesis-interval 5'.split(' ');
+  const { ended } = startBallotproof(
+    'run',
+    'register',
+    '--system',
+    system,
+    '--nemesis',
+    nemesis,
+    '--store',
+    folder,
+    ...options,
+  );
+  return (await ended).stdout;
+}
+
+describe.skipIf(isSupervisorAbsent)('a store with a preallocated log', () => {
+  test.each([
+    ['error:write-eio', 'crashes', /^INVALID: n1 ended by itself \(was ended by SIGSEGV\)/],
+    ['error:write-eio', 'sulks', /^INVALID: n1 cannot start after a failed write .*the last run failed\n/],
+    ['disk:torn', 'strict', /^INVALID: n1 cannot start after a torn write .*incomplete record\n/],
+    [
+      'disk:torn',
+      'none',
+      /^VALID[^]*of diary was torn after \d+, which it did not read again, and .* of records was torn/,
+    ],
+    [
+      'disk:flipped',
+      'none',
+      /^VALID[^]*it does not start\n.*repaired .*the flipped bit in byte \d{1,4} of records on n1/,
+    ],
+  ])('under %s, with the flaw %s', async (nemesis, flaw, summary) => {
+    expect(await summaryOf(nemesis, flaw)).toMatch(summary);
+  });
+});

@@ -1,0 +1,70 @@
+import { closeSync, constants, openSync, readSync, statSync } from 'node:fs';
+import { fileTextOrNull } from '#foundation';
+import type { TornFiles, TornWrite } from '#ports';
+import { callName } from './call-numbers.ts';
+import { RemoteMemory } from './memory.ts';
+import type { Registers } from './ptrace.ts';
+
+/** A disk writes a sector completely or not at all. */
+const sectorBytes = 512;
+/** A long write is torn within its first bytes. */
+const seenBytesMax = 2 ** 16;
+const spansMax = 1024;
+
+/**
+ * What a power failure could leave of the write at which a thread stands: its bytes up to the end of a sector. Null: it goes to another file,
+ * or no such cut would differ both from the whole write and from none of it.
+ */
+export function tornWrite(tid: number, registers: Registers, { device, sparedInodes }: TornFiles): TornWrite | null {
+  const [name, descriptor] = [callName(registers.call), registers.intArgument(0)];
+  const link = `/proc/${tid}/fd/${descriptor}`;
+  const file = statSync(link, { throwIfNoEntry: false });
+  if (file?.isFile() !== true || file.dev !== device || file.nlink === 0 || sparedInodes.includes(file.ino))
+    return null;
+  const [, position, flags] =
+    /^pos:\s+(\d+)\s+flags:\s+(\d+)/.exec(fileTextOrNull(`/proc/${tid}/fdinfo/${descriptor}`) ?? '') ?? [];
+  // `pwritev2` has flags that change the offset.
+  if (position === undefined || flags === undefined || (name === 'pwritev2' && registers.intArgument(5) !== 0))
+    return null;
+  const offset = name.startsWith('p') && registers.argument(3) >= 0 ? registers.argument(3) : Number(position);
+  const at = (Number.parseInt(flags, 8) & constants.O_APPEND) === 0 ? offset : file.size;
+  const { bytes, lengthBytes } = writtenBytes(new RemoteMemory(tid), registers, name.includes('writev'));
+  const old = bytesAt(link, at, bytes.length);
+  const differs = (byte: number, index: number): boolean => byte !== old[index];
+  const [first, last] = [bytes.findIndex(differs), bytes.findLastIndex(differs)];
+  const [firstSector, lastSector] = [Math.floor((at + first) / sectorBytes), Math.floor((at + last) / sectorBytes)];
+  if (firstSector === lastSector) return null;
+  const keptBytes = Math.ceil((firstSector + lastSector) / 2) * sectorBytes - at;
+  const [kept, replaced] = [bytes.toString('base64', 0, keptBytes), old.toString('base64', 0, keptBytes)];
+  return { inode: file.ino, at, lengthBytes, kept, replaced };
+}
+
+function writtenBytes(
+  memory: RemoteMemory,
+  registers: Registers,
+  isVector: boolean,
+): Readonly<{ bytes: Buffer; lengthBytes: number }> {
+  const [address, count] = [registers.argument(1), registers.argument(2)];
+  const spans = isVector
+    ? Array.from(
+        { length: Math.min(count, spansMax) },
+        (_, at) => [memory.readWord(address + 16 * at), memory.readWord(address + 16 * at + 8)] as const,
+      )
+    : [[address, count] as const];
+  const parts: Buffer[] = [];
+  let lengthBytes = 0;
+  for (const [from, length] of spans) {
+    parts.push(memory.read(from, Math.max(0, Math.min(length, seenBytesMax - lengthBytes))));
+    lengthBytes += length;
+  }
+  return { bytes: Buffer.concat(parts), lengthBytes };
+}
+
+function bytesAt(path: string, at: number, length: number): Buffer {
+  const [file, bytes] = [openSync(path, 'r'), Buffer.alloc(length)];
+  try {
+    return bytes.subarray(0, readSync(file, bytes, 0, length, at));
+  } finally {
+    closeSync(file);
+  }
+}
