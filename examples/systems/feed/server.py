@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 port, path, resume = int(sys.argv[1]), os.path.join(sys.argv[2], "feed.log"), sys.argv[3]
 log = open(path, "a")
+log.truncate(open(path, "rb").read().rfind(b"\n") + 1)  # a power failure may have torn the last line
 values, changed = open(path).read().split(), threading.Condition()
 
 

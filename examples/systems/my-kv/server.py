@@ -24,9 +24,9 @@ def store(method, key, value):
 
 
 if os.path.exists(log_path):
+    os.truncate(log_path, open(log_path, "rb").read().rfind(b"\n") + 1)  # a power failure may have torn the last line
     for line in open(log_path):
-        if line.endswith("\n"):
-            store(*line.split())
+        store(*line.split())
 
 
 class Handler(BaseHTTPRequestHandler):
