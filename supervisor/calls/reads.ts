@@ -17,9 +17,21 @@ export const readCalls: Handlers = {
     else if (thread.argument(2) > 0) read(thread, 0);
   },
   readv: (thread) => read(thread, 0),
-  recvfrom: (thread) => read(thread, thread.int(3)),
-  recvmsg: (thread) => read(thread, thread.int(2)),
+  recvfrom: (thread) => {
+    if (thread.argument(4) !== 0) hideSender(thread, thread.argument(5));
+    read(thread, thread.int(3));
+  },
+  recvmsg: (thread) => {
+    if (thread.memory.readWord(thread.argument(1)) !== 0) hideSender(thread, thread.argument(1) + 8);
+    read(thread, thread.int(2));
+  },
 };
+
+/** TCP names no sender, but the kernel would name the supervisor's unix socket. `sizeAt`: where the size of the address is. */
+function hideSender(thread: Thread, sizeAt: number): void {
+  if (thread.world.network.socketOf(thread.inspect(thread.int(0)))?.isDatagram !== false) return;
+  thread.afterCall = () => thread.memory.writeInt(sizeAt, 0);
+}
 
 function read(thread: Thread, flags: number): void {
   const { streams } = thread.host;

@@ -18,18 +18,29 @@ export function mayFail(socket: Socket | null): boolean {
 export function answerError(thread: Thread, stream: Descriptor, direction: 'in' | 'out'): boolean {
   const socket = thread.world.network.socketOf(stream);
   if (socket === null || !mayFail(socket) || (direction === 'in' && stream.unreadBytes > 0)) return false;
+  // After a FIN and a reset, reads end in order. A write gets its EPIPE from the kernel, with the signal.
+  if (socket.end?.error === ERROR.EPIPE) {
+    if (direction === 'out') takeError(socket, stream);
+    else clearKernelError(stream);
+    return false;
+  }
   thread.answer(-(takeError(socket, stream) || (direction === 'in' ? ERROR.ENOTCONN : ERROR.EPIPE)));
   return true;
 }
 
 /** A program gets each error once; 0: there is none. */
-export function takeError({ end }: Socket, { copy }: Descriptor): number {
+export function takeError({ end }: Socket, stream: Descriptor): number {
   if (end === null || end.error === 0) return 0;
   const { error } = end;
   end.error = 0;
-  ignored.view.setInt32(4, 4, true);
-  syscall(CALL.getsockopt, copy, SOL_SOCKET, SO_ERROR, ignored.address, ignored.address + 4); // the unix socket may have one too
+  clearKernelError(stream);
   return error;
+}
+
+/** The unix socket has an error of its own if its other half was closed with unread data. */
+function clearKernelError({ copy }: Descriptor): void {
+  ignored.view.setInt32(4, 4, true);
+  syscall(CALL.getsockopt, copy, SOL_SOCKET, SO_ERROR, ignored.address, ignored.address + 4);
 }
 
 function isUnconnected({ end, hasResult }: Socket): boolean {

@@ -62,6 +62,7 @@ export const socketCalls: Handlers = {
     if (listener?.blocks === true && socket?.queue !== null) thread.waitUntil(streamWait(thread, listener, 'in', take));
     else take();
   },
+  shutdown: onTcp((thread, socket) => (stateOf(socket) === STATE.CLOSE ? thread.answer(-ERROR.ENOTCONN) : undefined)),
   getsockname: onTcp((thread, { address }) => {
     giveAddress(thread, address);
     thread.answer(0);

@@ -6,7 +6,7 @@ const untraced = callNumbers(`
   rt_sigprocmask rt_sigaction rt_sigreturn rt_sigpending sigaltstack getpid gettid getppid
   munmap madvise mremap brk mincore mlock mlock2 munlock mlockall munlockall membarrier
   mbind get_mempolicy set_mempolicy memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmctl shmdt
-  dup pipe pipe2 socketpair shutdown eventfd eventfd2 epoll_create epoll_create1 epoll_ctl
+  dup pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl
   lseek pread64 preadv getdents getdents64 readlink readlinkat access faccessat faccessat2 getcwd chdir fchdir statfs fstatfs
   fadvise64 readahead umask chmod fchmod fchmodat fchmodat2 utime utimes utimensat futimesat
   getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr

@@ -240,7 +240,7 @@ export class ConnectionEnd implements TimedConnection {
 
   /** After a FIN, reads still end in order, and only writes fail. */
   #takeReset(): void {
-    if (!this.#hasGotFin) this.error = this.isEstablished ? ERROR.ECONNRESET : ERROR.ECONNREFUSED;
+    this.error = this.#hasGotFin ? ERROR.EPIPE : this.isEstablished ? ERROR.ECONNRESET : ERROR.ECONNREFUSED;
     this.#close();
   }
 

@@ -1,4 +1,4 @@
-"""TCP between nodes: names, delays, partitions, pauses and kills."""
+"""TCP between nodes: names, delays, segments, partitions, timeouts, pauses and kills."""
 import select
 from bed import *
 
@@ -149,6 +149,97 @@ def test_a_cut_link_takes_only_a_few_megabytes():
     ask('signal', 'n2', 'SIGKILL')
     ask('restore', THERE)
     assert sent < 8e6, sent
+
+
+def with_options(link, **options):
+    for name, value in options.items():
+        link.setsockopt(socket.SOL_SOCKET if name.startswith('SO_') else socket.IPPROTO_TCP, getattr(socket, name), value)
+    return link
+
+
+@simulated
+def test_writes_are_split_and_joined():
+    server, sizes = socket.create_server(('0.0.0.0', PORTS['n1'])), set()
+    start('n3', write_to_n1)
+    for _ in range(30):
+        with server.accept()[0] as link:
+            sizes.add(len(link.recv(9999)))
+            read_all(link.fileno())
+    assert {3, 7, 1448, 3000} <= sizes and not {1, 2, 4, 5, 6} & sizes, sizes
+
+
+def write_to_n1():
+    for parts in [[b'one', b'more']] * 15 + [[bytes(3000)]] * 15:
+        with dial('n1') as link:
+            time.sleep(0.2)
+            for part in parts:
+                link.send(part)
+
+
+@simulated
+def test_data_without_an_acknowledgement_times_out():
+    serve('n2')
+    for links, wait in [(THERE, lambda: link.recv(1)), (BACK, lambda: link.sendall(bytes(10 << 20)))]:
+        link = with_options(dial(), TCP_USER_TIMEOUT=2000)
+        link.recv(99)
+        ask('signal', 'n2', 'SIGSTOP')
+        ask('cut', links)
+        with takes(2.2):
+            link.send(b'lost')
+            equal(error_of(wait), 'ETIMEDOUT')
+        equal([link.recv(1), error_of(link.send, b'x')], [b'', 'EPIPE'])
+        ask('restore', links)
+        ask('signal', 'n2', 'SIGCONT')
+
+
+@simulated
+def test_short_cuts_and_a_paused_peer_cause_no_timeout():
+    link = with_options(greeted(), TCP_USER_TIMEOUT=2000, SO_KEEPALIVE=1, TCP_KEEPIDLE=1, TCP_KEEPINTVL=1)
+    ask('signal', 'n2', 'SIGSTOP')
+    for links in [THERE, BACK] * 2:
+        ask('cut', links)
+        link.send(b'x')
+        time.sleep(1)
+        ask('restore', links)
+        time.sleep(0.5)
+    time.sleep(30)
+    ask('signal', 'n2', 'SIGCONT')
+    equal(link.recv(4, socket.MSG_WAITALL), b'xxxx')
+
+
+@simulated
+def test_keepalive_probes_and_a_connect_time_out():
+    link = with_options(greeted(), SO_KEEPALIVE=1, TCP_KEEPIDLE=3, TCP_KEEPINTVL=2, TCP_KEEPCNT=4)
+    with takes(3 + 2 * 4):
+        ask('cut', THERE)
+        equal(error_of(link.recv, 1), 'ETIMEDOUT')
+    link = with_options(socket.socket(), TCP_SYNCNT=2)
+    with takes(1 + 2 + 4):
+        equal(error_of(link.connect, ('n2', PORTS['n2'])), 'ETIMEDOUT')
+    ask('restore', THERE)
+    link.connect(('n2', PORTS['n2']))
+
+
+@simulated
+def test_a_node_that_lost_power_may_be_silent_and_then_resets():
+    outcomes = set()
+    while len(outcomes) < 2:
+        link, probing = greeted(), with_options(dial(), SO_KEEPALIVE=1, TCP_KEEPIDLE=20)
+        probing.recv(99)
+        ask('cut', BACK)  # the two requests take time, in which a FIN would arrive
+        ask('signal', 'n2', 'SIGKILL')
+        ask('losePower', 'n2', False)
+        ask('restore', BACK)
+        silent = is_silent(link)
+        outcomes.add(silent)
+        if not silent:
+            equal(link.recv(1), b'')
+            continue
+        link.send(b'anybody there?')
+        assert is_silent(link)
+        serve('n2')
+        equal([error_of(link.recv, 1), error_of(probing.recv, 1)], ['ECONNRESET'] * 2)
+        ask('signal', 'n2', 'SIGKILL')
 
 
 run(globals())

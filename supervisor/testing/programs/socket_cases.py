@@ -77,6 +77,25 @@ def test_a_port_is_in_use_until_its_listener_closes():
     again.listen()
 
 
+def test_a_port_can_be_bound_on_two_addresses_or_shared():
+    first, second, third = listener(), socket.socket(), socket.socket()
+    port = first.getsockname()[1]
+    second.bind(('127.0.0.2', port))
+    equal([error_of(third.bind, ('127.0.0.2', port)), error_of(third.connect, ('127.0.0.2', port))], ['EADDRINUSE', 'ECONNREFUSED'])
+    shared = socket.create_server(('127.0.0.1', 0), reuse_port=True)
+    servers = [shared, socket.create_server(shared.getsockname(), reuse_port=True)]
+    clients = [socket.socket() for _ in range(30)]
+    for client in clients:
+        client.connect(shared.getsockname())
+    equal(select.select(servers, [], [], 5)[0], servers)
+
+
+@simulated
+def test_the_address_of_another_node_cannot_be_bound():
+    one = socket.socket()
+    equal([error_of(one.bind, ('10.0.0.2', 0)), one.getsockname(), error_of(one.bind, ('10.0.0.1', 0))], ['EADDRNOTAVAIL', ('0.0.0.0', 0), None])
+
+
 def test_a_closed_port_refuses():
     address = closed_address()
     equal(error_of(socket.socket().connect, address), 'ECONNREFUSED')
@@ -208,10 +227,12 @@ def test_a_connection_lasts_while_a_child_has_it():
 
 
 @simulated
-def test_a_connection_outlasts_a_thousand_others():
+def test_a_connection_outlasts_a_thousand_others_and_keeps_its_port():
     client, server = pair()
     for _ in range(1100):
-        socket.socket().close()
+        with socket.socket() as other:
+            other.bind(('127.0.0.1', 0))
+            assert other.getsockname() != client.getsockname()
     equal(client.getpeername(), server.getsockname())
 
 

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { Agenda } from '../agenda.ts';
+import { intBytes, OPTION, SocketOptions } from './socket-options.ts';
+import { Timeouts } from './timeouts.ts';
+
+type Story = Readonly<{
+  options: Readonly<Record<string, number>>;
+  begins: 'connecting' | 'sending' | 'idle';
+  /** The second from which the peer answers again (default: never). */
+  healsAt?: number;
+}>;
+
+/** The second at which the connection times out; null: not within a day. */
+function endOf({ options: values, begins, healsAt = Number.POSITIVE_INFINITY }: Story): number | null {
+  const [agenda, options] = [new Agenda(), new SocketOptions()];
+  for (const [option, value] of Object.entries(values)) options.set(option, intBytes(value));
+  const answers = (): boolean => agenda.nowNs >= healsAt * 1e9;
+  let end: number | null = null;
+  const timeouts = new Timeouts(agenda, {
+    options,
+    isEstablished: begins !== 'connecting',
+    isStuck: () => !answers(),
+    probe: answers,
+    timeOut: () => void (end = agenda.nowNs / 1e9),
+  });
+  if (begins === 'idle') timeouts.review();
+  else timeouts.noteStuck();
+  for (let next = agenda.nextNs; next !== null && next < 86_400e9; next = agenda.nextNs) {
+    agenda.nowNs = next;
+    agenda.runDue();
+  }
+  return end;
+}
+
+const probing = { [OPTION.KEEP_ALIVE]: 1, [OPTION.KEEP_IDLE]: 10, [OPTION.KEEP_INTERVAL]: 5, [OPTION.KEEP_COUNT]: 3 };
+
+test.each<readonly [string, Story, number | null]>([
+  ['a connect', { begins: 'connecting', options: {} }, 127],
+  ['a connect with TCP_SYNCNT', { begins: 'connecting', options: { [OPTION.SYN_COUNT]: 1 } }, 3],
+  ['a connect with TCP_USER_TIMEOUT', { begins: 'connecting', options: { [OPTION.USER_TIMEOUT]: 5000 } }, 5],
+  ['data', { begins: 'sending', options: {} }, 924.6],
+  ['data with keepalives, which are only for idle connections', { begins: 'sending', options: probing }, 924.6],
+  ['data with TCP_USER_TIMEOUT', { begins: 'sending', options: { [OPTION.USER_TIMEOUT]: 5000 } }, 5.2],
+  ['data that gets through in time', { begins: 'sending', options: { [OPTION.USER_TIMEOUT]: 5000 }, healsAt: 5 }, null],
+  ['an idle connection', { begins: 'idle', options: { [OPTION.USER_TIMEOUT]: 5000 } }, null],
+  ['SO_KEEPALIVE', { begins: 'idle', options: { [OPTION.KEEP_ALIVE]: 1 } }, 7200 + 9 * 75],
+  ['keepalives with their options', { begins: 'idle', options: probing }, 25],
+  ['keepalives with TCP_USER_TIMEOUT', { begins: 'idle', options: { ...probing, [OPTION.USER_TIMEOUT]: 38_000 } }, 40],
+  ['keepalives whose last probe is answered', { begins: 'idle', options: probing, healsAt: 20 }, null],
+])('the timeout of %s', (_, story, seconds) => {
+  expect(endOf(story)).toBe(seconds);
+});
