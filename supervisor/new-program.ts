@@ -5,12 +5,13 @@ import { patchCode, readVdso } from '#tracer/vdso';
 import { page, virtualVdso } from './clock/clock-code.ts';
 import { MAP_SHARED, READ_AND_WRITE } from './clock/host-clock.ts';
 import { CALL } from './linux.ts';
+import { seedProgram } from './random-device.ts';
 import type { Thread } from './thread.ts';
 
-const AT_RANDOM = 25n;
+const [AT_ENTRY, AT_RANDOM] = [9n, 25n];
 const codeSegment = { offset: 136, of64Bits: 0x33 } as const;
 
-/** At an exec event: gives the new program the virtual clocks, and its first random bytes. */
+/** At an exec event: gives the new program the virtual clocks, and random bytes from the seed. */
 export function prepareProgram(thread: Thread): void {
   const { tid, process, host } = thread;
   resumeUntilReturn(tid);
@@ -35,8 +36,9 @@ export function prepareProgram(thread: Thread): void {
 
   const vector = readFileSync(`/proc/${tid}/auxv`);
   for (let at = 0; at < vector.length; at += 16) {
-    if (vector.readBigUInt64LE(at) === AT_RANDOM)
-      thread.memory.write(Number(vector.readBigUInt64LE(at + 8)), host.randomBytes(16));
+    const [kind, value] = [vector.readBigUInt64LE(at), Number(vector.readBigUInt64LE(at + 8))];
+    if (kind === AT_RANDOM) thread.memory.write(value, host.randomBytes(16));
+    if (kind === AT_ENTRY) seedProgram(tid, program, value);
   }
   host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map() };
