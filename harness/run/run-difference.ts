@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
 import { firstDifference } from '#supervisor';
 import { type RunFiles, readJson } from './run-store.ts';
-import { readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
+import { modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
 export type RunDifference = Readonly<{ place: string; one: string | null; other: string | null }>;
@@ -38,6 +38,10 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
     ['Node', before.machine.node, now.machine.node],
     ["Ballotproof's commit", storedCommit, String(commit)],
   ];
+  const [model, otherModel] = [modelOf(before), modelOf(now)];
+  // Every other difference may follow from this one.
+  if (model !== otherModel)
+    return [`the version of Ballotproof: it had simulation model ${model}, and has ${otherModel}`];
   return [
     ...changedHashes(before.files, now.files, 'read').map((change) => `the file ${change}`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),

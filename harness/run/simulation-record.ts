@@ -12,7 +12,7 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
     model?: number;
-    /** What programs asked for and did not get, if it may have changed the run. */
+    /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
     gaps?: readonly string[];
     /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
@@ -37,11 +37,12 @@ export async function simulationRecord(
     const digest = await fileHash(path).catch(() => null); // programs also try paths that do not exist
     if (digest !== null) files[path] = digest;
   }
+  const notable = gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : []));
   return {
     version: 1,
     model: simulationModel,
     ...figures,
-    gaps: gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : [])),
+    ...(notable.length > 0 && { gaps: notable }),
     machine: { kernel: release(), node: process.version },
     variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)])),
     files,
@@ -54,6 +55,11 @@ export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord
   if (value === undefined) return null;
   assertVersion1(value, simulation);
   return value as SimulationRecord;
+}
+
+/** The `simulationModel` of a run. The first one was not recorded. */
+export function modelOf({ model = 1 }: SimulationRecord): number {
+  return model;
 }
 
 async function fileHash(path: string): Promise<string | null> {

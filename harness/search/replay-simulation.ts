@@ -5,6 +5,7 @@ import { counted, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { changedInputs, differenceLines, type RunDifference, runDifference } from '../run/run-difference.ts';
 import type { RunFiles } from '../run/run-store.ts';
+import { modelOf, readSimulationRecord, simulationModel } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { fingerprintOf, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
 import type { ReplayedPlan } from './replay-plan.ts';
@@ -52,7 +53,7 @@ export async function replaySimulation(
   return {
     version: 1,
     verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
-    sentence: sentenceOf(runs.length, { isWhole, isSame }),
+    sentence: sentenceOf(runs.length, { isWhole, isSame, isOfOtherVersion: isOfOtherVersion(files) }),
     tally: tallyOf(runs, fingerprint),
     runs,
     isSame,
@@ -63,6 +64,12 @@ export async function replaySimulation(
 /** An interrupt comes at a moment that no seed determines. */
 export function isWholeSimulation(files: RunFiles): boolean {
   return existsSync(files.simulation) && readObservations(files)?.isInterrupted === false;
+}
+
+/** Whether a version of Ballotproof made the run in which seeds give other runs. */
+export function isOfOtherVersion(files: RunFiles): boolean {
+  const record = readSimulationRecord(files);
+  return record !== null && modelOf(record) !== simulationModel;
 }
 
 export function replayedSimulationText({ verdict, sentence, runs, ...comparison }: ReplayedSimulation): string {
@@ -97,9 +104,15 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
   return [...differenceLines(difference, ['stored', 'new']), ...causes];
 }
 
-function sentenceOf(count: number, { isWhole, isSame }: Readonly<Record<'isWhole' | 'isSame', boolean>>): string {
+function sentenceOf(
+  count: number,
+  facts: Readonly<Record<'isWhole' | 'isSame' | 'isOfOtherVersion', boolean>>,
+): string {
+  const { isWhole, isSame } = facts;
   if (count === 0) return 'interrupted before a run ended';
   if (!isWhole) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
+  if (!isSame && facts.isOfOtherVersion)
+    return 'not a repetition: another version of Ballotproof made the stored run, and its seed gives another run in this one';
   if (!isSame) return `not a repetition: ${count === 1 ? 'the run' : `try ${count}`} differs from the stored run`;
   const times = count === 1 ? '' : `, ${count} of ${counted(count, 'time')}`;
   return `the same run${times}: its system calls, packets, history and logs equal the stored ones`;

@@ -9,7 +9,7 @@ import { environmentNamed, faultsOfPlan } from '../runner/environment-named.ts';
 import { sourceCommit } from '../runner/source-commit.ts';
 import { superviseRun } from '../runner/supervise-run.ts';
 import type { RepeatableRun, SearchPlace } from './plan-search.ts';
-import { type Comparison, comparisonLines, isWholeSimulation } from './replay-simulation.ts';
+import { type Comparison, comparisonLines, isOfOtherVersion, isWholeSimulation } from './replay-simulation.ts';
 
 /** The output of `replay --until --json`. `isSame`: up to that moment it was the stored run. */
 export type StoppedReplay = Comparison & Readonly<{ version: 1; untilMs: number; directory: string; isSame: boolean }>;
@@ -27,6 +27,11 @@ export async function replayUntil(
   if (record === null) {
     throw new UsageError(
       '--until does not work for this run: it was interrupted, so it does not repeat. Leave it out.',
+    );
+  }
+  if (isOfOtherVersion(stored)) {
+    throw new UsageError(
+      '--until does not work for this run: another version of Ballotproof made it, so it does not repeat. Use that version, or leave it out.',
     );
   }
   const tooLate = new UsageError(`--until ${moment}: the run had ended by then; give a time of its history.`);
