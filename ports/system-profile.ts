@@ -43,6 +43,10 @@ export type SystemProfile = Readonly<{
   customWorkloads?(): Promise<Readonly<Record<string, WorkloadDefinition>>>;
   /** Whether it promises to serve clients again within 20 seconds after all faults have been healed. */
   promisesRecovery: boolean;
+  /** The errors with which a healthy node refuses an object that has grown too large (default: none). */
+  limitErrors?: readonly string[];
+  /** The time that its replicas may take to agree after the last write and heal (default: none). */
+  agreeMs?: number;
   /** The system's own check of the nodes' files, which may also compare them with the record of the harness. */
   audit(files: readonly CollectedNode[], record: HarnessRecord): Promise<SystemAudit>;
   /** A diagram of a violation that `audit` found; absent or null: there is none. */

@@ -33,6 +33,7 @@ export function definedProfile(
     workloadAliases: usualAliases,
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
+    ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
     audit: async (files, record) => {
       const audit = await auditDefined(plan, files, record.ops);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };

@@ -146,6 +146,11 @@ export type SystemDefinition = Readonly<{
    */
   promisesRecovery?: boolean;
   /**
+   * The time that the replicas may take to agree, for a system that spreads writes in the background. The final reads wait this long after
+   * the last write and heal (default: they do not wait).
+   */
+  agreeSeconds?: number;
+  /**
    * Whether the system executes an operation only once, at whichever nodes it arrives with the same request id, and repeats its answer.
    * `--resend` and `--pipeline` need it.
    */

@@ -126,6 +126,7 @@ const keys: Readonly<Record<Exclude<keyof SystemDefinition, 'failStatuses' | 'us
   load: true,
   without: true,
   promisesRecovery: true,
+  agreeSeconds: true,
   alarms: true,
   allowedAlarms: true,
   customFaults: true,
@@ -184,6 +185,9 @@ function keyObjection(key: string, value: unknown): string | null {
   if (key === 'ports' && value !== undefined) return portsObjection(value);
   if (key === 'quorums' && value !== undefined && typeof value !== 'string') {
     return '"quorums" has to be a string: sizes such as "5/3/3", or the path of a quorum file.';
+  }
+  if (key === 'agreeSeconds' && value !== undefined && !(typeof value === 'number' && value > 0 && value <= 3600)) {
+    return '"agreeSeconds" has to be a number above 0 and up to 3600; write "agreeSeconds: 10".';
   }
   const example = functionExamples[key];
   if (example === undefined || value === undefined || typeof value === 'function') return null;

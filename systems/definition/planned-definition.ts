@@ -25,6 +25,8 @@ export type PlannedDefinition = Readonly<{
   allowedAlarms?: readonly string[];
   hasLeader: boolean;
   promisesRecovery?: boolean;
+  /** From `agreeSeconds`; absent: the final reads do not wait. */
+  agreeMs?: number;
   /** Whether one of the run's workloads is a custom workload of the definition. */
   hasOwnWorkload?: boolean;
   /** The HTTP statuses after which a request certainly had no effect; absent: none. */

@@ -171,6 +171,7 @@ function planned(
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     hasLeader: leader !== undefined,
     promisesRecovery: definition.promisesRecovery === true,
+    ...(definition.agreeSeconds !== undefined && { agreeMs: definition.agreeSeconds * 1000 }),
     hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,
     ...(failStatuses !== undefined && { failStatuses }),
   };

@@ -47,6 +47,7 @@ export const nodeKeys = [
   'allowedAlarms',
   'claims',
   'promisesRecovery',
+  'agreeSeconds',
 ] as const;
 
 type NodePart = Omit<SystemDefinition, 'ready' | 'workloads'>;
@@ -75,6 +76,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
   const startMs = fields
     .get('startSeconds')
     ?.durationMs({ bare: 'seconds', minMs: 1000, maxMs: 1000 * startSecondsMax });
+  const agreeMs = fields.get('agreeSeconds')?.durationMs({ bare: 'seconds', minMs: 1, maxMs: 3_600_000 });
   const zones = fields.get('zones')?.text();
   const isExternal = refuseForExternal(fields);
   const givenNodes = fields.get('nodes')?.wholeNumber(1, nodesMax);
@@ -122,6 +124,7 @@ export function nodeFields(file: YamlValue, fields: Fields, folder: string): Nod
     }),
     start: fields.get('start')?.oneOf(['together', 'first-alone']) ?? 'together',
     ...(startMs !== undefined && { startSeconds: startMs / 1000 }),
+    ...(agreeMs !== undefined && { agreeSeconds: agreeMs / 1000 }),
     ...(needs !== undefined && { needs: needs.text() === 'majority' ? 'majority' : needs.wholeNumber(1, nodes) }),
     ...(claims !== undefined && { claims: claimsField(claims) }),
     ...(fields.get('promisesRecovery')?.oneOf(['true', 'false']) === 'true' && { promisesRecovery: true }),
