@@ -7,7 +7,7 @@ type FinalPlan = Pick<RunPlan, 'workload' | 'nodes' | 'concurrency'>;
 
 /**
  * Counts the final reads that a run needs from the keys in its history, and compares the count with the harness's count. They have to begin
- * after the last heal. The count is left out for workloads that this file does not know.
+ * after the last heal. The count is left out only for custom workloads, which choose their final reads.
  */
 export function checkFinalReads(
   ops: readonly Op[],
@@ -29,33 +29,25 @@ export function checkFinalReads(
   ];
 }
 
+/** Every other workload has to read each of its keys. So a new one is checked, or objected to until it is listed here. */
 const withoutReads: readonly string[] = ['single-lock', 'keyed-lock', 'unique-ids', 'watch'];
 const ofOneObject: readonly string[] = ['single-set', 'single-queue'];
-const ofEachKey: readonly string[] = [
-  'register',
-  'append',
-  'rw-register',
-  'counter',
-  'bank',
-  'monotonic',
-  'keyed-set',
-  'keyed-queue',
-];
 
-/** Null: unknown. Clients are divided among several workloads by their process numbers. */
+/** Null: a custom workload. Clients are divided among several workloads by their process numbers. */
 function neededThroughEachNode(ops: readonly Op[], { workload, concurrency }: FinalPlan): number | null {
+  if (workload === 'custom') return null;
   const names = workload.split(',');
   let needed = 0;
   for (const [place, name] of names.entries()) {
     if (withoutReads.includes(name)) continue;
     if (ofOneObject.includes(name)) needed += 1;
-    else if (ofEachKey.includes(name)) {
+    else {
       const own = ops.filter(
         ({ process, final }) =>
           process !== 'nemesis' && final !== true && (process % concurrency) % names.length === place,
       );
-      needed += new Set(own.flatMap(keysOf)).size;
-    } else return null;
+      needed += Math.max(new Set(own.flatMap(keysOf)).size, Math.min(own.length, 1));
+    }
   }
   return needed;
 }
