@@ -1,7 +1,8 @@
-import { plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
+import { type Op, plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
 import type { AppendOptions, Generator, Rng } from '#ports';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
+import { retiredPlace } from './generator/retirement.ts';
 import { skewed } from './generator/skewed.ts';
 import { txn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
@@ -14,6 +15,7 @@ export const append: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
+  kept: { kind: 'growing', isBlank: (list) => !Array.isArray(list) || list.length === 0 },
   check: { model: 'list-append', consistency: 'strict-serializable' },
   checker: 'transactions',
   plantings: {
@@ -62,7 +64,12 @@ type Micro = readonly ['append' | 'w', string, number] | readonly ['r', string, 
 /** Transactions over lists or registers. The generator never ends. */
 export function transactionsOn(objects: Objects, options: AppendOptions): Generator {
   const lists = Array.from({ length: options.keysInUse }, (_, number) => newList(objects, number));
-  return drawn({ objects, options, lists, listsBegun: options.keysInUse }, { draw: transaction });
+  return drawn({ objects, options, lists, listsBegun: options.keysInUse }, { draw: transaction, update: afterEvent });
+}
+
+function afterEvent(state: State, event: Op): State {
+  const retired = retiredPlace(event, () => state.lists.map(({ key }) => key));
+  return retired === -1 ? state : replaced(state, retired);
 }
 
 function newList({ prefix }: Objects, number: number): List {
@@ -92,6 +99,10 @@ function transaction(before: State, rng: Rng): readonly [Intent, State] {
 
 function afterAppend(state: State, index: number, list: List): State {
   if (list.appends < state.options.appendsPerKey) return { ...state, lists: state.lists.with(index, list) };
+  return replaced(state, index);
+}
+
+function replaced(state: State, index: number): State {
   const lists = state.lists.with(index, newList(state.objects, state.listsBegun));
   return { ...state, lists, listsBegun: state.listsBegun + 1 };
 }

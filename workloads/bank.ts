@@ -1,7 +1,9 @@
-import { plantWrongTotal } from '#checker';
+import { type Operation, plantWrongTotal } from '#checker';
+import { isObject } from '#foundation';
 import type { Generator } from '#ports';
 import { onObjects } from './generator/on-objects.ts';
 import { skewed } from './generator/skewed.ts';
+import type { EarlierWrites } from './kept-state.ts';
 import { read, updateAndReturn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -21,6 +23,12 @@ export const bank: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'read', key, value: bankAccounts })),
+  // A bank that forgets its transfers still has the right total.
+  kept: {
+    kind: 'retired',
+    isBlank: (balances) => isObject(balances) && Object.values(balances).every((each) => each === openingBalance),
+    lacks: lostTransfer,
+  },
   check: { model: 'bank', initial: Object.fromEntries(bankAccounts.map((account) => [account, openingBalance])) },
   plantings: { 'wrong total': plantWrongTotal },
 };
@@ -34,4 +42,19 @@ export function bankOps(): Generator {
     const [from, to] = rng.shuffled([bankAccounts[place], bankAccounts[other]]);
     return { f: 'transfer', value: { from, to, amount: rng.int(1, amountMax) } };
   });
+}
+
+/** Names an account whose balance is outside the range that the transfers allow. */
+function lostTransfer(balances: unknown, { certain, possible }: EarlierWrites): string | null {
+  const sum = (transfers: readonly Operation[], side: 'from' | 'to', account: string): number =>
+    transfers.reduce(
+      (all, { input }) => all + (isObject(input) && input[side] === account ? Number(input['amount']) : 0),
+      0,
+    );
+  const wrong = bankAccounts.find((account) => {
+    const balance = isObject(balances) ? Number(balances[account]) : Number.NaN;
+    const expected = openingBalance + sum(certain, 'to', account) - sum(certain, 'from', account);
+    return balance < expected - sum(possible, 'from', account) || balance > expected + sum(possible, 'to', account);
+  });
+  return wrong === undefined ? null : `a transfer of the account ${wrong}`;
 }

@@ -34,6 +34,7 @@ export function customWorkload(
     operations: { ...(typeof check === 'string' && operationsOfModels), ...operations },
     generator: () => numbered((number, rng) => intentOf(next(number, rng))),
     hasReads: false,
+    isCustom: true,
     finalReads: () => final.map(intentOf),
     check: typeof check === 'string' ? { model: check } : (ops) => verdictOf(check, ops),
     plantings:

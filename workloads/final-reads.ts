@@ -5,12 +5,17 @@ import type { Workload } from './workload.ts';
 
 const attemptsMax = 1000;
 
-/** The final reads of a workload through every node, each repeated until it succeeds. The caller limits the time. */
-export function finalReadsOf(workload: Workload, keys: readonly string[], nodes: readonly string[]): Generator {
+/** The final reads of a workload through every node, each repeated until it succeeds. `pauseMs` follows a failure. The caller limits the time. */
+export function finalReadsOf(
+  workload: Workload,
+  keys: readonly string[],
+  nodes: readonly string[],
+  pauseMs = 0,
+): Generator {
   const reads = (workload.finalReads?.(keys) ?? []).flatMap((read) =>
     nodes.map((node) => ({ ...read, final: true, node })),
   );
-  return untilOk(attemptsMax, reads, workload.isLastRead);
+  return untilOk(attemptsMax, reads, workload.isLastRead, pauseMs);
 }
 
 /** A `read` of each key. */

@@ -7,6 +7,7 @@ export { byTurns, type ClientTurn } from './generator/by-turns.ts';
 export type { Intent } from './generator/intent.ts';
 export { type ListedOp, listed } from './generator/listed.ts';
 export { reserve } from './generator/reserve.ts';
+export { retirement } from './generator/retirement.ts';
 export { stagger } from './generator/stagger.ts';
 export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';

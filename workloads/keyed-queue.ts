@@ -16,6 +16,7 @@ export const keyedQueue: Workload = {
   hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'dequeue', key, value: null })),
   isLastRead: ({ value }) => value === null,
+  kept: { kind: 'queued' },
   check: { model: 'fifo-queue' },
   checker: 'queue',
   plantings: { 'lost element': plantSkippedMessage, 'repeated element': plantRepeatedAnswer },

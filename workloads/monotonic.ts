@@ -19,6 +19,14 @@ export const monotonic: Workload = {
   },
   hasReads: true,
   finalReads: readEach,
+  kept: {
+    kind: 'retired',
+    isBlank: (value) => value === 0 || value === null,
+    lacks: (value, { certain }) => {
+      const lost = certain.findLast(({ output }) => Number(output) > Number(value));
+      return lost === undefined ? null : `the increment to ${JSON.stringify(lost.output)}`;
+    },
+  },
   check: { model: 'sessions' },
   checker: 'sessions',
   plantings: { 'forgotten read': plantForgottenRead },

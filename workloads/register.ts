@@ -3,6 +3,7 @@ import type { Generator, Rng } from '#ports';
 import { readEach } from './final-reads.ts';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
+import { retiredPlace } from './generator/retirement.ts';
 import { skewed } from './generator/skewed.ts';
 import { cas, read, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
@@ -15,10 +16,15 @@ export const registers: Workload = {
     write: { ...write, takesValueSize: true },
     cas: { ...cas, takesValueSize: true },
   },
-  generator: (options) => registerOps(options.register),
+  // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
+  generator: ({ register, nodes, retiresKeys = false }) =>
+    registerOps(
+      retiresKeys && nodes.length > 1 ? { ...register, keysInUse: Math.max(2, register.keysInUse) } : register,
+    ),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
+  kept: { kind: 'retired' },
   check: { model: 'register' },
   checker: 'linearizability',
   plantings: { 'stale read': plantStaleRead, 'lost write': plantLostWrite },
@@ -66,14 +72,20 @@ function newRegister(number: number): Register {
 }
 
 function nextOp(state: State, rng: Rng): readonly [Intent, State] {
-  const { options, keys, keysBegun } = state;
+  const { options, keys } = state;
   const index = options.keys === 'skewed' ? skewed(keys.length, rng) : rng.int(0, keys.length - 1);
   const { intent, next } = intentFor(keys[index] ?? newRegister(0), options, rng);
   if (next.opsIssued < options.opsPerKey) return [intent, { ...state, keys: keys.with(index, next) }];
-  return [intent, { options, keys: keys.with(index, newRegister(keysBegun)), keysBegun: keysBegun + 1 }];
+  return [intent, replaced(state, index)];
+}
+
+function replaced({ options, keys, keysBegun }: State, index: number): State {
+  return { options, keys: keys.with(index, newRegister(keysBegun)), keysBegun: keysBegun + 1 };
 }
 
 function afterEvent(state: State, event: Op): State {
+  const retired = retiredPlace(event, () => state.keys.map(({ key }) => key));
+  if (retired !== -1) return replaced(state, retired);
   const value = valueSeen(event);
   if (value === undefined) return state;
   const keys = state.keys.map((register) =>

@@ -12,6 +12,7 @@ export const rwRegister: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
+  kept: { kind: 'retired', isBlank: (value) => value === null },
   check: { model: 'rw-register', consistency: 'strict-serializable' },
   checker: 'transactions',
   plantings: { 'stale read of a register': plantStaleRegisterRead },

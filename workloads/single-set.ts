@@ -12,6 +12,16 @@ export const singleSet: Workload = {
   hasReads: false,
   hasIndependentOps: true,
   finalReads: () => [{ f: 'read', value: null }],
+  kept: {
+    kind: 'growing',
+    isBlank: (elements) => !Array.isArray(elements) || elements.length === 0,
+    lacks: (value, { certain }) => {
+      const elements = new Set<unknown>(Array.isArray(value) ? value : []);
+      const lost = certain.find(({ input }) => !elements.has(input));
+      return lost === undefined ? null : `the element ${JSON.stringify(lost.input)}`;
+    },
+    addedBy: 'add',
+  },
   check: { model: 'set-full' },
   checker: 'set',
   plantings: { 'lost element': plantLostElement },

@@ -1,6 +1,7 @@
 import type { Choice, HistoryQuestion, HistoryVerdict, Op, Planting } from '#checker';
 import type { AppendOptions, Generator, OperationRules } from '#ports';
 import type { Intent } from './generator/intent.ts';
+import type { KeptState } from './kept-state.ts';
 import type { RegisterOptions } from './register.ts';
 
 /** The operations of clients, and how their history is checked. A new one gets a file in this folder and a line in `bundled-workloads.ts`. */
@@ -19,6 +20,8 @@ export type Workload = Readonly<{
   hasIndependentOps?: boolean;
   /** The operations after the last heal, for the keys that were used. Each goes to every node, until it succeeds (default: none). */
   finalReads?(keys: readonly string[]): readonly Intent[];
+  /** How state from before a fault is kept. Every bundled workload with final reads has it (default: none is kept). */
+  kept?: KeptState;
   /** Whether a successful final read is the last one for its key and node (default: it is). */
   isLastRead?: (event: Op) => boolean;
   /** Operations after the final reads that depend on the history. Before it is asked for one, its `update` gets every line (default: none). */
@@ -35,11 +38,19 @@ export type Workload = Readonly<{
   writeOf?(value: number): Intent;
   /** Whether a client holds something from one operation to the next, such as a lock (default: false). */
   holdsLocks?: boolean;
+  /** Whether a definition has added it, so that nothing is known about the reasons why its operations fail (default: false). */
+  isCustom?: boolean;
   /** Whether the judge counts the appends that other transactions have read (default: false). */
   countsAppends?: boolean;
 }>;
 
 /** The part of a plan that generators use. */
-export type WorkloadOptions = Readonly<{ nodes: readonly string[]; register: RegisterOptions; append: AppendOptions }>;
+export type WorkloadOptions = Readonly<{
+  nodes: readonly string[];
+  register: RegisterOptions;
+  append: AppendOptions;
+  /** Whether faults retire keys (default: false). */
+  retiresKeys?: boolean;
+}>;
 
 export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;

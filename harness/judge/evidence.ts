@@ -27,6 +27,10 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
   for (const { violation, outcome } of selfTests) {
     if (outcome === 'convicted') sentences.push(`A ${violation} planted in a copy of this history was detected.`);
   }
+  for (const { workload, windows, unread } of facts.keptState ?? []) {
+    const of = `${windows - unread.length} of ${windows} effective windows`;
+    sentences.push(`After ${of}, the workload ${workload} read state that it had kept from before the fault.`);
+  }
   if (final !== null && final.wanted > 0)
     sentences.push(`${final.ok} of ${final.wanted} final reads (every key through every node) succeeded.`);
   const [first] = digests ?? [];

@@ -16,7 +16,9 @@ export function failedCheck({
   const crash = facts.unexpectedExits.find((exit) => isCrash(exit, facts));
   if (crash !== undefined) return `${crash.node} ended by itself (${crash.status}); last log line`;
   const row = findings.find(({ verdict }) => verdict === 'invalid')?.row ?? '';
-  return row === 'stall after the final heal'
+  // Earlier releases had only one finding for a cluster that serves nobody, whether or not its writes were tried.
+  const isAllSilent = facts.final !== null && facts.final.wanted > 0 && facts.final.ok === 0;
+  return row === 'stall after the final heal' || (row.endsWith('after all faults') && isAllSilent)
     ? 'no final read succeeded within 20 s although everything was healed and every node answered'
     : row;
 }

@@ -13,6 +13,7 @@ import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
+import { lostState } from './lost-state.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
@@ -44,7 +45,10 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const record = { ops, digests: observations?.digests ?? null, alarms: observations?.alarms ?? [] };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
   const workload = await workloadOfRun(plan, profile);
-  const clientsView = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
+  const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
+  const seeksLoss = plan.readsBack === true && byModel.kind !== 'invalid';
+  const clientsView =
+    (seeksLoss ? lostState(ops, workload, { mayLag: profile.agreeMs !== undefined }) : null) ?? byModel;
   // In an invalid history a planted violation proves nothing about the checker.
   const selfTests =
     clientsView.kind === 'invalid'
@@ -58,6 +62,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   });
   const { facts, summary } = gatherFacts({
     plan,
+    profile,
     workload,
     ops,
     observations,

@@ -9,8 +9,60 @@ const digest = (node: string, applied: number, value: string) => ({ node, applie
 
 const clocksThatLied = { greatestSkews: [], leaseReads: null };
 
+const outage = { forMs: 20_400, attempts: 90, nodes: ['n3'], lastError: 'timeout' };
+const noWrite = { withoutWrites: outage, silentNodes: [], isSimulated: false };
+const silent = { withoutWrites: null, silentNodes: [outage], isSimulated: false };
+const noWriteText =
+  'the cluster took no write for 20 s after all faults had ended: 90 writes failed through n3 (the last error: timeout)';
+const silentText =
+  'n3 answered nothing for 20 s after all faults had ended: 90 requests failed (the last error: timeout)';
+const noProof = 'Despite "promisesRecovery", this is no proof, because';
+
 /** One case per row, and a second one where a row has two sentences. */
 const cases: readonly Case[] = [
+  ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
+  [
+    'no write after all faults',
+    { outages: { ...noWrite, isSimulated: true }, hostLoad: null },
+    'invalid',
+    1,
+    noWriteText,
+  ],
+  [
+    'silent node after all faults',
+    { outages: silent, notHealed: ['n3 was not ready within 20000 ms'] },
+    'invalid',
+    1,
+    silentText,
+  ],
+  [
+    'no write after all faults, which may be no violation',
+    { outages: noWrite, hostLoad: 9 },
+    'unknown',
+    2,
+    `${noWriteText}. ${noProof} this machine may have been overloaded`,
+  ],
+  [
+    'no write after all faults, which may be no violation',
+    { outages: noWrite, notHealed: ['a rule is left'] },
+    'unknown',
+    2,
+    `${noWriteText}. ${noProof} a fault may still have been in force`,
+  ],
+  [
+    'silent node after all faults, which may be no violation',
+    { outages: silent, system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'unknown',
+    2,
+    `${silentText}. With "promisesRecovery: true" in the definition, this is a violation`,
+  ],
+  [
+    'state from before a fault was not read after it',
+    { keptState: [{ workload: 'bank', windows: 1, unread: [1] }] },
+    'unknown',
+    2,
+    'nothing that the workload bank had written before window 1 (kill n2) was read afterwards, so a loss of data would not have been noticed',
+  ],
   [
     'a checker objects',
     { verdicts: [{ checker: 'agreement', verdict: { kind: 'invalid', evidence: ['two values in instance 7'] } }] },

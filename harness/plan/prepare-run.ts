@@ -43,10 +43,11 @@ export function prepareRun<Asked, Own extends object>(
     system.own,
     ...fields,
   );
-  // A seed repeats a simulated run of the built-in node event by event, so that keeps its timing.
+  // The simulated built-in node needs no warm-up: its clients are known to work, and it starts at once.
   const warmsUp = system.triesClients === true || (plan.environment !== 'sim' && plan.schedule.length > 0);
   return {
     ...plan,
+    readsBack: true,
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };

@@ -21,6 +21,11 @@ export type RunPlan = Readonly<
     operations?: readonly ListedOp[];
     /** Whether the second client of each node gives up early (default: false). */
     hasImpatientClients?: boolean;
+    /**
+     * Whether the run keeps state from before each fault and reads it afterwards, and checks at the end that the cluster takes writes and
+     * each node answers. Absent: a plan of an earlier release, which keeps its operations and its rules.
+     */
+    readsBack?: boolean;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

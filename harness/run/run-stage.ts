@@ -4,6 +4,8 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
+import { Outages } from './outages.ts';
+import { ReadBack, readsBack } from './read-back.ts';
 import { Receipts } from './receipts.ts';
 import { FileRecorder, type OpObserver } from './recorder.ts';
 import type { RunObserver } from './run-event.ts';
@@ -34,6 +36,9 @@ export class RunStage implements AsyncDisposable {
   readonly warmUp: WarmUp | null;
   /** Null: the nodes keep their own record of their clients. */
   readonly receipts: Receipts | null;
+  /** Null: the plan lists its operations, plays a scenario, or is from an earlier release. */
+  readonly readBack: ReadBack | null;
+  readonly outages: Outages | null;
   readonly #keys = new Set<string>();
   #ending: Generator | undefined;
 
@@ -46,11 +51,16 @@ export class RunStage implements AsyncDisposable {
     this.warmUp =
       plan.warmUpMs === undefined || plan.operations !== undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
+    const homeOf = (process: number): string => this.clients.home({ process });
+    this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
+    this.outages = this.readBack === null ? null : new Outages(plan.nodes, workload, profile);
     this.#ending = workload.ending;
     const take: OpObserver = (op) => {
       for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.#ending = this.#ending?.update(op, { nowNs: op.timeNs, free: [], rng: this.rng });
       this.warmUp?.take(op);
+      this.readBack?.take(op);
+      this.outages?.take(op);
       observe({ kind: 'op', op });
     };
     this.recorder = new FileRecorder(run.files.history, cluster.clock, take, plan.environment === 'sim');

@@ -4,6 +4,7 @@ import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { readAllKeys } from '../run/final-reads.ts';
+import { tryFinalWrites } from '../run/final-writes.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
 import type { RunObserver } from '../run/run-event.ts';
@@ -61,7 +62,12 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   const notReady = await waitUntilReady(cluster, readyMs, abandon);
 
   observe({ kind: 'phase', phase: 'final reads' });
-  const final = await readAllKeys(stage, { processes, timeLimitMs: finalReadsMs, signal: abandon });
+  const idle = await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
+  // An interrupted run waits too, because its final reads could otherwise convict a correct system.
+  if (profile.agreeMs !== undefined) await cluster.clock.sleep(profile.agreeMs, abandon);
+  load.look();
+  const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, signal: abandon });
+  load.look();
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, digestsMs, abandon);
   await watch.look();
   guard.look();

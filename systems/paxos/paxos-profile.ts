@@ -19,6 +19,7 @@ export function paxosProfile(plan: PaxosRunPlan): SystemProfile {
     options: paxosOptions(plan),
     workloadAliases,
     promisesRecovery: true,
+    limitErrors: ['list-full', 'answer-too-long'],
     audit: (files, record) => auditPaxos(plan, files, record),
     draw: (files, violation, run) => drawPaxosViolation(plan, files, violation, run),
     ...paxosSimulation,

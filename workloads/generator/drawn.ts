@@ -19,8 +19,10 @@ export function drawn<State>(state: State, drawing: Drawing<State>, opsIssued: n
       const op = { ...intent, process: context.rng.pick(context.free), atNs: context.nowNs };
       return { kind: 'op', op, generator: drawn(next, drawing, opsIssued + 1) };
     },
-    update: (event) =>
-      drawing.update === undefined ? generator : drawn(drawing.update(state, event), drawing, opsIssued),
+    update(event) {
+      const next = drawing.update === undefined ? state : drawing.update(state, event);
+      return next === state ? generator : drawn(next, drawing, opsIssued);
+    },
   };
   return generator;
 }

@@ -1,6 +1,7 @@
 import type { Generator, Rng } from '#ports';
 import { drawn } from './drawn.ts';
 import type { Intent } from './intent.ts';
+import { retiredPlace } from './retirement.ts';
 import { skewed } from './skewed.ts';
 
 export type ObjectOptions = Readonly<{
@@ -28,6 +29,12 @@ export function onObjects(options: ObjectOptions, draw: (number: number, rng: Rn
         const object = isOver ? { number: begun, opsIssued: 0 } : { number, opsIssued: opsIssued + 1 };
         const intent = { ...draw(opsIssued, rng), key: `${options.type}${number}` };
         return [intent, { objects: before.with(place, object), begun: isOver ? begun + 1 : begun }];
+      },
+      update: (state, event) => {
+        const { objects: before, begun } = state;
+        const place = retiredPlace(event, () => before.map(({ number }) => `${options.type}${number}`));
+        if (place === -1) return state;
+        return { objects: before.with(place, { number: begun, opsIssued: 0 }), begun: begun + 1 };
       },
     },
   );

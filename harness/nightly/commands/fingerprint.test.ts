@@ -28,6 +28,19 @@ test.each<[string, Partial<RunFacts>, string | null, string]>([
   ['an alarm', { alarms }, null, '27f0adb272ef'],
   ['a crash', { unexpectedExits, isExitViolation: true }, 'etcd', '2ccc12a75bf7'],
   ['a stall', { final: { wanted: 3, ok: 0, waitedMs: 31_000 } }, null, '8e308d785842'],
+  [
+    'a stall that is found as silent nodes',
+    {
+      final: { wanted: 3, ok: 0, waitedMs: 31_000 },
+      outages: {
+        withoutWrites: null,
+        silentNodes: [{ forMs: 30_000, attempts: 9, nodes: ['n1'], lastError: '' }],
+        isSimulated: true,
+      },
+    },
+    null,
+    '8e308d785842',
+  ],
 ])('the fingerprint of %s keeps its value', (_, changes, system, fingerprint) => {
   const facts = factsOfAGoodRun(changes);
   expect(fingerprintOfRun(failedCheck({ findings: findings(facts), facts }), system)).toBe(fingerprint);

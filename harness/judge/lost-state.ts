@@ -1,0 +1,108 @@
+import { type HistoryVerdict, type Op, type Operation, pairOps } from '#checker';
+import type { Workload } from '#workloads';
+import { keysWritten, onlyObject, valuesRead } from '../run/object-access.ts';
+import type { RunWorkload } from '../run/workloads.ts';
+import { faultWindows } from './fault-windows.ts';
+
+/** `faultsNs`: the start of each fault. `mayLag`: the replicas need time to agree, so only final reads count. */
+type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean }>;
+
+/**
+ * Finds what the models of some workloads accept, although no system may do it: it forgets state from before a fault, or keeps an element
+ * whose operation has failed. Null: there is nothing.
+ */
+export function lostState(
+  ops: readonly Op[],
+  { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
+  { mayLag }: Pick<Conditions, 'mayLag'>,
+): HistoryVerdict | null {
+  const checked = parts.filter(({ kept }) => kept?.isBlank !== undefined || kept?.addedBy !== undefined);
+  if (checked.length === 0) return null;
+  const operations = pairOps(ops);
+  const faultsNs = faultWindows(ops).flatMap(({ fault, injectedNs }) => (fault === null ? [] : [injectedNs]));
+  for (const part of checked) {
+    const own = operations.filter(({ process }) => partOf(process) === part);
+    const anomaly = failedElement(own, part) ?? forgottenObject(own, part, { faultsNs, mayLag });
+    if (anomaly !== null) return { kind: 'invalid', model: part.name, evidence: [anomaly], anomaly };
+  }
+  return null;
+}
+
+function failedElement(operations: readonly Operation[], { kept }: Workload): string | null {
+  const adds = operations.filter(({ f, type }) => f === kept?.addedBy && type === 'fail');
+  const failed = Map.groupBy(adds, ({ key }) => key);
+  for (const operation of operations) {
+    const { f, key, type, output } = operation;
+    if (type !== 'ok' || f === kept?.addedBy || !failed.has(key)) continue;
+    const elements = new Set<unknown>(Array.isArray(output) ? output : [output]);
+    const add = failed.get(key)?.find(({ input }) => elements.has(input));
+    if (add === undefined) continue;
+    return `Read of a failed write on ${nodeOf(operation)}: a ${f} returned ${JSON.stringify(add.input)}, although its ${add.f} had failed on ${nodeOf(add)} (${add.error}).`;
+  }
+  return null;
+}
+
+type Read = Readonly<{ key: string; value: unknown; operation: Operation }>;
+
+function forgottenObject(
+  operations: readonly Operation[],
+  part: Workload,
+  { faultsNs, mayLag }: Conditions,
+): string | null {
+  const { isBlank, lacks } = part.kept ?? {};
+  if (isBlank === undefined || faultsNs.length === 0) return null;
+  const writes = Map.groupBy(
+    operations.flatMap((operation) =>
+      operation.type === 'fail'
+        ? []
+        : keysWritten(part, { ...operation, value: operation.input }).map((key) => ({ key, operation })),
+    ),
+    ({ key }) => key,
+  );
+  /** What a read lacks of the writes that were acknowledged by `timeNs`. */
+  const missing = ({ key, value }: Read, timeNs: number): string | null => {
+    const all = (writes.get(key) ?? []).map(({ operation }) => operation);
+    const isCertain = (write: Operation): boolean => write.type === 'ok' && endNs(write) <= timeNs;
+    const certain = all.filter(isCertain);
+    if (lacks !== undefined) return lacks(value, { certain, possible: all.filter((write) => !isCertain(write)) });
+    return certain.length > 0 && isBlank(value) ? 'a write' : null;
+  };
+  const reads = operations.flatMap((operation): readonly Read[] =>
+    operation.type === 'ok'
+      ? valuesRead(part, { ...operation, value: operation.output }).map(([key, value]) => ({ key, value, operation }))
+      : [],
+  );
+  for (const read of reads) {
+    const lost = read.operation.final ? missing(read, faultsNs.at(-1) ?? 0) : null;
+    if (lost === null) continue;
+    return `Lost write on ${nodeOf(read.operation)}: the final read of ${nameOf(read, part)} lacked ${lost}, which had been acknowledged before a fault.`;
+  }
+  // A replica may be behind the others, but not behind itself.
+  const shownNs = new Map<string, number>();
+  for (const read of mayLag ? [] : reads) {
+    const { key, value, operation } = read;
+    const node = nodeOf(operation);
+    const place = `${node} ${key}`;
+    if (!isBlank(value)) {
+      if (!shownNs.has(place)) shownNs.set(place, endNs(operation));
+      continue;
+    }
+    const faultNs = faultsNs.findLast((each) => each <= operation.invokeNs) ?? -1;
+    const lost = (shownNs.get(place) ?? Number.POSITIVE_INFINITY) <= faultNs ? missing(read, faultNs) : null;
+    if (lost === null) continue;
+    return `Stale read on ${node}: ${nameOf(read, part)} looked as if it had never been written, although ${node} had returned its contents before a fault.`;
+  }
+  return null;
+}
+
+function nodeOf({ answeredBy, node }: Operation): string | null {
+  return answeredBy ?? node;
+}
+
+function endNs({ completeNs }: Operation): number {
+  return completeNs ?? Number.POSITIVE_INFINITY;
+}
+
+function nameOf({ key }: Read, { checker, name }: Workload): string {
+  return key === onlyObject ? `the ${checker ?? name}` : key;
+}

@@ -1,0 +1,105 @@
+import type { Op } from '#checker';
+import type { Intent, Workload } from '#workloads';
+import { Backlog } from './backlog.ts';
+import { isTaking, keysWritten, onlyObject } from './object-access.ts';
+
+/** When the kept state is read through each node: once, or again and again with a pause. */
+export type Round = Readonly<{ everyMs: number | null }>;
+
+/** The reads that a node still owes. `process`: the one that is reading. */
+type Visit = { keys: readonly string[]; dueNs: number; failures: number; process: number | null };
+
+/** The pause after a failed read doubles between these limits. */
+const retryMs = { min: 50, max: 400 } as const;
+
+/** Follows the operations of one workload. Chooses the state that is kept from before each fault, and the reads of it. */
+export class Keeper {
+  readonly #part: Workload;
+  readonly #nodes: readonly string[];
+  readonly #backlog: Backlog | null;
+  readonly #visits = new Map<string, Visit>();
+  #everyMs: number | null = null;
+  #lastWritten: string | undefined;
+  /** The keys that were kept at the latest fault and at the first one. */
+  #kept: readonly string[] = [];
+
+  constructor(part: Workload, nodes: readonly string[]) {
+    this.#part = part;
+    this.#nodes = nodes;
+    this.#backlog = part.kept?.kind === 'queued' ? new Backlog() : null;
+  }
+
+  /** Whether a write was acknowledged that a fault could lose. */
+  get hasState(): boolean {
+    return this.#newest !== undefined;
+  }
+
+  /** Whether each node has answered or failed since the last `begin`. */
+  get hasAskedAll(): boolean {
+    return [...this.#visits.values()].every(({ failures }) => failures > 0);
+  }
+
+  get #newest(): string | undefined {
+    return this.#backlog === null ? this.#lastWritten : this.#backlog.longest;
+  }
+
+  /** Takes a line of the history that belongs to this workload. */
+  take(op: Op): void {
+    this.#backlog?.take(op);
+    const { type, process, timeNs } = op;
+    if (type === 'invoke') return;
+    if (type === 'ok') this.#lastWritten = keysWritten(this.#part, op).at(-1) ?? this.#lastWritten;
+    for (const [node, visit] of this.#visits) {
+      if (visit.process !== process) continue;
+      visit.process = null;
+      if (type !== 'ok') {
+        visit.dueNs =
+          timeNs + Math.max(this.#everyMs ?? 0, Math.min(retryMs.max, retryMs.min * 2 ** visit.failures)) * 1e6;
+        visit.failures += 1;
+      } else if (this.#everyMs !== null) {
+        Object.assign(visit, { keys: visit.keys.toReversed(), dueNs: timeNs + this.#everyMs * 1e6 });
+      } else if (visit.keys.length > 1) visit.keys = visit.keys.slice(1);
+      else this.#visits.delete(node);
+    }
+  }
+
+  /** Keeps the newest state. Returns the key that must not be written again; null: there is none. */
+  keep(): string | null {
+    const newest = this.#newest;
+    if (newest === undefined) return null;
+    this.#kept = [...new Set([newest, ...this.#kept.slice(-1)])];
+    return this.#part.kept?.kind === 'retired' ? newest : null;
+  }
+
+  /** Begins to read through each node, in place of the earlier reads. Null: only ends those. */
+  begin(round: Round | null): void {
+    this.#visits.clear();
+    this.#everyMs = round?.everyMs ?? null;
+    const isByKept = this.#backlog === null && this.#kept.length > 0;
+    const keys = isByKept ? this.#kept : [this.#newest].filter((key) => key !== undefined);
+    // The dequeues of the workload read a single queue all the time.
+    if (round === null || keys.length === 0 || (this.#backlog !== null && keys[0] === onlyObject)) return;
+    for (const node of this.#nodes) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
+  }
+
+  /** A read that is due at a node for which `processAt` has a free process. It counts as issued. */
+  nextRead(
+    nowNs: number,
+    processAt: (node: string) => number | undefined,
+  ): (Intent & { process: number; node: string }) | null {
+    for (const [node, visit] of this.#visits) {
+      if (visit.process !== null || visit.dueNs > nowNs) continue;
+      const [read] = this.#part.finalReads?.(visit.keys.slice(0, 1)) ?? [];
+      const process = read !== undefined && this.allows(read) ? processAt(node) : undefined;
+      if (read === undefined || process === undefined) continue;
+      visit.process = process;
+      return { ...read, process, node };
+    }
+    return null;
+  }
+
+  /** Whether an operation leaves some state for the next fault. */
+  allows({ f, key }: Intent): boolean {
+    return !isTaking(this.#part, f) || this.#backlog?.isLast(key) !== true;
+  }
+}

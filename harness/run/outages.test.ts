@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { type TimedCall, timedHistory } from '../judge/testing/timed-history.ts';
+import { Outages } from './outages.ts';
+import { workloadOf } from './workloads.ts';
+
+/** All faults end at second 10. */
+function outagesOf(calls: readonly TimedCall[], workload = 'register'): Outages {
+  const outages = new Outages(['n1', 'n2'], workloadOf({ workload }), { limitErrors: ['list-full'] });
+  for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
+  return outages;
+}
+
+/** One failure a second. */
+function failing(
+  f: string,
+  [from, to]: readonly [number, number],
+  more: Partial<TimedCall> = {},
+): readonly TimedCall[] {
+  return Array.from({ length: to - from + 1 }, (_, second) => ({
+    at: from + second,
+    f,
+    key: 'k',
+    type: 'fail',
+    error: '503',
+    ...more,
+  }));
+}
+
+test('writes that fail for 20 s after the final heal are an outage, although reads succeed', () => {
+  const calls = [{ at: 10.5, f: 'write' }, ...failing('write', [11, 31]), { at: 20.5, f: 'read' }];
+  expect(outagesOf(calls).withoutWrites).toEqual({ forMs: 20_000, attempts: 21, nodes: ['n1'], lastError: '503' });
+  expect(outagesOf(calls).silentNodes.size).toBe(0);
+});
+
+test('an outage that has ended counts only if every node had refused writes', () => {
+  const calls = [...failing('write', [11, 31]), { at: 33, f: 'write', node: 'n2' }];
+  expect(outagesOf(calls).withoutWrites).toBeNull();
+  expect(outagesOf([...calls, { at: 12.5, f: 'write', node: 'n2', type: 'fail' }]).withoutWrites?.nodes).toEqual([
+    'n1',
+    'n2',
+  ]);
+});
+
+test.each<[string, readonly TimedCall[], string?]>([
+  ['time before the heal', failing('write', [5, 29])],
+  ['a gap without attempts', [...failing('write', [11, 15]), ...failing('write', [30, 40])]],
+  ['a write at another node', [...failing('write', [11, 40]), { at: 25.5, f: 'write', node: 'n2' }]],
+  ['compare-and-sets', failing('cas', [11, 40])],
+  ['dequeues', failing('dequeue', [11, 40]), 'single-queue'],
+  ['a lock that is held', failing('acquire', [11, 40]), 'single-lock'],
+  ['a limit of the system', failing('add', [11, 40], { error: 'list-full' }), 'single-set'],
+  ['a follower', failing('read', [11, 40], { error: 'not the leader' })],
+])('no outage: %s', (_, calls, workload) => {
+  const outages = outagesOf(calls, workload);
+  expect([outages.withoutWrites, outages.silentNodes.size]).toEqual([null, 0]);
+});
+
+test('a node that serves no read is silent, although another one answers; a replica that refuses writes is not', () => {
+  const other = { at: 20.5, f: 'read' };
+  expect([...outagesOf([...failing('read', [11, 31], { node: 'n2' }), other]).silentNodes.keys()]).toEqual(['n2']);
+  expect(outagesOf([...failing('write', [11, 31], { node: 'n2' }), other]).silentNodes.size).toBe(0);
+});
+
+test('without final reads, a node that had served is watched until it answers or counts as silent', () => {
+  const until = (second: number): Outages =>
+    outagesOf([{ at: 1, f: 'generate' }, ...failing('generate', [11, second])], 'unique-ids');
+  expect([until(15).hasDoubtfulNode, until(15).silentNodes.size]).toEqual([true, 0]);
+  expect([until(31).hasDoubtfulNode, until(31).silentNodes.size]).toEqual([false, 1]);
+});

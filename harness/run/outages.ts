@@ -1,0 +1,142 @@
+import type { Op } from '#checker';
+import type { SystemProfile } from '#ports';
+import type { Workload } from '#workloads';
+import { keysWritten } from './object-access.ts';
+import type { RunWorkload } from './workloads.ts';
+
+/** Time after the end of all faults within which a cluster should serve its clients again. */
+export const recoveryMs = 20_000;
+/** With fewer writes for each node, chance could explain that all have failed. */
+export const writesEach = 10;
+
+/** Attempts that all failed. `forMs`: from the start of the first to the start of the last. `nodes`: where they were sent. */
+export type Outage = Readonly<{ forMs: number; attempts: number; nodes: readonly string[]; lastError: string }>;
+
+type Streak = {
+  firstNs: number;
+  lastNs: number;
+  endNs: number;
+  attempts: number;
+  nodes: Set<string>;
+  lastError: string;
+};
+
+/** A longer time without an attempt says nothing about the cluster, so the count begins again. */
+const gapMsMax = 5000;
+const attemptsMin = 3;
+/** The node works, and sends the client to another one. */
+const isNotLeader = /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i;
+
+/** Follows a history, and finds the times after the final heal in which the cluster took no write, or a node answered nothing. */
+export class Outages {
+  readonly #nodeCount: number;
+  readonly #partOf: RunWorkload['partOf'];
+  /** Without final reads, any operation is a test of its node. Otherwise only reads are, because a replica may refuse all writes. */
+  readonly #hasFinalReads: boolean;
+  readonly #limitErrors: readonly string[];
+  readonly #invoked = new Map<number, Op>();
+  /** The nodes that have served an operation at any time. */
+  readonly #served = new Set<string>();
+  readonly #ofNodes = new Map<string, Streak>();
+  readonly #silent = new Map<string, Outage>();
+  #ofWrites: Streak | undefined;
+  #healedNs = Number.POSITIVE_INFINITY;
+  #writtenNs: number | null = null;
+  #earlier: Outage | null = null;
+
+  constructor(
+    nodes: readonly string[],
+    { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
+    { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
+  ) {
+    this.#limitErrors = limitErrors;
+    this.#nodeCount = nodes.length;
+    this.#partOf = partOf;
+    this.#hasFinalReads = parts.some(({ kept }) => kept !== undefined);
+  }
+
+  /** The start of the latest write after the final heal; null: it has failed, or there was none. */
+  get writtenNs(): number | null {
+    return this.#writtenNs;
+  }
+
+  /** Writes that have failed for 20 s: at the end of the history, or earlier if each node has got enough of them. */
+  get withoutWrites(): Outage | null {
+    return longOutage(this.#ofWrites) ?? this.#earlier;
+  }
+
+  /** The nodes that answered nothing for 20 s. */
+  get silentNodes(): ReadonlyMap<string, Outage> {
+    return this.#silent;
+  }
+
+  /** Whether a node has stopped answering less than 20 s ago, and no final read will ask it. */
+  get hasDoubtfulNode(): boolean {
+    return !this.#hasFinalReads && [...this.#ofNodes.keys()].some((node) => !this.#silent.has(node));
+  }
+
+  /** Takes a line of the history. */
+  take(op: Op): void {
+    const { process, type, f, timeNs, error = '' } = op;
+    if (process === 'nemesis') {
+      if (f === 'heal-all') this.#healedNs = timeNs;
+      return;
+    }
+    if (type === 'invoke') {
+      this.#invoked.set(process, op);
+      return;
+    }
+    const invoke = this.#invoked.get(process) ?? op;
+    this.#invoked.delete(process);
+    const { node = '', final = false } = invoke;
+    if (type === 'ok') this.#served.add(node);
+    if (invoke.timeNs < this.#healedNs || error === 'interrupted') return;
+    const part = this.#partOf(process);
+    const isWrite = !final && keysWritten(part, invoke).length > 0;
+    const isServed = type === 'ok' || this.#limitErrors.includes(error);
+    const canTell = isJudged(part) && part.operations[f]?.refusedBy !== 'value';
+    if (isWrite && isJudged(part) && (isServed || canTell)) {
+      const ended = isServed ? longOutage(this.#ofWrites) : null;
+      if (ended?.nodes.length === this.#nodeCount && ended.attempts >= writesEach * this.#nodeCount)
+        this.#earlier = ended;
+      this.#writtenNs = isServed ? invoke.timeNs : null;
+      this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op);
+    }
+    const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
+    if (isServed || isNotLeader.test(error)) this.#ofNodes.delete(node);
+    else if (isTest && (canTell || final)) {
+      const streak = extended(this.#ofNodes.get(node), invoke, op);
+      this.#ofNodes.set(node, streak);
+      const outage = longOutage(streak);
+      if (outage !== null) this.#silent.set(node, outage);
+    }
+  }
+}
+
+/** Whether failed operations of a workload show an outage. A lock may be held for ever, and a custom operation may have any reason to fail. */
+export function isJudged({ holdsLocks = false, isCustom = false }: Workload): boolean {
+  return !holdsLocks && !isCustom;
+}
+
+function extended(before: Streak | undefined, { timeNs, node = '' }: Op, end: Op): Streak {
+  const isNew = before === undefined || timeNs - before.endNs > gapMsMax * 1e6;
+  const streak = isNew ? { firstNs: timeNs, lastNs: timeNs, attempts: 0, nodes: new Set<string>() } : before;
+  const { firstNs, lastNs, attempts, nodes } = streak;
+  return {
+    firstNs,
+    lastNs: Math.max(lastNs, timeNs),
+    endNs: end.timeNs,
+    attempts: attempts + 1,
+    nodes: nodes.add(node),
+    lastError: end.error ?? '',
+  };
+}
+
+function longOutage(streak: Streak | undefined): Outage | null {
+  if (streak === undefined) return null;
+  const { firstNs, lastNs, attempts, nodes, lastError } = streak;
+  const forMs = (lastNs - firstNs) / 1e6;
+  return forMs >= recoveryMs && attempts >= attemptsMin
+    ? { forMs, attempts, nodes: [...nodes].toSorted(), lastError }
+    : null;
+}

@@ -1,0 +1,140 @@
+import type { Op } from '#checker';
+import type { NemesisEvent } from '#nemesis';
+import type { Cluster, Generator, GeneratorContext, PlannedOp, Rng, SystemProfile, WindowFault } from '#ports';
+import { retirement, type Workload } from '#workloads';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { DrawnOps } from './drawn-ops.ts';
+import { Keeper, type Round } from './keeper.ts';
+import type { RunWorkload } from './workloads.ts';
+
+/** The generator is asked this often, because an action of the nemesis does not wake the clients. */
+const lookEveryMs = 50;
+const waitMsMax = 10_000;
+/** The reads through each node during a fault that may restart it, and the least time between them. */
+const duringFault = { reads: 20, everyMsMin: 200 } as const;
+/** No node restarts during these faults, or they need the operations exactly as planned. */
+const undisturbedKinds: readonly string[] = ['partition', 'pause', 'link', 'clock', 'starve', 'quorum', 'quorums'];
+const once: Round = { everyMs: null };
+
+/**
+ * Follows a run, keeps state from before each fault, and reads it through each node after the heal. A node that restarts during a fault is
+ * asked then too, because it may forget only for a moment. These reads are not limited by the rate.
+ */
+export class ReadBack {
+  /** The operations of the workload, without those that would destroy kept state. */
+  readonly ops: Generator;
+  readonly #plan: RunPlan;
+  readonly #partOf: RunWorkload['partOf'];
+  readonly #homeOf: (process: number) => string;
+  readonly #rng: Rng;
+  readonly #keepers: ReadonlyMap<Workload, Keeper>;
+  readonly #busy = new Set<number>();
+  #isInFault = false;
+
+  constructor(
+    plan: RunPlan,
+    workload: RunWorkload,
+    { homeOf, rng }: Readonly<{ homeOf: (process: number) => string; rng: Rng }>,
+  ) {
+    this.#plan = plan;
+    this.#partOf = workload.partOf;
+    this.#homeOf = homeOf;
+    this.#rng = rng;
+    const retiresKeys = plan.schedule.length > 0;
+    const parts = workload.parts.filter(({ kept }) => retiresKeys && kept !== undefined);
+    this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, plan.nodes)]));
+    const isAllowed = (op: PlannedOp): boolean => this.#keepers.get(this.#partOf(op.process))?.allows(op) ?? true;
+    this.ops = new DrawnOps(workload.generator({ ...plan, retiresKeys }), isAllowed);
+  }
+
+  /** Takes a line of the history. */
+  take(op: Op): void {
+    const { process, type, value, timeNs } = op;
+    if (this.#keepers.size === 0) return;
+    if (process === 'nemesis') {
+      this.#follow(value as NemesisEvent, timeNs);
+      return;
+    }
+    if (type === 'invoke') this.#busy.add(process);
+    else this.#busy.delete(process);
+    this.#keepers.get(this.#partOf(process))?.take(op);
+  }
+
+  /** Waits, at most 10 s, until there is state for the first fault. If a later loss shows only by comparison, each node is asked for it. */
+  async waitForState(cluster: Pick<Cluster, 'clock' | 'unexpectedExits'>, signal: AbortSignal): Promise<void> {
+    const { clock } = cluster;
+    const endNs = clock.nowNs() + waitMsMax * 1e6;
+    const isPointless = (): boolean =>
+      signal.aborted ||
+      this.#plan.ratePerSecond === 0 ||
+      cluster.unexpectedExits().length > 0 ||
+      clock.nowNs() >= endNs;
+    for (const [{ kept }, keeper] of this.#keepers) {
+      while (!keeper.hasState && !isPointless()) await clock.sleep(lookEveryMs);
+      if (kept?.isBlank !== undefined) keeper.begin(once);
+    }
+    for (const keeper of this.#keepers.values())
+      while (!keeper.hasAskedAll && !isPointless()) await clock.sleep(lookEveryMs);
+  }
+
+  /** The operations of `source`, and before them the reads that are due. */
+  around(source: Generator): Generator {
+    if (this.#keepers.size === 0) return source;
+    return {
+      next: (context) => {
+        const op = this.#nextRead(context);
+        if (op !== null) return { kind: 'op', op, generator: this.around(source) };
+        const next = source.next(context);
+        if (next.kind === 'done') return next;
+        const generator = this.around(next.generator);
+        if (next.kind === 'op') return { ...next, generator };
+        const lookNs = context.nowNs + lookEveryMs * 1e6;
+        return { kind: 'pending', untilNs: Math.min(next.untilNs ?? lookNs, lookNs), generator };
+      },
+      update: (event, context) => this.around(source.update(event, context)),
+    };
+  }
+
+  #follow(event: NemesisEvent, nowNs: number): void {
+    for (const [{ hasReads }, keeper] of this.#keepers) {
+      if (event.phase === 'inject') {
+        const retired = keeper.keep();
+        if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
+        keeper.begin(null);
+      } else if (event.phase === 'probe' && event.when === 'injected' && mayRestart(event.fault)) {
+        const lengthMs = this.#plan.schedule[event.window]?.healAfterMs ?? 0;
+        // A workload without reads has reads that are expensive, or that destroy what they read.
+        keeper.begin(hasReads ? { everyMs: Math.max(duringFault.everyMsMin, lengthMs / duringFault.reads) } : once);
+      } else if (event.phase === 'heal' || (event.phase === 'healing' && mayRestart(event.fault))) keeper.begin(once);
+    }
+    if (event.phase === 'inject') this.#isInFault = true;
+    if (event.phase === 'heal' || event.phase === 'heal-all') this.#isInFault = false;
+  }
+
+  /** A client reads at its own node, where it would wait anyway. A node without a client is visited only between the faults. */
+  #nextRead({ nowNs, free }: GeneratorContext): PlannedOp | null {
+    for (const [part, keeper] of this.#keepers) {
+      const isOwn = (process: number): boolean => this.#partOf(process) === part;
+      const read = keeper.nextRead(nowNs, (node) => {
+        const isAtHome = (process: number): boolean => isOwn(process) && this.#homeOf(process) === node;
+        return (
+          free.find(isAtHome) ?? (this.#isInFault || [...this.#busy].some(isAtHome) ? undefined : free.find(isOwn))
+        );
+      });
+      if (read === null) continue;
+      const { node, ...op } = read;
+      const place = this.#homeOf(op.process) === node ? {} : { node };
+      return { ...op, ...place, atNs: nowNs, workload: part.name, rules: part.operations[op.f] };
+    }
+    return null;
+  }
+}
+
+/** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
+export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>): boolean {
+  return plan.readsBack === true && plan.operations === undefined && script === undefined;
+}
+
+function mayRestart(fault: WindowFault): boolean {
+  return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : !undisturbedKinds.includes(fault.kind);
+}

@@ -1,0 +1,23 @@
+import type { Operation } from '#checker';
+
+/** How a workload keeps state from before a fault. It is read with the operations of `finalReads`. */
+export type KeptState = Readonly<{
+  /**
+   * - `retired`: later writes could hide a loss, so the key that was written last is never written again after a fault has begun. The
+   *   generator is told with a `retirement`.
+   * - `growing`: a write leaves the earlier ones visible.
+   * - `queued`: `dequeue` destroys what it reads, so the last element stays in its queue.
+   */
+  kind: 'retired' | 'growing' | 'queued';
+  /** Whether a read returned an object that was never written. Absent: the check of the workload finds every forgotten object. */
+  isBlank?: (value: unknown) => boolean;
+  /**
+   * What a read lacks, in words; null: nothing. The writes in `certain` have taken effect before it, and those in `possible` may have.
+   * Absent: only a blank object is a loss.
+   */
+  lacks?: (value: unknown, writes: EarlierWrites) => string | null;
+  /** The operation that adds a unique element, if the check of the workload accepts an element whose operation has failed. */
+  addedBy?: string;
+}>;
+
+export type EarlierWrites = Readonly<{ certain: readonly Operation[]; possible: readonly Operation[] }>;
