@@ -1,7 +1,6 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { hiddenSecrets } from '#foundation';
 import { Timer } from './agenda.ts';
-import { epochSeconds } from './clock/host-clock.ts';
 import type { Descriptor } from './descriptor.ts';
 import type { Host } from './host.ts';
 import { MS } from './linux.ts';
@@ -48,7 +47,7 @@ export class HostLog {
   }
 
   #copy(isComplete: boolean): void {
-    const { name, isNode, world } = this.#host;
+    const { name, isNode, clock, world } = this.#host;
     const { secrets } = world.request;
     let bytes = Buffer.alloc(Math.max(0, fstatSync(this.descriptor).size - this.#readBytes));
     readSync(this.descriptor, bytes, 0, bytes.length, this.#readBytes);
@@ -59,6 +58,7 @@ export class HostLog {
     if (!isNode) return writeFileSync(standardError, shown);
     appendFileSync(nodePlaces(name).log, shown);
     this.#logBytes += shown.length;
-    if (shown.length > 0) this.#marks.push([this.#logBytes, epochSeconds * 1000 + Math.floor(this.#writtenAtNs / MS)]);
+    if (shown.length > 0)
+      this.#marks.push([this.#logBytes, clock.epochSeconds * 1000 + Math.floor(this.#writtenAtNs / MS)]);
   }
 }

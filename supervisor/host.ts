@@ -54,7 +54,12 @@ export class Host {
     this.isNode = index < world.request.nodes.length;
     this.rng = world.rng.fork(`threads of ${name}`);
     const bootNs = (index + 1) * 1000 * SECOND;
-    this.clock = new HostClock(world.agenda, { path: `${own}/clock`, bootNs, stepNs: this.isNode ? clockStepNs : 0 });
+    this.clock = new HostClock(world.agenda, {
+      path: `${own}/clock`,
+      startDate: world.request.startDate,
+      bootNs,
+      stepNs: this.isNode ? clockStepNs : 0,
+    });
     this.log = new HostLog(this);
     this.disk = this.isNode ? new Disk(this) : null;
   }

@@ -9,6 +9,8 @@ import type { CallRule, Command, Exit, LinkTrouble, RuleHits } from '#ports';
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
+  /** Such as 2027-01-01T00:00:00Z. */
+  startDate: string;
   nodes: readonly string[];
   /** The directory of the run, which is `places.run` inside. */
   directory: string;

@@ -9,6 +9,7 @@ import { environmentNames } from './environment-names.ts';
 import { planFaults } from './plan-faults.ts';
 import { consistencyOf, refuseWithLocks, requireRegisters, workloadNamed } from './plan-workload.ts';
 import { appendDefaults, type RunPlan } from './run-plan.ts';
+import { askedStartDate, usualStartDate } from './start-date.ts';
 import type { OptionHelp, SystemPlan } from './tested-system.ts';
 
 /** The fields that each option adds to a plan. A new option gets a line here and an entry in `runOptions`. */
@@ -45,6 +46,8 @@ export type OptionFields = Readonly<{
   pipeline: { pipeline?: number };
   opTimeout: { opTimeoutMs: number };
   timeLimit: { timeLimitMs: number };
+  /** The wall time at which a simulation of a definition begins, in UTC. Absent: `usualStartDate`. */
+  startDate: { startDate?: string };
   seed: { seed: number };
 }>;
 
@@ -275,6 +278,17 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     default: '60',
     parse: (text) => ({ timeLimitMs: wholeMs('--time-limit', text) }),
     print: ({ timeLimitMs }) => timeLimitMs / 1000,
+  },
+  startDate: {
+    group: 'Repetition and output',
+    flag: '--start-date <date>',
+    help: `date in UTC at which the clocks of a simulated definition start (default: ${usualStartDate.slice(0, 10)}, or a date at which its certificates are valid)`,
+    parse: (text, { system, request }) => {
+      if (request.startDate === undefined) return {};
+      if (system.defaults?.startDate !== undefined) return { startDate: askedStartDate(text) };
+      throw new UsageError('--start-date works only for a definition with --environment sim; leave it out.');
+    },
+    print: ({ startDate }) => startDate ?? null,
   },
   seed: {
     group: 'Repetition and output',

@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
 import { type Gap, places, type SimulationEnd } from '#supervisor';
 import { exitText } from '../environments/exit.ts';
-import { passedVariables, runSupervisor } from '../environments/supervised/index.ts';
+import { paddedPath, passedVariables, runSupervisor } from '../environments/supervised/index.ts';
+import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
@@ -36,6 +37,7 @@ export async function superviseRun(
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const variables = passedVariables();
+  const PATH = paddedPath(variables['PATH'] ?? ''); // client programs inherit it
   // One thread and one seed for Math.random, so that the clients repeat too.
   const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
   const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
@@ -47,11 +49,16 @@ export async function superviseRun(
   const end = await runSupervisor(
     {
       seed: plan.seed,
+      startDate: plan.startDate ?? usualStartDate,
       nodes: plan.nodes,
       directory: files.directory,
       home: homedir(),
       trace: basename(files.trace),
-      controller: { file: process.execPath, args, env: { ...(process.env as Record<string, string>), ...variables } },
+      controller: {
+        file: process.execPath,
+        args,
+        env: { ...(process.env as Record<string, string>), ...variables, PATH },
+      },
       secrets: system.secrets ?? {},
       untilNs: untilMs === null ? null : Math.round(untilMs * 1e6),
     },

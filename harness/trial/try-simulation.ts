@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { errorLine } from '#foundation';
 import { exitText } from '../environments/exit.ts';
 import { missingSupervision, runSupervisor } from '../environments/supervised/index.ts';
+import { usualStartDate } from '../plan/start-date.ts';
 
 const timeLimitMs = 30_000;
 /** Longer than the time limit, so only virtual time lets it end. */
@@ -22,7 +23,17 @@ export async function trySimulation(): Promise<string | null> {
       env: { PATH: process.env['PATH'] ?? '' },
     };
     const { reason } = await runSupervisor(
-      { seed: 1, nodes: [], directory, home: homedir(), trace: 'trace.gz', controller, secrets: {}, untilNs: null },
+      {
+        seed: 1,
+        startDate: usualStartDate,
+        nodes: [],
+        directory,
+        home: homedir(),
+        trace: 'trace.gz',
+        controller,
+        secrets: {},
+        untilNs: null,
+      },
       { onMessage: () => undefined, stop: new AbortController().signal, abandon: AbortSignal.timeout(timeLimitMs) },
     );
     if (reason.kind === 'refused') return `a test process was refused: ${reason.sentence}`;

@@ -3,7 +3,6 @@ import { constants, existsSync } from 'node:fs';
 import { SystemClock } from '#foundation';
 import { type ArgumentIndex, AT_FDCWD, pathAt } from '#tracer';
 import { page } from '../clock/clock-code.ts';
-import { epochSeconds } from '../clock/host-clock.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
@@ -57,8 +56,8 @@ function open(thread: Thread, folder: number, pathIndex: ArgumentIndex, flags: n
     // The output is a file, but must behave as a pipe does: `>/dev/stderr` cuts nothing off.
     return void thread.execute({ [pathIndex + 1]: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
-  const isInput = (flags & 3) === constants.O_RDONLY && !process.isController && !ownFiles.test(path);
-  if (isInput && machinePath(path) === path) world.files.add(path);
+  const isInput = (flags & 3) === constants.O_RDONLY && !ownFiles.test(path);
+  if (isInput && !process.isController && machinePath(path) === path) world.files.add(path);
   const changes = redirection(thread, pathIndex, path, (isInput ? seededLibrary(path) : null) ?? machinePath(path));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
@@ -110,7 +109,7 @@ function giveStatus(thread: Thread, pathIndex: ArgumentIndex | null, address: nu
     status.setWord(stat.device, diskDevice);
     status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
   }
-  const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, epochSeconds);
+  const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, host.clock.epochSeconds);
   for (const at of stat.times) {
     const realMs = status.word(at) * 1000 + status.word(at + 8) / MS;
     if (realMs < realStartMs - 20 || realMs > realClock.wallMs() + 20) continue;

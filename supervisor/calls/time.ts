@@ -1,5 +1,5 @@
 /** Reading the clocks, and sleeping. */
-import { type Deadline, epochSeconds } from '../clock/host-clock.ts';
+import type { Deadline } from '../clock/host-clock.ts';
 import { isWallClock, readDeadline, readDuration, timeWords } from '../clock/time-values.ts';
 import { ERROR, MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../thread.ts';
@@ -47,7 +47,7 @@ export const timeCalls: Handlers = {
 
 function wallWords({ host, process }: Thread, unitNs: number): readonly [number, number] {
   host.clock.noteReading(process.name, true);
-  return timeWords(host.clock.wallNs, unitNs, epochSeconds);
+  return timeWords(host.clock.wallNs, unitNs, host.clock.epochSeconds);
 }
 
 function relative(thread: Thread, address: number): Deadline {

@@ -5,11 +5,11 @@ import { CALL, MS, SECOND } from '../linux.ts';
 import type { SeenClocks } from '../protocol.ts';
 import { page } from './clock-code.ts';
 
-/** Every simulation begins at 2027-01-01T00:00:00Z. Wall times are counted from then, so that a number holds their nanoseconds. */
-export const epochSeconds = 1_798_761_600;
-
 /** A time on one of the clocks of a host. */
 export type Deadline = Readonly<{ isWall: boolean; ns: number }>;
+
+/** `bootNs`: the monotonic clock at the start. `stepNs`: the time that a reading takes. */
+type ClockSetting = Readonly<{ path: string; startDate: string; bootNs: number; stepNs: number }>;
 
 const readingsPerTurn = 1000;
 export const READ_AND_WRITE = 3;
@@ -17,6 +17,8 @@ export const MAP_SHARED = 1;
 
 /** The wall clock and the monotonic clock of one host. Both run at one rate, and the wall clock can jump. */
 export class HostClock {
+  /** The date at the start. Wall times are counted from then, so that a number holds their nanoseconds. */
+  readonly epochSeconds: number;
   readonly path: string;
   readonly page: NativeBuffer;
   readonly #agenda: Agenda;
@@ -27,8 +29,8 @@ export class HostClock {
   #offsetNs = 0;
   #seen: (Omit<SeenClocks, 'agoNs'> & Readonly<{ atNs: number }>) | null = null;
 
-  /** `bootNs`: the monotonic clock at the start. `stepNs`: the time that a reading takes. */
-  constructor(agenda: Agenda, { path, bootNs, stepNs }: Readonly<{ path: string; bootNs: number; stepNs: number }>) {
+  constructor(agenda: Agenda, { path, startDate, bootNs, stepNs }: ClockSetting) {
+    this.epochSeconds = Date.parse(startDate) / 1000;
     this.path = path;
     this.#agenda = agenda;
     this.#bootNs = bootNs;
@@ -66,7 +68,7 @@ export class HostClock {
 
   setOffset(offsetNs: number): void {
     this.#offsetNs = Math.round(offsetNs);
-    const offset = BigInt(epochSeconds) * BigInt(SECOND) + BigInt(this.#offsetNs - this.#bootNs);
+    const offset = BigInt(this.epochSeconds) * BigInt(SECOND) + BigInt(this.#offsetNs - this.#bootNs);
     this.page.view.setBigInt64(page.wallOffset, offset, true);
   }
 

@@ -1,7 +1,7 @@
 /** `struct timespec` and `struct timeval` in the memory of a program. `unitNs` is 1 for the first, and `US` for the second. */
 import { SECOND } from '../linux.ts';
 import type { Thread } from '../thread.ts';
-import { type Deadline, epochSeconds } from './host-clock.ts';
+import type { Deadline } from './host-clock.ts';
 
 /** REALTIME, REALTIME_COARSE, REALTIME_ALARM and TAI. */
 const wallClocks: ReadonlySet<number> = new Set([0, 5, 8, 11]);
@@ -15,9 +15,9 @@ export function readDuration({ memory }: Thread, address: number, unitNs = 1): n
   return value.word(0) * SECOND + value.word(8) * unitNs;
 }
 
-export function readDeadline({ memory }: Thread, address: number, isWall: boolean): Deadline {
+export function readDeadline({ memory, host }: Thread, address: number, isWall: boolean): Deadline {
   const value = memory.peek(address, 16);
-  return { isWall, ns: (value.word(0) - (isWall ? epochSeconds : 0)) * SECOND + value.word(8) };
+  return { isWall, ns: (value.word(0) - (isWall ? host.clock.epochSeconds : 0)) * SECOND + value.word(8) };
 }
 
 /** The two words of a duration, or of a time since `fromSeconds`. */

@@ -25,10 +25,9 @@ export function passedVariables(): Variables {
 export function nodeVariables(node: string, { args, env }: Command): Variables {
   const named = Array.from(args.join(' ').matchAll(/\$\{?([A-Za-z_]\w*)/g), ([, name = '']) => name);
   const { PATH = '', ...others } = inherited([...passed, ...named]);
-  const path = `${PATH}:/nowhere`;
   return {
     ...others,
-    PATH: path.padEnd(Math.ceil(path.length / pathBytes) * pathBytes, '/'),
+    PATH: paddedPath(PATH),
     HOME: places.home,
     USER: 'ballotproof',
     TMPDIR: nodePlaces(node).temporary,
@@ -37,6 +36,12 @@ export function nodeVariables(node: string, { args, env }: Command): Variables {
     PYTHONDONTWRITEBYTECODE: '1',
     ...env,
   };
+}
+
+/** Gives a PATH the usual length. */
+export function paddedPath(folders: string): string {
+  const path = `${folders.replace(/:\/nowhere\/*$/, '')}:/nowhere`;
+  return path.padEnd(Math.ceil(path.length / pathBytes) * pathBytes, '/');
 }
 
 function inherited(names: readonly string[]): Variables {

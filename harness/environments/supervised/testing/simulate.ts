@@ -57,7 +57,17 @@ export async function simulate(program: string, options: Options = {}): Promise<
   const events: unknown[] = [];
   try {
     const end = await runSupervisor(
-      { seed, nodes, directory, home: homedir(), trace: 'trace.gz', controller, secrets, untilNs },
+      {
+        seed,
+        startDate: '2027-01-01T00:00:00Z',
+        nodes,
+        directory,
+        home: homedir(),
+        trace: 'trace.gz',
+        controller,
+        secrets,
+        untilNs,
+      },
       {
         onMessage: (event) => void events.push(event),
         stop: new AbortController().signal,
