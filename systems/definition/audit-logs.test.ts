@@ -47,3 +47,8 @@ test('a bus error is excused only by a fault that can fail a mapped file', async
   expect(await audited('Bus error\n', { allowedAlarms: [], faults: ['disk:full'] })).toEqual([]);
   expect(await audited('Bus error\n', { allowedAlarms: [], faults: ['kill'] })).toHaveLength(1);
 });
+
+test('a pattern that never finishes makes the verdict unknown', async () => {
+  const run = { alarms: ['/(a+)+$/'], allowedAlarms: [], timeoutMs: 50 };
+  expect(await audited(`${'a'.repeat(80)}b\n`, run)).toEqual([expect.stringMatching(/^unknown: .* took too long/)]);
+});

@@ -1,20 +1,22 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { runInNewContext } from 'node:vm';
 import type { Op } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
-import type { CollectedNode, SystemAudit } from '#ports';
-import { busError, crashReport } from './crash-reports.ts';
+import type { AuditFinding, CollectedNode, SystemAudit } from '#ports';
+import { busError, crashReader } from './crash-reports.ts';
 import { logPattern } from './log-pattern.ts';
 import { processEndAlarm } from './named-processes.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 
-/** `faults`: those of the schedule, such as `disk:full`. */
+/** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
 export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms'> &
-  Readonly<{ faults: readonly string[]; ops: readonly Op[] }>;
+  Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number }>;
 
 type LogAudit = Pick<SystemAudit, 'alarms' | 'findings'>;
 
 const quotedLengthMax = 300;
+const batchLines = 1000;
 
 /** Searches the logs for the alarms of the definition, and for the first report of each kind of crash. */
 export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun): Promise<LogAudit> {
@@ -24,42 +26,63 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [] };
-  const { allowedAlarms, faults, ops } = run;
+  const { allowedAlarms, faults, ops, timeoutMs = 30_000 } = run;
   // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
   const isEarlier = allowedAlarms === undefined;
   const alarms = [...run.alarms, processEndAlarm].map((entry) =>
     isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
   );
   const allowed = (allowedAlarms ?? []).map(logPattern);
-  const excused = new Set(faults.some(mayFailMappedFiles) ? [busError] : []);
-  const isEcho = echoTest(ops);
+  const excused = faults.some(mayFailMappedFiles) ? busError : null;
+  const [reportIn, isEcho] = [crashReader(), echoTest(ops)];
   const [messages, crashes, allowedLines] = [new Set<string>(), new Map<string, string>(), [] as string[]];
-  let [before, number] = ['', 0];
-  for await (const line of createInterface({ input: createReadStream(log), crlfDelay: Number.POSITIVE_INFINITY })) {
-    const report = isEarlier ? null : crashReport(line, before);
-    [before, number] = [line, number + 1];
+  let number = 0;
+  const isSearched = await forEachLine(log, timeoutMs, (line) => {
+    number += 1;
+    const report = isEarlier ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
-    if (!isAlarm && (report === null || excused.has(report.what) || isEcho(report.text))) continue;
+    if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
     const quoted = `in line ${number} of its log: ${line.trim().slice(0, quotedLengthMax)}`;
     if (allowed.some((matches) => matches(line))) allowedLines.push(quoted);
     else if (isAlarm) messages.add(line.trim());
     else if (report !== null && !crashes.has(report.what)) crashes.set(report.what, quoted);
+  });
+  const findings = [...crashes].map(
+    ([what, quoted]): AuditFinding => ({
+      row: `${what} in a log`,
+      verdict: 'invalid',
+      sentence: `${node} has ${what} ${quoted}`,
+    }),
+  );
+  if (!isSearched) {
+    const sentence = `the search of the log of ${node} took too long at line ${number}; simplify the patterns in "alarms" and "allowedAlarms"`;
+    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
   }
-  return {
-    alarms: [...messages].map((message) => ({ node, message })),
-    findings: [
-      ...[...crashes].map(([what, quoted]) => ({
-        row: `${what} in a log`,
-        verdict: 'invalid' as const,
-        sentence: `${node} has ${what} ${quoted}`,
-      })),
-      ...allowedLines.slice(0, 1).map((quoted) => ({
-        row: 'an allowed alarm',
-        verdict: 'valid' as const,
-        sentence: `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${quoted}`,
-      })),
-    ],
-  };
+  if (allowedLines.length > 0) {
+    const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
+    findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
+  }
+  return { alarms: [...messages].map((message) => ({ node, message })), findings };
+}
+
+/** False: `take` was too slow, as a regular expression can be. Only a script can be given a time limit. */
+async function forEachLine(path: string, timeoutMs: number, take: (line: string) => void): Promise<boolean> {
+  const lines: string[] = [];
+  const takeAll = (): void => lines.splice(0).forEach(take);
+  const flush = (): unknown => runInNewContext('takeAll()', { takeAll }, { timeout: timeoutMs });
+  const input = createReadStream(path);
+  try {
+    for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
+      if (lines.push(line) === batchLines) flush();
+    }
+    flush();
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false;
+    throw error;
+  } finally {
+    input.destroy();
+  }
 }
 
 /** Whether a client has sent a text, which a node may then print. */

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { crashReport } from './crash-reports.ts';
+import { crashReader } from './crash-reports.ts';
 
 function reportIn(text: string): string | undefined {
-  const lines = text.split('\n');
-  return crashReport(lines.at(-1) ?? '', lines.at(-2) ?? '')?.what;
+  return text.split('\n').map(crashReader()).at(-1)?.what;
 }
 
 const reports = {
@@ -26,6 +25,7 @@ const reports = {
     'ERROR Unexpected exception, exiting abnormally\njava.lang.ArrayIndexOutOfBoundsException: 3',
     "thread 'main' panicked at src/log.rs:4:9:\ncalled `Option::unwrap()` on a `None` value",
     "thread 'main' panicked at 'attempt to subtract with overflow', src/log.rs:4:9",
+    'Traceback (most recent call last):\n  File "a.py", line 9, in <module>\n    load()\nIndexError: list index out of range',
     "AttributeError: 'NoneType' object has no attribute 'write'",
     "TypeError: Cannot read properties of undefined (reading 'fd')",
     "terminate called after throwing an instance of 'std::out_of_range'",
@@ -58,6 +58,7 @@ test.each([
   'Exception in thread "main" java.io.IOException: No space left on device',
   'WARN Exception causing close of session\njava.lang.NullPointerException',
   "terminate called after throwing an instance of 'std::system_error'",
+  'Traceback (most recent call last):\n  File "socketserver.py", line 9, in process_request_thread\nTypeError: int() argument',
   'BrokenPipeError: [Errno 32] Broken pipe',
   'Fatal Python error: Aborted',
   '==7==ERROR: AddressSanitizer: ABRT on unknown address',

@@ -4,14 +4,19 @@ export type CrashReport = Readonly<{ what: string; text: string }>;
 /** A mapped file on a broken or full disk causes it too. */
 export const busError = 'a bus error';
 
-/** Recognizes the reports of runtimes, sanitizers and shells. `before`: the line before this one. Null: it is none. */
-export function crashReport(line: string, before: string): CrashReport | null {
-  const own = withoutPrefix(line);
-  for (const { what, pattern, after } of signs) {
-    const text = pattern.exec(own)?.[0];
-    if (text !== undefined && after?.test(before) !== false) return { what, text };
-  }
-  return null;
+/** Recognizes the reports of runtimes, sanitizers and shells. Give the result each line of a log in turn; null: it is no report. */
+export function crashReader(): (line: string) => CrashReport | null {
+  let heading = '';
+  return (line) => {
+    const [own, before] = [withoutPrefix(line), heading];
+    if (!/^\s/.test(own)) heading = own;
+    else if (!heading.includes('\n')) heading += `\n${own}`;
+    for (const { what, pattern, after } of signs) {
+      const text = pattern.exec(own)?.[0];
+      if (text !== undefined && after?.test(before) !== false) return { what, text };
+    }
+    return null;
+  };
 }
 
 /** Reports are short, and a long line must not slow the search down. */
@@ -27,7 +32,7 @@ function withoutPrefix(line: string): string {
     .replace(prefix, '');
 }
 
-/** `after`: what the line before has to match. */
+/** `after` has to match the last line before that is not indented, together with the first indented line that follows it. */
 type Sign = Readonly<{ what: string; pattern: RegExp; after?: RegExp }>;
 
 const javaBugs = String.raw`java\.(?:lang|util)\.(?:(?:NullPointer|\w*IndexOutOfBounds|ClassCast|Arithmetic|ConcurrentModification)Exception|StackOverflowError)\b`;
@@ -76,6 +81,12 @@ const signs: readonly Sign[] = [
     what: 'a runtime error',
     pattern: new RegExp(`^${javaBugs}.*`),
     after: /\b(?:fatal|uncaught|unrecoverable|exiting abnormally)\b/i,
+  },
+  // Python, if nothing has caught it. The server of the standard library logs such errors for malformed requests.
+  {
+    what: 'a runtime error',
+    pattern: /^(?:Attribute|Index|Recursion|Type)Error: .*/,
+    after: /Traceback .*\n.* in (?:<module>|_bootstrap_inner)$/,
   },
   signalSign('a segmentation fault', { name: 'SEGV', number: 11, words: 'Segmentation fault' }),
   signalSign('an illegal instruction', { name: 'ILL', number: 4, words: 'Illegal instruction' }),
