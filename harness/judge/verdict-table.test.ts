@@ -116,6 +116,18 @@ const cases: readonly Case[] = [
     'window 2 (partition isolate) stopped no traffic of the nodes, so it does not count. The nodes may talk past the links that are cut: on processes they must use the addresses in {peers} or {nodes}, and in containers they must reach each other directly',
   ],
   [
+    'damaged data',
+    {
+      windows: [
+        goodWindow(),
+        goodWindow({ number: 2, kind: 'disk', text: 'disk torn n1', outcome: 'idle', repairs: [], evidence: 'unread' }),
+      ],
+    },
+    'valid',
+    0,
+    'window 2 (disk torn n1) does not count: unread',
+  ],
+  [
     'a fault that hit no system call',
     {
       faultKinds: ['crash'],

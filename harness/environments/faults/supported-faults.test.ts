@@ -9,4 +9,5 @@ test('an environment supports all faults except those that it refuses or that ne
   expect(missing).toEqual({ pause: 'no pauses', power: 'no disks', disk: 'no disks', 'starve:files': 'no files' });
   expect(faults).toEqual(expect.arrayContaining(['kill', 'clock', 'starve']));
   expect(faults.filter((kind) => kind in missing)).toEqual([]);
+  expect(supportedFaults({ lacks: { calls: 'no tracer' } }).missing['disk:torn']).toBe('no tracer');
 });
