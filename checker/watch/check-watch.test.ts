@@ -74,6 +74,10 @@ test.each<[string, readonly Step[]]>([
     [watch(0, [a]), publish(10, 2)],
   ],
   [
+    'Compaction of the future on n1: subscriber 0 was told that the changes up to revision 5 were gone, although a publish that began later got revision 4.',
+    [publish(10, 2), watch(0, [a]), watch(2, { compacted: 5 }), publish(20, 4)],
+  ],
+  [
     'Event never delivered on n1: subscriber 0 stayed at revision 2 for over 20 s at the end, without an error, although the publish of 20 was acknowledged as revision 4.',
     [...both, watch(0, [a]), silent(2), silent(2), silent(2)],
   ],
@@ -87,7 +91,21 @@ test.each<[string, readonly Step[]]>([
   ['had only reached revision 2', [...both, watch(0, [a]), silent(2), [0, 'fail', 'watch', { after: 2 }], silent(2)]],
   ['had only reached revision 2', [...both, watch(0, [a]), [0, 'info', 'watch', { after: 2 }]]],
   ['those between were not checked', [...both, watch(0, []), watch(2, [b])]],
-  ['No subscriber received a change', [...both, watch(0, { compacted: 4 })]],
+  ['No subscriber received a change, because they were compacted', [...both, watch(0, { compacted: 4 })]],
+  ['at least two clients', both],
+  ['Subscriber 1 on n1 received 0 of 2 changes', [...both, watch(0, [a, b]), watch(0, { compacted: 4 }, 1)]],
+  ['Subscriber 1 on n1 received no change', [...both, watch(0, [a, b]), watch(4, [], 1)]],
+  ['no client saw a revision above 4', [...both, watch(0, [a]), watch(2, { compacted: 90 })]],
+  ['received only 1 of 3 changes', [...both, publish(30, 5), watch(0, { compacted: 4 }), watch(4, [[5, 30]])]],
+  [
+    'received 3 of 6 changes, and none after revision 5',
+    [
+      ...both,
+      publish(30, 5),
+      watch(0, [a, b, [5, 30]]),
+      ...[6, 7, 8].flatMap((next) => [publish(next, next), watch(next - 1, { compacted: next })]),
+    ],
+  ],
   ['expected {"after":REVISION}', [...both, watch(0, [10, 20])]],
   ['it must return its revision', [[9, 'ok', 'publish', 10, null], watch(0, [a])]],
   ['values must be unique', [publish(10, 2), publish(10, 4), watch(0, [a])]],

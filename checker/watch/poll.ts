@@ -25,6 +25,11 @@ export function pollOf(request: unknown, response: unknown): Poll | null {
   return { ...poll, changes: [], reached: Math.max(poll.after, response['compacted']) };
 }
 
+/** Whether the subscriber had to skip changes. */
+export function isCompaction({ changes, after, reached }: Poll): boolean {
+  return changes.length === 0 && reached > after;
+}
+
 /** Whether a value is a whole number from 0 that JSON keeps exactly. */
 export function isRevision(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;

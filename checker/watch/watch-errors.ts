@@ -1,5 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import { endOf, identity, onNode, precedes, valueText } from '../naming/words.ts';
+import { isCompaction } from './poll.ts';
 import type { RecordedPoll, Sighting, WatchHistory } from './watch-history.ts';
 
 /** A violation. `index`: the invocation of the operation that shows it; the last one of a stalled subscriber. */
@@ -13,7 +14,7 @@ export const silenceMs = 20_000;
  * nowhere come last, because every part of a history has them.
  */
 export function watchErrors(history: WatchHistory): readonly WatchError[] {
-  for (const find of [stepsBack, conflicts, failedWrites, gaps, reorderedWrites, stalls, unwritten]) {
+  for (const find of [stepsBack, conflicts, failedWrites, gaps, reorderedWrites, earlyCompactions, stalls, unwritten]) {
     const errors = find(history);
     if (errors.length > 0) return errors;
   }
@@ -107,6 +108,24 @@ function reorderedWrites(history: WatchHistory): readonly WatchError[] {
   });
 }
 
+/** A compaction covers the revision of a change whose publish began later. The subscriber continues after it, and never gets the change. */
+function earlyCompactions(history: WatchHistory): readonly WatchError[] {
+  const compactions = history.polls.filter(isCompaction).toSorted((one, other) => endOf(one.by) - endOf(other.by));
+  const byValue = new Map(sightings(history).map((seen) => [identity(seen.value), seen]));
+  let highest: RecordedPoll | undefined;
+  let next = 0;
+  return [...history.attempts].flatMap(([name, publish]) => {
+    for (let over = compactions[next]; over !== undefined && precedes(over.by, publish); over = compactions[++next]) {
+      if (over.reached > (highest?.reached ?? 0)) highest = over;
+    }
+    const seen = byValue.get(name);
+    if (seen === undefined || highest === undefined || seen.revision > highest.reached) return [];
+    const { by, reached } = highest;
+    const sentence = `Compaction of the future${onNode(by)}: ${who(by)} was told that the changes up to revision ${reached} were gone, although a publish that began later got revision ${seen.revision}.`;
+    return error('early-compaction', by, seen.revision, sentence);
+  });
+}
+
 /** A subscriber ends with empty answers for `silenceMs`, without an error between them, while an acknowledged change is due. */
 function stalls({ polls, subscribers, acknowledged }: WatchHistory): readonly WatchError[] {
   const pollBy = new Map(polls.map((poll) => [poll.by, poll]));
@@ -144,7 +163,7 @@ function received({ changes, by }: RecordedPoll): readonly Sighting[] {
 }
 
 /** The place of the first of the sorted changes whose revision is above `revision`. */
-function firstAbove(sorted: readonly Sighting[], revision: number): number {
+export function firstAbove(sorted: readonly Sighting[], revision: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
