@@ -76,7 +76,7 @@ export function isSystemHunt(command: Command, file: string | undefined): boolea
   return isDefined;
 }
 
-/** Exit status 0: no violation, 1: a violation, 2: no run ended, or most ended `unknown`. */
+/** Exit status 0: no violation, 1: a violation, 2: the time was too short, or most runs ended `unknown`. */
 export async function huntSystemCommand(options: SystemHuntOptions): Promise<number> {
   const { store } = options;
   const limits = limitsOf(options);

@@ -5,6 +5,7 @@ import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
+import type { Untried } from './untried.ts';
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
 
@@ -21,6 +22,7 @@ export type HuntedSystem = Readonly<{
   runs: Readonly<Record<VerdictKind, number>>;
   /** The number of different situations of each sort. */
   reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
+  untried: Untried;
   /** At most one, with the commands for it. */
   failures: readonly (ReportedRun & Readonly<{ reproduce?: string; replay: string; shrink: string }>)[];
   /** The first runs that ended `unknown`. */
@@ -31,8 +33,10 @@ export type HuntedSystem = Readonly<{
 
 type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly string[]; difference: RunDifference }>;
 
-type Circumstances = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
+type Circumstances = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'untried'> &
   Readonly<{
+    /** Whether the number of runs was given, and all have ended. */
+    hasAllRuns: boolean;
     unknown: readonly HuntedPlan[];
     /** Null: the nodes were real. `name`: of the system. */
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
@@ -41,16 +45,19 @@ type Circumstances = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrup
 
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
-  { unknown, repeats, store, ...rest }: Circumstances,
+  { unknown, repeats, store, hasAllRuns, ...rest }: Circumstances,
 ): HuntedSystem {
   const { verdict, counts, failure, reached } = hunted;
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
   const command = (name: string): string =>
     `npx ballotproof ${name} ${shellQuoted(failure?.directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
+  const isTooShort = verdict === 'valid' && !hasAllRuns && rest.untried.faults.length > 0;
   const open = differs
     ? `no violation was found, but ${repeats.name} does not repeat in the simulator.`
-    : openSentence(hunted, rest.isInterrupted);
+    : isTooShort
+      ? `no violation in ${counted(counts.valid, 'valid run')}, but the hunt ended before it tried ${rest.untried.faults.join(', ')}; raise --time-limit.`
+      : openSentence(hunted, rest.isInterrupted);
   const isExact = failure?.reproduce !== undefined && repeats !== null && (failure.second?.difference ?? null) === null;
   const commands = {
     ...(isExact && { reproduce: failure.reproduce }),
@@ -59,7 +66,7 @@ export function huntedSystem(
   };
   return {
     version: 1,
-    verdict: differs && failure === null ? 'unknown' : verdict,
+    verdict: (differs || isTooShort) && failure === null ? 'unknown' : verdict,
     sentence: failure?.sentence ?? open,
     ...rest,
     runs: counts,
@@ -82,6 +89,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       `${runs.valid} valid, ${runs.unknown} unknown, ${runs.invalid} invalid.`,
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
+    ...(failures.length === 0 ? untriedLines(hunted.untried) : []),
     ...repeatLines(hunted),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
       `Run ${run} ended unknown: ${why}`,
@@ -96,6 +104,13 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     ]),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+function untriedLines({ faults, workloads }: Untried): readonly string[] {
+  return [
+    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
+    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
+  ];
 }
 
 function repeatLines({ repeats }: HuntedSystem): readonly string[] {

@@ -8,6 +8,7 @@ import { type Combination, Combinations, type FixedOptions, likelyCombinations }
 import { huntCases } from './hunt-cases.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import { untried } from './untried.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -48,6 +49,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
 
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
+  const finished: Combination[] = [];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
     {
@@ -76,6 +78,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const outcome = `${verdict}${verdict === 'valid' ? '' : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
         if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
+        finished.push(ended.one);
         if (second !== undefined) repeats.twice += 1;
         if (differs) repeats.different += 1;
         if (differs) repeats.first ??= ended;
@@ -88,7 +91,16 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const durationMs = Math.round(performance.now() - startMs);
   const isInterrupted = runner.stop.aborted;
   const checked = isSimulated ? { ...repeats, name: system.name } : null;
-  return huntedSystem(hunted, { unknown, repeats: checked, store, firstSeed, durationMs, isInterrupted });
+  return huntedSystem(hunted, {
+    unknown,
+    untried: untried({ faults: kinds, workloads: combinations.workloads }, finished),
+    hasAllRuns: finished.length === runsMax,
+    repeats: checked,
+    store,
+    firstSeed,
+    durationMs,
+    isInterrupted,
+  });
 }
 
 /** Only with faults that the simulator has. @throws UsageError if this machine cannot simulate, or a given fault is missing */

@@ -18,6 +18,8 @@ export type ShrunkPlan = Readonly<{
   version: 1;
   /** The directory of the run that was shrunk. */
   from: string;
+  /** The first sentence of its report. Earlier releases did not store it. */
+  fromSentence?: string;
   /** The sizes of both plans, in words. */
   before: string;
   after: string;
@@ -73,6 +75,7 @@ export async function shrinkPlan(
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
+    fromSentence: (readJson(run.files.results) as RunResults).sentence,
     before,
     after: sizeOf(one),
     isComplete,
@@ -125,7 +128,7 @@ function sizeText(plan: RunPlan, operations: number | null): string {
 }
 
 export function shrunkPlanText(
-  { before, after, isComplete, runs, tally, shrunk }: ShrunkPlan,
+  { fromSentence, before, after, isComplete, runs, tally, shrunk }: ShrunkPlan,
   isExact = false,
 ): string {
   if (shrunk === null) {
@@ -136,6 +139,7 @@ export function shrunkPlanText(
   const { sentence, faults, directory, command } = shrunk;
   const lines = [
     `INVALID: ${sentence}`,
+    ...renamingLines(fromSentence ?? sentence, sentence),
     '',
     `Before: ${before}`,
     `After:  ${after}`,
@@ -147,6 +151,15 @@ export function shrunkPlanText(
     `Repeat: ${command}`,
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+/** One check may fail with several anomalies. Their names begin the sentences, as in "Stale read on n1: …". */
+function renamingLines(before: string, after: string): readonly string[] {
+  const [was, is] = [before, after].map((sentence) => /^[A-Z][a-z -]+?(?= on \S+:| \(|:)/.exec(sentence)?.[0] ?? null);
+  if (was === is) return [];
+  const change =
+    was === null || is === null ? 'The anomaly has changed' : `The anomaly has changed from "${was}" to "${is}"`;
+  return [`${change}; the same check fails. The original run: ${before}`];
 }
 
 function faultLine({ text, isNeeded, without }: KeptFault): string {

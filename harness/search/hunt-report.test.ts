@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { huntedSystem, huntedSystemText } from './hunt-report.ts';
+import { untried } from './untried.ts';
+
+const offered = { faults: ['partition', 'kill', 'disk:full', 'disk:slow'], workloads: ['register', 'set'] };
+
+/** The report of a hunt with one valid run. */
+function reportOf(faults: readonly string[], hasAllRuns: boolean): string {
+  const counts = { valid: 1, unknown: 0, invalid: 0 };
+  const hunted = { verdict: 'valid', counts, failure: null, reached: new Set<string>() } as const;
+  const place = { unknown: [], repeats: null, store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false };
+  const left = untried(offered, [{ faults, workload: 'register' }]);
+  return huntedSystemText(huntedSystem(hunted, { ...place, untried: left, hasAllRuns }));
+}
+
+test('a hunt whose time ends before it has tried each kind of fault is unknown', () => {
+  expect(reportOf(['kill@leader', 'disk:slow'], false)).toMatch(/^UNKNOWN: .* before it tried partition; /);
+  expect(reportOf(['kill@leader', 'disk:slow', 'partition:ring'], false)).toMatch(/^VALID: /);
+});
+
+test('a hunt of a given number of seeds is valid, and says what it never tried', () => {
+  expect(reportOf(['kill'], true)).toMatch(
+    /^VALID: [^]*Faults never tried: partition, disk\.\nWorkloads never tried: set\./,
+  );
+});
