@@ -11,6 +11,8 @@ import {
 import type { Explanation } from './explain/explanation.ts';
 import { transactionsHeadline } from './explain/transactions-headline.ts';
 import { failedWriteHint } from './failed-write-hint.ts';
+import { hasObservation } from './has-observation.ts';
+import type { Doubt } from './history/doubt.ts';
 import type { Mapping } from './history/fields/mapping.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts';
@@ -32,6 +34,7 @@ import { settleDoubts } from './settle-doubts.ts';
 import { assumptionNames, judgeTransactions, type KeyAssumptions } from './transactions/judge-transactions.ts';
 import type { UnwrittenReads } from './transactions/register-anomalies.ts';
 import type { TransactionWorkload } from './transactions/transaction-table.ts';
+import { uncheckedResult } from './unchecked-result.ts';
 import { withUsualFunctions } from './usual-functions.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -50,6 +53,8 @@ export type HistoryQuestion = Readonly<{
   initial?: MultiRegisterState | undefined;
   /** The meaning of a null read, for all models except transactions. Default: `value` (the object was empty). */
   nilReads?: NilReads | undefined;
+  /** Whether a history may be valid although the model does not check some results, such as those of writes. Default: false; it is refused. */
+  ignoreResults?: boolean | undefined;
   /** Whether to explain a violation, which takes a few seconds at most. Default: false. */
   explain?: boolean | undefined;
   /** False: the order of events is only known within each process. Then only transactions can be checked. Default: true. */
@@ -75,7 +80,8 @@ export type HistoryVerdict = Verdict &
 
 /**
  * Checks a history against a model: an object such as a register, or transactions. The history is a table from `readTable`,
- * or a list of events or whole operations, read like those of a file. If no operation ended in `ok`, the verdict is `unknown`, because nothing was observed.
+ * or a list of events or whole operations, read like those of a file. If no read or other
+ * observation ended in `ok`, the verdict is `unknown`.
  *
  * ```ts
  * import { checkHistory } from 'ballotproof/checker';
@@ -99,7 +105,34 @@ export function checkHistory(
   history: GivenHistory,
   { fields, outcomes, ignoreFields, order, ...options }: HistoryCheckOptions = {},
 ): HistoryVerdict {
-  const { doubts = [], ...table } = tableOfRecords(history, { fields, outcomes, ignoreFields, order });
+  const {
+    doubts = [],
+    contradictions = [],
+    unreadResult = null,
+    ...table
+  } = tableOfRecords(history, { fields, outcomes, ignoreFields, order });
+  const verdict = checkDespiteDoubts(table, doubts, options);
+  const { model } = verdict;
+  if (verdict.kind === 'invalid') return verdict;
+  if (contradictions.length > 0) return { kind: 'invalid', model, evidence: contradictions };
+  if (typeof options.model === 'object') return verdict;
+  const unchecked = unreadResult ?? uncheckedResult(withUsualFunctions(table), model);
+  if (unchecked === null) return verdict;
+  const sentence = `${model} model does not check the result of ${unchecked}`;
+  if (options.ignoreResults === true) {
+    const said = `The ${sentence}, or others like it.`;
+    return verdict.kind === 'unknown' ? verdict : { ...verdict, evidence: [...verdict.evidence, said] };
+  }
+  throw new ModelError(
+    `the ${sentence}, and the verdict could depend on it. Write a model that does (defineModel), or add --ignore-results (ignoreResults).`,
+  );
+}
+
+function checkDespiteDoubts(
+  table: OperationTable,
+  doubts: readonly Doubt[],
+  options: HistoryCheckOptions,
+): HistoryVerdict {
   if (doubts.length === 0) return checkReading(table, options);
   const { now = monotonicMs, timeLimitMs = 60_000, explain } = options;
   const model = modelOf(table, options.model);
@@ -126,7 +159,12 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
     const hint = mixedTypeHint(table);
     return hint === null ? verdict : { ...verdict, evidence: [...verdict.evidence, hint] };
   }
-  if (table.type.includes(endings.indexOf('ok'))) return verdict;
+  if (table.type.includes(endings.indexOf('ok'))) {
+    const { kind, model } = verdict;
+    const isExempt = kind === 'unknown' || typeof options.model === 'object' || plainCheckerNamed(model) !== undefined;
+    if (isExempt || hasObservation(withUsualFunctions(table), model)) return verdict;
+    return { kind: 'unknown', reasons: ['No read succeeded, and writes alone are legal in any order.'], model };
+  }
   const reason =
     table.size === 0
       ? 'No operation was read, so there is nothing to check.'
@@ -136,7 +174,14 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
 
 function checkTable(given: OperationTable, options: HistoryCheckOptions): HistoryVerdict {
   const { consistency, unwrittenReads, initial, hasRealTime = true, explain = false, model: asked, ...rest } = options;
-  const { nilReads = 'value', linearizableKeys, sequentialKeys, writesFollowReads, ...asLimits } = rest;
+  const {
+    nilReads = 'value',
+    ignoreResults: _,
+    linearizableKeys,
+    sequentialKeys,
+    writesFollowReads,
+    ...asLimits
+  } = rest;
   const limits = { memoryLimitBytes: defaultMemoryBytes(), ...asLimits };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
   const model = modelOf(given, asked);

@@ -56,7 +56,7 @@ test('in a transaction over several registers, only the null read is unknown', (
 });
 
 test('Elle transactions read null as the initial state, so the option is rejected', () => {
-  const events = operation(0, 'txn', [['append', 'x', 1]]);
+  const events = operation(0, 'txn', [['r', 'x', null]]);
   expect(() => checkHistory(events, { nilReads: 'unknown' })).toThrow(ModelError);
   expect(checkHistory(events, { nilReads: 'value' }).kind).toBe('valid');
 });

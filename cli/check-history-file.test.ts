@@ -45,7 +45,7 @@ describe('a standalone history file', () => {
   });
 
   test.each([
-    ['--model', ['stale-read.jsonl', '--model', 'long-fork'], 2, 'No checkable operation was observed.'],
+    ['--model', ['queues-by-key.json', '--model', 'total-queue'], 1, 'as total-queue'],
     [
       '--consistency',
       ['write-skew.edn', '--consistency', 'snapshot-isolation'],
@@ -145,7 +145,7 @@ describe('the way a file was read', () => {
     [{ initial: 5 }, 254, 'the ignored field "initial" could change the verdict'],
     [{ pending: [{ f: 'write', value: 2 }] }, 254, 'expected one list of operations, found "pending" and "history"'],
   ])('in an object with %j around the list', async (around, status, words) => {
-    const history = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 }));
+    const history = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'read', value: null }));
     const { stdout, stderr, ...ended } = await check(fileOf('wrapped.json', JSON.stringify({ ...around, history })));
     expect([ended.status, stdout + stderr]).toEqual([status, expect.stringContaining(words)]);
   });

@@ -15,6 +15,7 @@ export type HistoryCommandOptions = MappingOptions &
     consistency?: string;
     initial?: string;
     nilReads?: string;
+    ignoreResults?: boolean;
     unwrittenReads?: string;
     linearizableKeys?: boolean;
     sequentialKeys?: boolean;
@@ -37,6 +38,7 @@ export const historyFlags = [
   { name: 'consistency', flag: '--consistency' },
   { name: 'initial', flag: '--initial' },
   { name: 'nilReads', flag: '--nil-reads' },
+  { name: 'ignoreResults', flag: '--ignore-results' },
   { name: 'unwrittenReads', flag: '--unwritten-reads' },
   { name: 'linearizableKeys', flag: '--linearizable-keys' },
   { name: 'sequentialKeys', flag: '--sequential-keys' },
@@ -78,6 +80,7 @@ export function fileCheckOptions({
   consistency,
   initial,
   nilReads,
+  ignoreResults,
   unwrittenReads,
   linearizableKeys,
   sequentialKeys,
@@ -101,6 +104,7 @@ export function fileCheckOptions({
             'ignored',
           ] as const),
         }),
+    ...(ignoreResults === true && { ignoreResults }),
     linearizableKeys,
     sequentialKeys,
     writesFollowReads: wfrKeys,

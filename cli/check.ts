@@ -38,6 +38,10 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       'initial registers or bank accounts, such as {"x": 0} (default: null; bank: first read)',
     )
     .option(
+      '--ignore-results',
+      'accept results that the model does not check, such as the old value that a write returns',
+    )
+    .option(
       '--nil-reads <how>',
       'meaning of reads that return null: value (the object is empty) or unknown (always legal, as in Knossos) (default: value)',
     )

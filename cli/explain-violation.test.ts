@@ -99,7 +99,11 @@ describe('a violation', () => {
 describe('an output file for a violation', () => {
   test.each([
     ['none is written', [join(examples, 'queues-by-key.json')], 0],
-    ['none is written where nothing is known', [join(examples, 'stale-read.jsonl'), '--model', 'long-fork'], 2],
+    [
+      'none is written where nothing is known',
+      [join(examples, 'write-skew.edn'), '--consistency', 'monotonic-reads'],
+      2,
+    ],
   ])('%s if no violation is found, and the output says so', async (_what, args, status) => {
     const html = inside('none.html');
     const ended = await check(...args, '--html', html);

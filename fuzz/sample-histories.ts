@@ -87,8 +87,8 @@ function texts(): readonly string[] {
     [...log, ...more].map((line) => `INFO  jepsen.util - ${line}\n`).join(''),
     '# @object atomic-queue\n[1] call enq(1)\n[2] call deq\n[1] return\n[2] return 1\n[3] call remove\n[3] return empty\n',
     '# @object atomic-stack\n[1] call push(a)\n[2] call push(b)\n[1] return\n[1] call pop(b)\n[2] return\n[1] return\n',
-    '{:process 0 :type :invoke :f :enqueue :value 1}{:process 0 :type :ok :f :enqueue :value 1}{:process 1 :type :invoke :f :dequeue}',
+    '{:process 0 :type :invoke :f :enqueue :value 1}{:process 0 :type :ok :f :enqueue :value 1}{:process 1 :type :invoke :f :dequeue}{:process 1 :type :ok :f :dequeue :value 1}',
     '{:process 0 :type :invoke :f :acquire}{:process 0 :type :ok :f :acquire}{:process 1 :type :invoke :f :acquire}',
-    '{:process 0 :type :invoke :f :append :key "k" :value "a"}{:process 0 :type :ok :f :append :key "k" :value "a"}',
+    '{:process 0 :type :invoke :f :append :key "k" :value "a"}{:process 0 :type :ok :f :append :key "k" :value "a"}{:process 0 :type :invoke :f :get :key "k"}{:process 0 :type :ok :f :get :key "k" :value "a"}',
   ];
 }

@@ -78,7 +78,7 @@ describe('Jepsen output', () => {
   });
 
   test('the function of a transaction may be nil', async () => {
-    const text = '0\t:invoke\tnil\t[[:append 1 1]]\n0\t:ok\tnil\t[[:append 1 1]]\n';
+    const text = '0\t:invoke\tnil\t[[:append 1 1] [:r 1 nil]]\n0\t:ok\tnil\t[[:append 1 1] [:r 1 [1]]]\n';
     expect((await check(text)).verdict).toMatchObject({ kind: 'valid', model: 'list-append' });
   });
 
@@ -138,6 +138,29 @@ describe('operations with start and end times', () => {
     ['a lease', { Type: 'leaseRevoke', LeaseRevoke: {} }, '"leaseRevoke" in'],
   ])('etcd: %s are rejected by name', async (_what, input, message) => {
     await expect(check(porcupine(1, input, {}, [1, 2]))).rejects.toThrow(message);
+  });
+
+  const remove = { Type: 'txn', Txn: { OperationsOnSuccess: [{ Type: 'delete-operation', Delete: { Key: 'k' } }] } };
+  const deleted = (Deleted: number, Revision: number): object => ({ Txn: { Results: [{ Deleted }] }, Revision });
+  const foundAt = (ModRevision: number): object => ({
+    Range: { KVs: [{ Value: { Value: 'a' }, ModRevision }] },
+    Revision: 7,
+  });
+
+  test.each([
+    ['valid', remove, deleted(1, 8), 'legal order'],
+    ['invalid', put('b'), { Revision: 6 }, 'Revision went back'],
+    ['invalid', put('b'), { Revision: 7 }, 'Revision used twice'],
+    ['invalid', remove, deleted(0, 7), 'found 0 keys'],
+    ['invalid', range, foundAt(5), 'of revision 5'],
+  ])('etcd: revisions and counts are checked: %s %j %j', async (kind, input, output, text) => {
+    const before = porcupine(1, put('a'), { Revision: 7 }, [1, 2]) + porcupine(2, range, foundAt(7), [3, 4]);
+    const { verdict } = await check(before + porcupine(2, input, output, [5, 6]));
+    expect(verdict).toMatchObject({ kind, evidence: expect.arrayContaining([expect.stringContaining(text)]) });
+  });
+
+  test('etcd: a watch report is refused by name', async () => {
+    await expect(check('{"Request":{"Key":"a"},"Responses":[]}\n')).rejects.toThrow('a watch report of etcd');
   });
 
   test('etcd: the file of a single client is not a complete history', async () => {
@@ -218,15 +241,16 @@ describe('fields that no checker reads are ignored', () => {
     ':client #object[db.Client 0x7a2a2c83 "db.Client@7a2a2c83"]',
     ':client #<Client db.Client@7a2a2c83>',
   ])('%s', async (field) => {
-    expect(await kindOf(edn(0, 'invoke', 'write', '1', `, ${field}`) + edn(0, 'ok', 'write', '1', `, ${field}`))).toBe(
-      'valid',
-    );
+    expect(
+      await kindOf(edn(0, 'invoke', 'read', 'nil', `, ${field}`) + edn(0, 'ok', 'read', 'nil', `, ${field}`)),
+    ).toBe('valid');
   });
 
   test('NaN, as Python writes it', async () => {
     const event = (type: string): string =>
       `{"process":0,"type":"${type}","f":"write","value":"NaN","load":[NaN,-Infinity]}\n`;
-    expect(await kindOf(event('invoke') + event('ok'))).toBe('valid');
+    const read = json(0, 'invoke', 'read', null) + json(0, 'ok', 'read', 'NaN');
+    expect(await kindOf(event('invoke') + event('ok') + read)).toBe('valid');
     await expect(check(event('invoke').replace('"NaN"', 'NaN'))).rejects.toThrow(
       'an exactly representable number, found NaN',
     );
@@ -317,17 +341,26 @@ test.each([
   ['keywords in JSON', (line: string) => line.replaceAll(/"(invoke|ok|write)"/g, '":$1"')],
   ['commas behind the lines', (line: string) => line.replaceAll('\n', ',\n')],
 ])('JSON with %s is read', async (_what, changed) => {
-  expect(await kindOf(changed(json(0, 'invoke', 'write', 1) + json(0, 'ok', 'write', 1)))).toBe('valid');
+  expect(
+    await kindOf(
+      changed(
+        json(0, 'invoke', 'write', 1) +
+          json(0, 'ok', 'write', 1) +
+          json(0, 'invoke', 'read', null) +
+          json(0, 'ok', 'read', 1),
+      ),
+    ),
+  ).toBe('valid');
 });
 
 describe('a file truncated inside its last event', () => {
-  const start = json(0, 'invoke', 'write', 1) + json(0, 'ok', 'write', 1);
+  const start = json(0, 'invoke', 'read', null) + json(0, 'ok', 'read', null);
   const events = start.trimEnd().split('\n');
   test.each([
     ['lines', `${start}{"process":1,"type":"inv`],
     ['a list', `[${events.join(',\n')},\n{"process":1,"type":"inv`],
     ['a list, between two events', `[${events.join(',\n')}`],
-    ['EDN', `${edn(0, 'invoke', 'write', '1')}${edn(0, 'ok', 'write', '1')}{:process 1, :type :ok, :f "a`],
+    ['EDN', `${edn(0, 'invoke', 'read', 'nil')}${edn(0, 'ok', 'read', 'nil')}{:process 1, :type :ok, :f "a`],
   ])('is checked without that event: %s', async (_form, text) => {
     expect(await check(text)).toMatchObject({ verdict: { kind: 'valid' }, tornTail: true });
   });
@@ -338,8 +371,25 @@ describe('a file truncated inside its last event', () => {
   });
 });
 
+test.each([
+  ['5', 'valid'],
+  ['4', 'invalid'],
+])('a cas may be [key from to] among pairs: a read of %s is %s', async (read, kind) => {
+  const done = (f: string, asked: string, answer = asked): string =>
+    edn(0, 'invoke', f, asked) + edn(0, 'ok', f, answer);
+  const writes = done('write', '[:x 4]') + done('cas', '[:x 4 5]') + done('write', '[:y 9]');
+  expect(await kindOf(writes + done('read', '[:x nil]', `[:x ${read}]`))).toBe(kind);
+});
+
+test.each([
+  ['the return value of an insert', '[1] call push(7)\n[1] return false\n', 'no return value'],
+  ['an unknown type in a log', 'INFO - 0\t:invoke\t:read\tnil\nINFO - 0\t:okay\t:read\t1\n', ':2:'],
+])('%s is refused, and not skipped', async (_what, text, message) => {
+  await expect(check(text)).rejects.toThrow(message);
+});
+
 describe('text around a history', () => {
-  const history = json(0, 'invoke', 'write', 1) + json(0, 'ok', 'write', 1);
+  const history = json(0, 'invoke', 'read', null) + json(0, 'ok', 'read', null);
   test.each([
     ['a title', `Run 5 (ok)\n===\n${history}`, 'The text above line 3'],
     ['a code block', `See "run 5":\n\`\`\`json\n${history}\`\`\`\nthanks\n`, 'Only the code block'],

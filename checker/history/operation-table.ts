@@ -38,4 +38,8 @@ export type OperationTable = Readonly<{
   values: readonly unknown[];
   /** What the source leaves open. `checkHistory` refuses the table if that could change the verdict. */
   doubts?: readonly Doubt[];
+  /** Violations that the reader found in results for which the table has no column, as sentences. `checkHistory` reports them. */
+  contradictions?: readonly string[];
+  /** The first result of a write that the table does not have, in words. `checkHistory` refuses a valid history with one. */
+  unreadResult?: string;
 }>;

@@ -7,10 +7,11 @@ type Pair = readonly [key: string | number, value: unknown];
 
 /**
  * Whether the values are `[key value]` pairs of independent objects: no operation has a key, every input is a pair that
- * begins with a string or a number, and every cas would keep its two values. In addition, either every response is a
+ * begins with a string or a number, and every cas is `[key [from to]]` or `[key from to]`. In addition, either every response is a
  * pair too, or these are register operations that read `[key nil]`, which only independent registers do.
  */
-export function canSplitByKey(table: OperationTable): boolean {
+export function canSplitByKey(given: OperationTable): boolean {
+  const table = withPairedCas(given);
   const isPairAt = table.values.map(isPair);
   const functions = table.functions.map(usualFunction);
   const cas = functions.indexOf('cas');
@@ -33,7 +34,8 @@ export function canSplitByKey(table: OperationTable): boolean {
  * Splits each pair in the table: its first element becomes the operation's key, and its second the value.
  * @throws HistoryError HISTORY_MALFORMED, naming the event, if a value is not a pair or a response has a different key
  */
-export function splitByKey(table: OperationTable, file: string): OperationTable {
+export function splitByKey(given: OperationTable, file: string): OperationTable {
+  const table = withPairedCas(given);
   const keys = new Map<string | number, number>();
   const values = new ValueInterner();
   const parts = table.values.map((value) => {
@@ -58,6 +60,17 @@ export function splitByKey(table: OperationTable, file: string): OperationTable 
     else throw withoutKey(file, table, row);
   }
   return { ...table, key, input, output, keys: [...keys.keys()], values: values.values };
+}
+
+/** The table in which each cas of `[key from to]` is one of `[key [from to]]`. */
+function withPairedCas(table: OperationTable): OperationTable {
+  const cas = table.functions.map(usualFunction).indexOf('cas');
+  const isTriple = (value: unknown): value is readonly unknown[] => Array.isArray(value) && value.length === 3;
+  if (cas < 0 || !table.values.some(isTriple)) return table;
+  const values = [...table.values];
+  const places = values.map((value, place) => (isTriple(value) ? values.push([value[0], value.slice(1)]) - 1 : place));
+  const paired = (place: number, row: number): number => (table.f[row] === cas ? (places[place] ?? place) : place);
+  return { ...table, values, input: table.input.map(paired), output: table.output.map(paired) };
 }
 
 function isPair(value: unknown): value is Pair {

@@ -67,7 +67,11 @@ describe('outcomes', () => {
 
   test('a cas that answers false had no effect', () => {
     const whole = inTurn(write(1), { op: 'cas', from: 7, to: 8, result: false }, read(1));
-    const paired = [...events(0, 'write', { value: 1 }, {}), ...events(0, 'cas', { value: [7, 8] }, { value: false })];
+    const paired = [
+      ...events(0, 'write', { value: 1 }, {}),
+      ...events(0, 'cas', { value: [7, 8] }, { value: false }),
+      ...events(0, 'read', {}, { value: 1 }),
+    ];
     expect([answer(whole), answer(paired)]).toEqual(['valid', 'valid']);
   });
 

@@ -25,16 +25,21 @@ export const setModel: Model<SetState, SetInput, SetOutput> = defineModel<SetSta
     const f = named(operation);
     if (f === 'read' && answer === undefined) return { input: { f }, output: undefined };
     if (f === 'read' && Array.isArray(answer) && answer.every(isScalar)) return { input: { f }, output: answer };
-    if (f !== 'read' && isScalar(input)) {
+    const isUnanswered = f === 'contains' && type === 'ok' && typeof answer !== 'boolean';
+    if (f !== 'read' && isScalar(input) && !isUnanswered) {
       return { input: { f, element: input }, output: typeof answer === 'boolean' ? answer : undefined };
     }
-    throw refused('set', operation, 'add, remove or contains of a scalar, or read with a list of scalars');
+    throw refused(
+      'set',
+      operation,
+      'add or remove of a scalar, contains with true or false as answer, or read with a list of scalars',
+    );
   },
   step(state, input, output) {
     const { elements } = state;
     if (input.f === 'read') {
       if (!Array.isArray(output)) return state;
-      const read = [...new Set(output.map((element) => JSON.stringify(element)))].toSorted();
+      const read = output.map((element) => JSON.stringify(element)).toSorted();
       return read.length === elements.length && read.every((element, i) => element === elements[i]) ? state : null;
     }
     const element = JSON.stringify(input.element);

@@ -17,8 +17,8 @@ export const uniqueIdsModel: Model<UniqueIdsState, UniqueIdsInput, Scalar> = def
   initial: { given: [] },
   parse(operation) {
     const { f, output, type } = operation;
-    if (f !== 'generate' || (type === 'ok' && !isScalar(output))) {
-      throw refused('unique-ids', operation, 'generate with a scalar as answer');
+    if (f !== 'generate' || (type === 'ok' && (!isScalar(output) || output === null))) {
+      throw refused('unique-ids', operation, 'generate with a number or a string as answer');
     }
     return { input: { f }, output: type === 'ok' && isScalar(output) ? output : undefined };
   },

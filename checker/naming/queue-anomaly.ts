@@ -34,7 +34,8 @@ export function totalQueueAnomaly({ key, operations, details }: NamedHistory): s
       (f === 'drain' ? itemsOf(output) : [output]).some((each) => identity(each) === identity(element)),
   );
   if (element === undefined || taker === undefined) return null;
-  return unwrittenValue(taker, [], { seen: `${name} delivered ${valueText(element)}`, verb: 'enqueue' });
+  const enqueues = operations.filter(({ f, input }) => f === 'enqueue' && identity(input) === identity(element));
+  return unwrittenValue(taker, enqueues, { seen: `${name} delivered ${valueText(element)}`, verb: 'enqueue' });
 }
 
 /** Names the anomaly of a first-in-first-out queue. A dequeue with an unknown outcome may have taken any one element. */

@@ -24,6 +24,7 @@ export function setAnomaly({ key, operations, details }: NamedHistory): string |
     ...itemsOf(details['lost']),
     ...itemsOf(details['stale']),
     ...itemsOf(details['duplicated']),
+    ...itemsOf(details['unexpected']),
   ];
   if (element === undefined) return null;
   const text = valueText(element);

@@ -7,7 +7,7 @@ import { itemsOf, objectName, onNode, valueText } from './words.ts';
 type Example = Readonly<Record<string, unknown>>;
 
 /** Anomalies that need no cycle to be understood come first. Those that need real time or sessions come last. */
-const plainest = ['garbage-read', 'G1a', 'duplicate-elements', 'lost-update'];
+const plainest = ['garbage-read', 'G1a', 'duplicate-elements', 'future-read', 'lost-update'];
 
 /** Names the plainest of the anomalies in the `details` of a verdict on transactions. */
 export function transactionAnomaly(

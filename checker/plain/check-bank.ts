@@ -1,6 +1,6 @@
 import type { OperationTable } from '../history/operation-table.ts';
-import { refused } from '../models/model.ts';
-import { operationsOf, type PlainResult } from './plain-result.ts';
+import { anyValue, knownOperations, returning, type Vocabulary } from './known-operations.ts';
+import { type PlainResult } from './plain-result.ts';
 
 type Balances = Readonly<Record<string, unknown>>;
 
@@ -43,14 +43,12 @@ export type BankOptions = Readonly<{ accounts?: readonly string[]; total?: numbe
  * builder.complete({ process: 1, type: 'ok', value: { ann: 4, bob: 10 } });
  * console.log(checkBank(builder.build()).firstError?.type); // → wrong-total
  * ```
- * @throws ModelError if a read returns something other than a map
+ * @throws ModelError for other operations, and if a read returns something other than a map
  */
 export function checkBank(table: OperationTable, options: BankOptions = {}): BankResult {
-  const reads = operationsOf(table).flatMap((operation) => {
-    const { f, type, output, invokeIndex: index } = operation;
-    if (f !== 'read' || type !== 'ok' || output === null || output === undefined) return [];
-    if (typeof output !== 'object') throw refused('bank', operation, 'reads that return a map from account to balance');
-    return [{ balances: Object.fromEntries(Object.entries(output)), index }];
+  const reads = knownOperations(table, vocabulary).flatMap(({ f, type, output, invokeIndex: index }) => {
+    if (f !== 'read' || type !== 'ok') return [];
+    return [{ balances: Object.fromEntries(Object.entries(output ?? {})), index }];
   });
   const [first] = reads;
   const accounts = new Set(options.accounts ?? Object.keys(first?.balances ?? {}));
@@ -119,3 +117,9 @@ function badnessOf({ type, balances, total: found }: BankError, accounts: Readon
 function totalOf(balances: Balances): number {
   return Object.values(balances).reduce<number>((sum, amount) => sum + Number(amount ?? 0), 0);
 }
+
+const vocabulary: Vocabulary = {
+  model: 'bank',
+  expected: 'reads that return a map from account to balance, and transfers',
+  functions: { transfer: anyValue, read: returning((balances) => typeof balances === 'object' && balances !== null) },
+};

@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { elementsOf, endOf, nameOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
+import { elementsOf, endOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** A read that shows a write, but not all writes that completed before that write began. */
 export type CommentsError = Readonly<{ read: Operation; missing: readonly unknown[]; expectedCount: number }>;
@@ -28,7 +29,7 @@ export type CommentsResult = PlainResult<{ readCount: number; errors: readonly C
  * ```
  */
 export function checkComments(table: OperationTable): CommentsResult {
-  const operations = operationsOf(table);
+  const operations = knownOperations(table, vocabulary);
   const writes = operations.filter(({ f }) => f === 'write');
   const over = writes.filter(({ type }) => type === 'ok').sort((a, b) => endOf(a) - endOf(b));
   const overBefore = new Map<string, number>(); // the number of writes that had completed when each one began
@@ -48,3 +49,9 @@ export function checkComments(table: OperationTable): CommentsResult {
   const kind = errors.length > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid';
   return { kind, readCount: reads.length, errors };
 }
+
+const vocabulary: Vocabulary = {
+  model: 'comments',
+  expected: 'write, or read with a list',
+  functions: { write: anyValue, read: returningList },
+};

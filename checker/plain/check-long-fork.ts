@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { elementsOf, nameOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { knownOperations, type Vocabulary } from './known-operations.ts';
+import { elementsOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** Two reads of the same keys, each of which saw a write that the other one missed. */
 export type Fork = readonly [Operation, Operation];
@@ -35,7 +36,7 @@ export type LongForkResult = PlainResult<{
  * ```
  */
 export function checkLongFork(table: OperationTable): LongForkResult {
-  const operations = operationsOf(table);
+  const operations = knownOperations(table, vocabulary);
   const multipleWrites = keyWrittenTwice(operations);
   const reads = operations.flatMap((operation) => {
     const seen = operation.type === 'ok' ? readsOf(operation.output) : null;
@@ -93,3 +94,17 @@ function readsOf(output: unknown): ReadonlyMap<string, string | null> | null {
   }
   return seen;
 }
+
+/** Whether a transaction only writes, or only reads. */
+function isPure({ type, input, output }: Operation): boolean {
+  const hasOnly = (f: string, value: unknown): boolean =>
+    Array.isArray(value) && value.every((mop) => Array.isArray(mop) && mop[0] === f && mop.length === 3);
+  if (type !== 'ok') return input === null || hasOnly('r', input) || hasOnly('w', input);
+  return hasOnly('r', output) || hasOnly('w', output ?? input);
+}
+
+const vocabulary: Vocabulary = {
+  model: 'long-fork',
+  expected: 'read, write or txn with either ["r", key, value] or ["w", key, value]',
+  functions: { read: isPure, write: isPure, txn: isPure },
+};

@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { elementsOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { anyValue, knownOperations, returning, type Vocabulary } from './known-operations.ts';
+import { elementsOf, type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSequential`. */
 export type SequentialResult = PlainResult<{
@@ -27,7 +28,7 @@ export type SequentialResult = PlainResult<{
  * ```
  */
 export function checkSequential(table: OperationTable): SequentialResult {
-  const reads = operationsOf(table).filter(({ f, type }) => f === 'read' && type === 'ok');
+  const reads = knownOperations(table, vocabulary).filter(({ f, type }) => f === 'read' && type === 'ok');
   const isMissing = (value: unknown): boolean => value === null;
   const bad = reads.filter(({ output }) => {
     const values = elementsOf(output);
@@ -43,3 +44,9 @@ export function checkSequential(table: OperationTable): SequentialResult {
     bad,
   };
 }
+
+const vocabulary: Vocabulary = {
+  model: 'sequential',
+  expected: 'write, or read with a flat list',
+  functions: { write: anyValue, read: returning((list) => Array.isArray(list) && !list.some(Array.isArray)) },
+};

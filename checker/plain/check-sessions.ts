@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { operationsOf, type PlainResult } from './plain-result.ts';
+import { knownOperations, returning, type Vocabulary } from './known-operations.ts';
+import { type PlainResult } from './plain-result.ts';
 
 /** A response older than a value that the same process had already seen. `own`: that value came from its own `increment`. */
 export type SessionRegression = Readonly<{
@@ -43,9 +44,10 @@ export function checkSessions(table: OperationTable): SessionsResult {
   const known = new Map<number, Readonly<{ operation: Operation; value: number }>>();
   const regressions: SessionRegression[] = [];
   let answerCount = 0;
-  for (const later of operationsOf(table)) {
-    const { process, f, type, output } = later;
-    if (type !== 'ok' || typeof output !== 'number') continue;
+  for (const later of knownOperations(table, vocabulary)) {
+    const { process, f, type } = later;
+    if (type !== 'ok') continue;
+    const output = Number(later.output); // a number that does not exist yet is 0
     answerCount += 1;
     const before = known.get(process);
     const leastNow = before === undefined ? output : before.value + (f === 'increment' ? 1 : 0);
@@ -70,3 +72,12 @@ export function sessionsSentence({ regressions: [first] }: SessionsResult): stri
   const known = own ? 'had incremented the number to' : 'had read';
   return `Process ${later.process} got ${to} at ${later.completeIndex}, although it ${known} ${from} at ${earlier.completeIndex}.`;
 }
+
+const vocabulary: Vocabulary = {
+  model: 'sessions',
+  expected: 'increment or read with a number as answer',
+  functions: {
+    increment: returning((number) => typeof number === 'number'),
+    read: returning((number) => typeof number === 'number' || number === null),
+  },
+};

@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { countsOf, elementsOf, endOf, nameOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { knownOperations, setVocabulary } from './known-operations.ts';
+import { countsOf, elementsOf, endOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSetFull`. */
 export type SetFullResult = PlainResult<{
@@ -15,6 +16,8 @@ export type SetFullResult = PlainResult<{
   stale: readonly unknown[];
   /** Elements that one read returned more than once. */
   duplicated: readonly unknown[];
+  /** Elements that a read returned although no add of them had begun, or all had failed. */
+  unexpected: readonly unknown[];
 }>;
 
 type Fate = 'stable' | 'stale' | 'lost' | 'never-read';
@@ -22,7 +25,8 @@ type Fate = 'stable' | 'stale' | 'lost' | 'never-read';
 /**
  * Checks a set with `add`s and many `read`s of all elements. An element is known once its add, or a read that saw it, is ok. It is
  * lost if a later read misses it and no read after that one sees it. It is stale if a later read misses it and another one sees it
- * again, which is an error only if the set promises to be `linearizable`. Linear in the elements of all reads.
+ * again, which is an error only if the set promises to be `linearizable`. An element that nobody had added is an error too. Linear in
+ * the elements of all reads.
  *
  * ```ts
  * import { checkSetFull, TableBuilder } from 'ballotproof/checker';
@@ -38,8 +42,14 @@ type Fate = 'stable' | 'stale' | 'lost' | 'never-read';
  * ```
  */
 export function checkSetFull(table: OperationTable, options: Readonly<{ linearizable?: boolean }> = {}): SetFullResult {
-  const operations = operationsOf(table);
-  const adds = new Map(operations.filter(({ f }) => f === 'add').map((add) => [nameOf(add.input), add]));
+  const operations = knownOperations(
+    table,
+    setVocabulary(options.linearizable === true ? 'set-linearizable' : 'set-full'),
+  );
+  const adds = Map.groupBy(
+    operations.filter(({ f }) => f === 'add'),
+    ({ input }) => nameOf(input),
+  );
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
   const sightings = sightingsOf(adds, reads);
   const fates = new Map<Fate, unknown[]>([
@@ -48,7 +58,13 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
     ['lost', []],
     ['never-read', []],
   ]);
-  for (const [name, add] of adds) fates.get(fateOf(add, sightings.get(name)))?.push(add.input);
+  const unexpected: unknown[] = [];
+  for (const [name, here] of sightings) {
+    const own = adds.get(name) ?? [];
+    const isAdded = own.some(({ type, invokeIndex }) => type !== 'fail' && invokeIndex < here.seenBy);
+    if (here.lastPresent >= 0 && !isAdded) unexpected.push(JSON.parse(name));
+    else fates.get(fateOf(own, here))?.push(own[0]?.input);
+  }
   const of = (fate: Fate): readonly unknown[] => fates.get(fate) ?? [];
   const duplicated = new Set(
     reads.flatMap(({ output }) =>
@@ -58,7 +74,10 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
 
   const stableCount = of('stable').length + of('stale').length;
   const isBad =
-    of('lost').length > 0 || duplicated.size > 0 || (options.linearizable === true && of('stale').length > 0);
+    of('lost').length > 0 ||
+    unexpected.length > 0 ||
+    duplicated.size > 0 ||
+    (options.linearizable === true && of('stale').length > 0);
   return {
     kind: isBad ? 'invalid' : stableCount === 0 ? 'unknown' : 'valid',
     attemptCount: adds.size,
@@ -71,25 +90,25 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
     neverRead: of('never-read'),
     stale: of('stale'),
     duplicated: [...duplicated].map((name): unknown => JSON.parse(name)),
+    unexpected,
   };
 }
 
 /** Positions for one element: the first completion of a read that saw it, and the last invocations of reads that saw and missed it. */
 type Sightings = { seenBy: number; lastPresent: number; lastAbsent: number };
 
-function sightingsOf(
-  adds: ReadonlyMap<string, Operation>,
-  reads: readonly Operation[],
-): ReadonlyMap<string, Sightings> {
+function sightingsOf(adds: ReadonlyMap<string, unknown>, reads: readonly Operation[]): ReadonlyMap<string, Sightings> {
   const sightings = new Map<string, Sightings>();
-  for (const name of adds.keys())
-    sightings.set(name, { seenBy: Number.POSITIVE_INFINITY, lastPresent: -1, lastAbsent: -1 });
+  for (const name of adds.keys()) sightings.set(name, unseen());
   const neverMissed = new Map(sightings); // elements that no later read missed; the loop begins with the last read
   for (const read of reads.toSorted((a, b) => b.invokeIndex - a.invokeIndex)) {
     const elements = new Set(elementsOf(read.output).map(nameOf));
     for (const name of elements) {
-      const here = sightings.get(name);
-      if (!here) continue;
+      let here = sightings.get(name);
+      if (here === undefined) {
+        here = unseen();
+        sightings.set(name, here);
+      }
       here.seenBy = Math.min(here.seenBy, endOf(read));
       here.lastPresent = Math.max(here.lastPresent, read.invokeIndex);
     }
@@ -102,9 +121,12 @@ function sightingsOf(
   return sightings;
 }
 
-function fateOf(add: Operation, sightings: Sightings | undefined): Fate {
-  const { seenBy, lastPresent, lastAbsent } = sightings ?? { seenBy: 0, lastPresent: -1, lastAbsent: -1 };
-  const knownAt = Math.min(seenBy, add.type === 'ok' ? endOf(add) : Number.POSITIVE_INFINITY);
+function unseen(): Sightings {
+  return { seenBy: Number.POSITIVE_INFINITY, lastPresent: -1, lastAbsent: -1 };
+}
+
+function fateOf(adds: readonly Operation[], { seenBy, lastPresent, lastAbsent }: Sightings): Fate {
+  const knownAt = adds.reduce((first, add) => (add.type === 'ok' ? Math.min(first, endOf(add)) : first), seenBy);
   if (lastPresent > lastAbsent) return lastAbsent > knownAt ? 'stale' : 'stable';
   return lastAbsent > knownAt ? 'lost' : lastPresent === -1 ? 'never-read' : 'stable';
 }

@@ -1,5 +1,6 @@
 import type { OperationTable } from '../history/operation-table.ts';
-import { elementsOf, nameOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { knownOperations, setVocabulary } from './known-operations.ts';
+import { elementsOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSet`. */
 export type SetResult = PlainResult<{
@@ -17,7 +18,7 @@ export type SetResult = PlainResult<{
 
 /**
  * Checks the last `read` of a set. It must contain every element whose `add` was ok (else the element is lost), and no
- * element without an attempted add (unexpected). Elements of crashed adds may be present (recovered). The verdict is
+ * element whose add failed or is missing (unexpected). Elements of crashed adds may be present (recovered). The verdict is
  * `unknown` without a read. Linear.
  *
  * ```ts
@@ -32,21 +33,26 @@ export type SetResult = PlainResult<{
  * ```
  */
 export function checkSet(table: OperationTable): SetResult {
-  const operations = operationsOf(table);
+  const operations = knownOperations(table, setVocabulary('jepsen-set'));
   const adds = operations.filter(({ f }) => f === 'add');
   const lastRead = operations.findLast(({ f, type }) => f === 'read' && type === 'ok');
   const attempted = new Map(adds.map(({ input }) => [nameOf(input), input]));
   const acknowledged = new Map(adds.filter(({ type }) => type === 'ok').map(({ input }) => [nameOf(input), input]));
+  const possible = new Set(adds.filter(({ type }) => type !== 'fail').map(({ input }) => nameOf(input)));
+  const earlier = operations.filter(({ f, type }) => f === 'read' && type === 'ok').length - 1;
   const read = new Map(elementsOf(lastRead?.output).map((element) => [nameOf(element), element]));
 
-  const ok = [...attempted].filter(([name]) => read.has(name));
+  const ok = [...attempted].filter(([name]) => read.has(name) && possible.has(name));
   const lost = lastRead ? [...acknowledged].filter(([name]) => !read.has(name)) : [];
   const recovered = ok.filter(([name]) => !acknowledged.has(name));
-  const unexpected = [...read].filter(([name]) => !attempted.has(name));
+  const unexpected = [...read].filter(([name]) => !possible.has(name));
   const valuesOf = (entries: readonly (readonly [string, unknown])[]): readonly unknown[] =>
     entries.map(([, value]) => value);
   return {
     kind: !lastRead ? 'unknown' : lost.length + unexpected.length > 0 ? 'invalid' : 'valid',
+    ...(earlier > 0 && {
+      note: `Only the last of ${earlier + 1} reads was checked; the model set-full checks them all.`,
+    }),
     attemptCount: attempted.size,
     acknowledgedCount: acknowledged.size,
     okCount: ok.length,

@@ -1,5 +1,6 @@
 import type { OperationTable } from '../history/operation-table.ts';
-import { countsOf, elementsOf, operationsOf, type PlainResult } from './plain-result.ts';
+import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
+import { countsOf, elementsOf, type PlainResult } from './plain-result.ts';
 
 type Elements = readonly unknown[];
 
@@ -21,7 +22,7 @@ export type TotalQueueResult = PlainResult<{
 /**
  * Checks that every element that went into a queue came out, in any order. The operations are `enqueue`, `dequeue` and
  * `drain`, which returns a list. Two things are errors: an acknowledged element that never came out (lost), and an
- * element that was never enqueued (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
+ * element whose enqueue failed or is missing (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
  * (recovered) are only reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict
  * is `unknown`, as in Jepsen. Linear.
  *
@@ -38,9 +39,9 @@ export type TotalQueueResult = PlainResult<{
  * ```
  */
 export function checkTotalQueue(table: OperationTable): TotalQueueResult {
-  const operations = operationsOf(table);
+  const operations = knownOperations(table, vocabulary);
   const enqueues = operations.filter(({ f }) => f === 'enqueue');
-  const attempts = countsOf(enqueues.map(({ input }) => input));
+  const attempts = countsOf(enqueues.filter(({ type }) => type !== 'fail').map(({ input }) => input));
   const acknowledged = countsOf(enqueues.filter(({ type }) => type === 'ok').map(({ input }) => input));
   const dequeued = countsOf(
     operations
@@ -55,7 +56,7 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const duplicated = times(dequeued, (name, count) => (attempts.has(name) ? count - attemptsOf(name) : 0));
   const recovered = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)) - (acknowledged.get(name) ?? 0));
   return {
-    kind: lost.length + unexpected.length > 0 ? 'invalid' : hasCrashedDrain ? 'unknown' : 'valid',
+    kind: lost.length + unexpected.length > 0 ? 'invalid' : hasCrashedDrain || ok.length === 0 ? 'unknown' : 'valid',
     ...(hasCrashedDrain && { error: 'A drain crashed, so the elements that it took are unknown.' }),
     attemptCount: enqueues.length,
     acknowledgedCount: enqueues.filter(({ type }) => type === 'ok').length,
@@ -77,3 +78,9 @@ function times(counts: ReadonlyMap<string, number>, count: (name: string, presen
     Array.from({ length: Math.max(0, count(name, present)) }, (): unknown => JSON.parse(name)),
   );
 }
+
+const vocabulary: Vocabulary = {
+  model: 'total-queue',
+  expected: 'enqueue, dequeue, or drain with a list',
+  functions: { enqueue: anyValue, dequeue: anyValue, drain: returningList },
+};

@@ -38,7 +38,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'jepsen-set',
     plainChecker(
       (table) => checkSet(table),
-      (part, whole) => isAsLost(part, whole),
+      sameElements(({ lost }) => lost),
     ),
   ],
   [
@@ -81,14 +81,14 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'set-full',
     plainChecker(
       (table) => checkSetFull(table),
-      sameWrongs(({ lost, duplicated }) => [...lost.map(isLost), ...duplicated]),
+      sameElements(({ lost, duplicated }) => [...lost.map(isLost), ...duplicated]),
     ),
   ],
   [
     'set-linearizable',
     plainChecker(
       (table) => checkSetFull(table, { linearizable: true }),
-      sameWrongs(({ lost, duplicated, stale }) => [...lost.map(isLost), ...duplicated, ...stale.map(isStale)]),
+      sameElements(({ lost, duplicated, stale }) => [...lost.map(isLost), ...duplicated, ...stale.map(isStale)]),
       ({ stale: [first] }) =>
         first === undefined
           ? null
@@ -99,7 +99,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'total-queue',
     plainChecker(
       (table) => checkTotalQueue(table),
-      (part, whole) => isAsLost(part, whole),
+      sameElements(({ lost }) => lost),
     ),
   ],
   [
@@ -134,15 +134,13 @@ function callOfRead({ read }: CommentsError): number {
   return read.invokeIndex;
 }
 
-const losesSame = sameWrongs<Elements>(({ lost }) => lost);
-const makesUpSame = sameWrongs<Elements>(({ unexpected }) => unexpected);
-
-/** If the part has lost elements, only these are compared. Unexpected elements may come from enqueues that were left out. */
-function isAsLost(part: Elements, whole: Elements): boolean {
-  return part.lost.length > 0 ? losesSame(part, whole) : makesUpSame(part, whole);
+/** If the part has `wrongs`, only these are compared. Unexpected elements may come from writes that were left out. */
+function sameElements<Result extends Readonly<{ unexpected: readonly unknown[] }>>(
+  wrongs: (result: Result) => readonly unknown[],
+): (part: Result, whole: Result) => boolean {
+  const [isAsWrong, makesUpSame] = [sameWrongs(wrongs), sameWrongs<Result>(({ unexpected }) => unexpected)];
+  return (part, whole) => (wrongs(part).length > 0 ? isAsWrong : makesUpSame)(part, whole);
 }
-
-type Elements = Readonly<{ lost: readonly unknown[]; unexpected: readonly unknown[] }>;
 
 /** Marks an element as lost, because the same element can also be duplicated. */
 function isLost(element: unknown): Readonly<{ lost: unknown }> {

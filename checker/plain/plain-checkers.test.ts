@@ -154,7 +154,7 @@ describe('a bank', () => {
 
   test('is read as a map, not as a register', () => {
     expect(() => checkBank(history(['write', 3], read(3)))).toThrow('the bank model expects reads that return a map');
-    expect(checkBank(history(read(null))).kind).toBe('unknown');
+    expect(() => checkBank(history(read(null)))).toThrow('and output null');
   });
 
   test('has no unexpected accounts, no missing balances, and no negative balances unless allowed', () => {

@@ -5,9 +5,9 @@ import type { VerdictKind } from '../verdict.ts';
 
 /**
  * The verdict of a plain checker, with the same result fields as the matching Jepsen checker (in camel case where Jepsen
- * has hyphens). `error` says why the verdict is `unknown`.
+ * has hyphens). `error` says why the verdict is `unknown`, and `note` what the checker has left out.
  */
-export type PlainResult<Facts> = Readonly<{ kind: VerdictKind; error?: string }> & Readonly<Facts>;
+export type PlainResult<Facts> = Readonly<{ kind: VerdictKind; error?: string; note?: string }> & Readonly<Facts>;
 
 /** The operations of a table as objects, in the order of their invocations. */
 export function operationsOf(table: OperationTable): readonly Operation[] {

@@ -40,7 +40,12 @@ export function plainVerdict(table: OperationTable, checker: PlainChecker, initi
   };
   const told =
     kind === 'valid'
-      ? [`${table.size} operations were checked.`]
+      ? [
+          `${table.size} operations were checked.`,
+          ...results
+            .flatMap(({ key, result: { note } }) => (note === undefined ? [] : `Key ${key}: ${note}`))
+            .slice(0, keysTold),
+        ]
       : worst.flatMap(({ key, result }) => factsOf(result).map((fact) => `Key ${key}: ${fact}`));
   return verdictOf(
     kind,
@@ -68,7 +73,13 @@ function factsOf(result: PlainResult<object>): readonly string[] {
     .filter(([, value]) => !hasSentences(value))
     .map(([name, value]) => `${name}: ${cut(JSON.stringify(value))}`);
   const why = result.kind === 'unknown' ? [result.error ?? 'No checkable operation was observed.'] : [];
-  return [...why, ...lossIn(result), ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]), ...others];
+  return [
+    ...why,
+    ...lossIn(result),
+    ...(result.note === undefined ? [] : [result.note]),
+    ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]),
+    ...others,
+  ];
 }
 
 /** Whether a list has errors with their own sentences. The first of them leads the verdict. */

@@ -26,3 +26,11 @@ test('an element is lost only if a drain of its queue has succeeded', async () =
 test('an element that was never enqueued is a violation without a drain', async () => {
   expect(await verdictOn(enqueued, ['dequeue', 'ok', null, 7], failedDrain)).toBe('invalid');
 });
+
+test('an element whose enqueue failed must not come out', async () => {
+  expect(await verdictOn(enqueued, ['enqueue', 'fail', 2, 2], ['drain', 'ok', null, [1, 2]])).toBe('invalid');
+});
+
+test('an answer of the wrong shape leaves the verdict unknown', async () => {
+  expect(await verdictOn(enqueued, ['drain', 'ok', null, 1])).toBe('unknown');
+});

@@ -1,5 +1,7 @@
-import { anomalySentence, checkInWorker, type HistoryVerdict, type Op, pairOps } from '#checker';
+import { anomalySentence, checkInWorker, type HistoryVerdict, ModelError, type Op, pairOps } from '#checker';
 import type { HistoryLimits, Workload } from '#workloads';
+
+const misfit = 'The answers of the clients cannot be checked';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
 export async function judgeHistory(
@@ -11,14 +13,26 @@ export async function judgeHistory(
   // Clients answer null only if an object does not exist.
   const verdict = await checkInWorker(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops, {
     nilReads: 'value',
+    // A workload chooses its model, and may return more than that needs. The verdict says so.
+    ignoreResults: true,
     ...check,
     ...limits,
+  }).catch((error: unknown): HistoryVerdict => {
+    // The run still gets its report, with the findings of the other checks.
+    if (!(error instanceof ModelError)) throw error;
+    const reasons = [`${misfit}: ${error.message}`];
+    return { kind: 'unknown', model: check.model ?? 'inferred', reasons };
   });
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
   // The checker does not know which reads are final, so its name is replaced.
   // The positions in a verdict count the given lines, which may be those of only one of several workloads.
   const anomaly = anomalySentence(pairOps(ops.map((op, index) => ({ ...op, index }))), verdict);
   return anomaly === null ? verdict : { ...verdict, anomaly };
+}
+
+/** Why the model has refused the history of a verdict; null: it has not. */
+export function refusalIn(verdict: HistoryVerdict): string | null {
+  return verdict.kind === 'unknown' ? (verdict.reasons.find((reason) => reason.startsWith(misfit)) ?? null) : null;
 }
 
 /**

@@ -5,7 +5,7 @@ import { stagger, until } from '#workloads';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';
-import { judgeHistory } from '../run/judge-history.ts';
+import { judgeHistory, refusalIn } from '../run/judge-history.ts';
 import { together } from '../run/together.ts';
 import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
@@ -74,7 +74,9 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
     tell({ kind: 'problem', text });
   }
   const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal, explain: true });
-  if (verdict.kind === 'invalid') {
+  const refusal = refusalIn(verdict);
+  if (refusal !== null) tell({ kind: 'problem', text: `answers: ${refusal}` });
+  else if (verdict.kind === 'invalid') {
     const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
     tell({ kind: 'problem', text });
   } else {

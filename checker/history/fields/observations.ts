@@ -31,6 +31,8 @@ export class Observations {
       Example
     >
   > = {};
+  /** The first answer to a write that is no outcome, such as its old value. */
+  result: (Example & Readonly<{ f: string }>) | null = null;
   /** The functions for which a field said `ok`, or had a word that may mean it. */
   readonly stated: Map<string, Field> = new Map();
   /** True if a status says `fail` or `info` somewhere. Then its `ok` is meant, too. */
@@ -91,6 +93,7 @@ export class Observations {
         this.#object(id, unvalued).isOfWrites = true;
     }
     if (type !== 'ok') return;
+    if (answer.dropped !== null) this.result ??= { entry: answer.dropped, place, f };
     if (rival !== null) this.examples.rival ??= { entry: rival, place };
     if (kind === 'member' && answer.output === false && f !== 'contains' && basis === 'assumed' && source !== null) {
       this.#object(id, source).isObjection = true;

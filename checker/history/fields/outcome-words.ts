@@ -120,3 +120,11 @@ function flagOf(value: unknown): boolean | null {
   if (typeof value !== 'string') return null;
   return /^(?:true|yes)$/i.test(value) ? true : /^(?:false|no)$/i.test(value) ? false : null;
 }
+
+/** Whether the answer to a write tells nothing but that it was performed: a flag, an empty value, or a word such as `OK` or `done`. */
+export function isAcknowledgement(answer: unknown): boolean {
+  if (isEmpty(answer) || typeof answer === 'boolean') return true;
+  if (isRecord(answer)) return Object.values(answer).every(isAcknowledgement);
+  const said = typeof answer === 'string' ? exactMeaning(answer) : undefined;
+  return said === 'ok' || said === 'nothing';
+}

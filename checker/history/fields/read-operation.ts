@@ -4,7 +4,7 @@ import type { ProcessName } from '../process-numbers.ts';
 import { isTransaction } from '../transaction-answer.ts';
 import { areEqual } from '../value-interner.ts';
 import { type FunctionKind, functionKind } from './function-kinds.ts';
-import type { OutcomeWords } from './outcome-words.ts';
+import { isAcknowledgement, type OutcomeWords } from './outcome-words.ts';
 import { type Ending, readEnding, type Statement } from './read-ending.ts';
 import { type Entry, type Found, isEmpty, taken } from './record-fields.ts';
 
@@ -18,6 +18,8 @@ export type Answer = Ending &
     rival: Entry | null;
     /** A field such as `result` that was read as the outcome, or that a write returned for no known reason. */
     unvalued: Entry | null;
+    /** The result of an operation that has none in any model, such as the old value of a write. */
+    dropped: Entry | null;
     /** The ignored fields that might matter. */
     others: readonly Entry[];
   }>;
@@ -124,8 +126,14 @@ export function readAnswer(found: Found, context: Context): Answer {
         ? value
         : null,
     unvalued: (said !== null && reply === output) || isOdd ? (output ?? null) : null,
+    dropped: isOdd && !isAcknowledgement(answer.value) ? answer : kind === 'delete' ? finding(answer, found) : null,
     others,
   };
+}
+
+/** The flag with which a delete says whether its key was there. A result of true may only acknowledge it, and Go prints unset flags. */
+function finding(answer: Entry | undefined, { found }: Found): Entry | null {
+  return answer?.value === false ? answer : found?.value === true ? found : null;
 }
 
 function isRefusal({ entry: { field, value }, said }: Statement): boolean {

@@ -16,6 +16,29 @@ export function isEtcdRequest(request: Fields): boolean {
   return requestTypes.has(request['type']);
 }
 
+/** @throws HistoryError HISTORY_MALFORMED if the record is from a `watch.json` of etcd's robustness tests */
+export function refuseEtcdWatch(record: unknown, place: Place): void {
+  const { request, responses } = plainFields(record) ?? {};
+  if (plainFields(request)?.['key'] === undefined || responses === undefined) return;
+  const remedy = 'Check the files operations.json, or convert the events to "publish" and "watch" for --model watch';
+  throw malformed(place, 'operations', 'a watch report of etcd, which is not read', remedy);
+}
+
+/** What a response says besides the value. Null: it does not say. `deleted`: the number of keys. */
+export type EtcdRevisions = Readonly<{ revision: number | null; modRevision: number | null; deleted: number | null }>;
+
+/** The revisions in the response to a request that `etcdOperation` accepts. */
+export function etcdRevisions(output: unknown): EtcdRevisions {
+  const { revision, range, txn } = plainFields(output) ?? {};
+  const { kvs, deleted } = plainFields(range ?? listOf(plainFields(txn)?.['results'])[0]) ?? {};
+  const known = (value: unknown): number | null => (typeof value === 'number' && value > 0 ? value : null);
+  return {
+    revision: known(revision),
+    modRevision: known(plainFields(listOf(kvs)[0])?.['modrevision']),
+    deleted: typeof deleted === 'number' ? deleted : null,
+  };
+}
+
 /**
  * Converts a request from etcd's robustness tests to a read or a write of one key. A deleted key holds null.
  * Conditions, key ranges, multi-operation requests and leases need a full model of etcd, so they are rejected with an
@@ -34,6 +57,7 @@ export function etcdOperation(input: unknown, output: unknown, place: Place): To
   if (request['type'] !== 'txn') throw refused(`"${String(request['type'])}"`);
   const txn = plainFields(request['txn']) ?? {};
   if (isFull(txn['conditions'])) throw refused('conditions');
+  if (plainFields(response['txn'])?.['failure'] === true) throw refused('a failed condition');
   const [operation, ...others] = listOf(txn['operationsonsuccess']);
   const fields = plainFields(operation);
   if (fields === null || others.length > 0) throw refused(`${others.length + Number(fields !== null)} operations`);
@@ -54,7 +78,8 @@ function readOf(range: Fields, answer: unknown, type: Told['type'], refused: (wh
   if (typeof key !== 'string') throw refused('no key');
   if (end !== '' || range['withprefix'] === true) throw refused('a range of keys');
   if (revision !== 0) throw refused('an old revision');
-  const [found] = listOf((plainFields(answer) ?? {})['kvs']);
+  const [found, second] = listOf((plainFields(answer) ?? {})['kvs']);
+  if (second !== undefined || (plainFields(found)?.['key'] ?? key) !== key) throw refused('an answer with another key');
   const value = found === undefined ? null : textOf((plainFields(found) ?? {})['value']);
   return { f: 'read', key, input: null, output: value, type: type === 'info' ? 'fail' : type };
 }

@@ -8,11 +8,12 @@ import { HistoryError } from '../history-error.ts';
 import type { ProcessName } from '../process-numbers.ts';
 import type { TableBuilder } from '../table-builder.ts';
 import { isTransaction, withoutAnswers } from '../transaction-answer.ts';
-import { etcdOperation } from './etcd-operation.ts';
+import { type EtcdOperation, etcdContradictions } from './etcd-contradictions.ts';
+import { etcdOperation, etcdRevisions } from './etcd-operation.ts';
 import { malformed, type Place } from './place.ts';
 import type { Told } from './plain-fields.ts';
 import { printed } from './printed.ts';
-import { TimedOperations } from './timed-operations.ts';
+import { type TimedOperation, TimedOperations } from './timed-operations.ts';
 
 /** `hasOwnStart`: registers may have an unrecorded initial value. `isEtcd`: the inputs are requests of etcd's robustness tests. */
 type Source = Readonly<{ hasOwnStart: boolean; isEtcd: boolean }>;
@@ -26,6 +27,7 @@ export class OperationRecords {
   readonly #observed: Observations;
   readonly #isEtcd: boolean;
   readonly #clients = new Set<ProcessName | null>();
+  readonly #ofEtcd: EtcdOperation[] = [];
   #count = 0;
   #first: Place | null = null;
   #hasEnds = false;
@@ -54,7 +56,7 @@ export class OperationRecords {
       : this.#told(found, isOpen, place);
     const process = readProcess(found, place);
     if (this.#isEtcd) this.#clients.add(process);
-    this.#operations.add({
+    const operation: TimedOperation = {
       f: told.f,
       key: told.key ?? null,
       input: told.input,
@@ -64,8 +66,15 @@ export class OperationRecords {
       start: start * scale(begun),
       end: isOpen || ended === undefined ? start * scale(begun) : timeOf(ended.value, place) * scale(ended),
       place,
-    });
+    };
+    this.#operations.add(operation);
+    if (this.#isEtcd) this.#ofEtcd.push({ ...operation, ...etcdRevisions(found.output?.value) });
     this.#count += 1;
+  }
+
+  /** See `OperationTable.contradictions`. */
+  get contradictions(): readonly string[] {
+    return etcdContradictions(this.#ofEtcd);
   }
 
   /** Adds all operations to the table. Returns the number of each row's record. @throws HistoryError */
@@ -74,6 +83,8 @@ export class OperationRecords {
       throw malformed(this.#first, 'an operation with its start and its end', 'no end in any record', timesRemedy);
     }
     if (this.#clients.size === 1) throw oneClient([...this.#clients].join(''));
+    if (this.#isEtcd)
+      builder.note('Values, revisions and the counts of deleted keys are checked; the versions of keys are not.');
     return this.#operations.addTo(builder);
   }
 

@@ -1,3 +1,4 @@
+import { isAcknowledgement } from '../fields/outcome-words.ts';
 import type { TableBuilder } from '../table-builder.ts';
 import { exactNumber } from './exact-number.ts';
 import { atPlace, malformed, type Place } from './place.ts';
@@ -86,6 +87,9 @@ function end(
   const value = valueOf(returned);
   if (kind === 'remove' && argument !== null && returned !== '' && value !== argument) {
     throw malformed(place, `${argument} as the return value, to match the call`, text);
+  }
+  if (kind === 'insert' && value !== argument && !isAcknowledgement(value) && running.has(process)) {
+    throw malformed(place, 'no return value, because the models only have inserts that succeed', text);
   }
   builder.complete({ process, type: 'ok', value: kind === 'insert' ? argument : (argument ?? value) });
 }

@@ -10,7 +10,7 @@ import type { TextOptions } from './text-chunks.ts';
 /** Process, type, function and value, separated by tabs or spaces, after any logger prefix. More text may follow. */
 const operation = /(?:^|\s)([^\s{]+)\s+:(invoke|ok|fail|info)\s+(:\S+|nil|"[^"]*")\s+(?=\S)/;
 /** A prefix that only operation lines have. */
-const beginning = /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)(?!\S)/;
+const beginning = /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)(?!\S)|(?:^|\s)\d+\t:\S+\t:/;
 const example = 'a line of Jepsen\'s log or history.txt such as "4\\t:invoke\\t:write\\t3"';
 
 /**

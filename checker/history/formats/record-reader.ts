@@ -7,7 +7,7 @@ import { Observations } from '../fields/observations.ts';
 import { ignoredIntervals, orderDoubts } from '../fields/order-doubts.ts';
 import { outcomeDoubts } from '../fields/outcome-doubts.ts';
 import { OutcomeWords } from '../fields/outcome-words.ts';
-import { ignored, quoted } from '../fields/questions.ts';
+import { ignored, quoted, said } from '../fields/questions.ts';
 import { type Field, type Found, isEmpty, isRecord, type JsonRecord, RecordFields } from '../fields/record-fields.ts';
 import { type Raised, Seen } from '../fields/seen.ts';
 import { valueDoubts } from '../fields/value-doubts.ts';
@@ -15,6 +15,7 @@ import { HistoryError } from '../history-error.ts';
 import { inTimeOrder } from '../in-time-order.ts';
 import type { OperationTable } from '../operation-table.ts';
 import type { TableBuilder } from '../table-builder.ts';
+import { refuseEtcdWatch } from './etcd-operation.ts';
 import { EventRecords, type PlainEvent, type PlainValues } from './event-records.ts';
 import { OperationRecords } from './operation-records.ts';
 import { malformed, type Place, placeText } from './place.ts';
@@ -55,6 +56,7 @@ export class RecordReader {
       throw malformed(place, 'the end of the file after the object with the history', printed(record));
     const isFirst = this.#isEmpty;
     this.#isEmpty = false;
+    if (isFirst) refuseEtcdWatch(record, place);
     if (!isFirst || !isRecord(record) || isOperation(record, this.#mapping)) return this.#addRecord(record, place);
     const lists = wrappedLists(record, this.#mapping);
     const filled = lists.filter(([, list]) => list.length > 0);
@@ -87,6 +89,8 @@ export class RecordReader {
   /** To be called after the last record. @throws HistoryError */
   end(): void {
     this.#tipocket?.end();
+    if (this.#tipocket?.hasDumps === true)
+      this.builder.note('The "dump" events are no operations, and are not checked.');
     if (this.#records?.reader instanceof OperationRecords) this.#ids = this.#records.reader.addTo(this.builder);
   }
 
@@ -146,7 +150,23 @@ export class RecordReader {
       }),
     );
     const doubted = doubts.length === 0 ? table : { ...table, doubts };
-    return order === 'time' && table.times !== null ? inTimeOrder(doubted, table.times) : doubted;
+    const unreadResult = this.#unreadResult(all);
+    const { reader } = this.#records;
+    const contradictions = reader instanceof OperationRecords ? reader.contradictions : [];
+    return {
+      ...(order === 'time' && table.times !== null ? inTimeOrder(doubted, table.times) : doubted),
+      ...(contradictions.length > 0 && { contradictions }),
+      ...(unreadResult !== null && { unreadResult }),
+    };
+  }
+
+  /** See `OperationTable.unreadResult`. An ignored field counts if its name says that it holds an old value. */
+  #unreadResult(fields: readonly Field[]): string | null {
+    const { result } = this.#observed;
+    if (result !== null) return `${result.f} at ${placeText(result.place)}, ${said(result.entry)}`;
+    const isOld = /(?:^|\.)(?:prev|previous|old)[_-]?(?:value|val|kv)?$/i;
+    const old = fields.find(({ path, readAs, isMapped }) => readAs.length === 0 && !isMapped && isOld.test(path));
+    return old === undefined ? null : `an operation in ${quoted(old.path)}`;
   }
 
   #addRecord(record: unknown, place: Place): PlainEvent | null {

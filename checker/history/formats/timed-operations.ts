@@ -56,7 +56,10 @@ export class TimedOperations {
     const events = this.#events.toSorted(inTime);
     const ids = Array.from({ length: builder.size }, () => -1);
     // A read that returns two elements has a key only if all operations are pairs.
-    const hasPairs = events.every(({ operation: { input } }) => Array.isArray(input) && input.length === 2);
+    const hasPairs = events.every(
+      ({ operation: { f, input } }) =>
+        Array.isArray(input) && (input.length === 2 || (f === 'cas' && input.length === 3)),
+    );
     for (const { operation, isStart, id } of events) {
       const { f, key = null, output, type, place } = operation;
       const input = !hasPairs && Array.isArray(operation.input) && isAsking(f) ? null : operation.input;

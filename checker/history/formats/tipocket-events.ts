@@ -12,6 +12,7 @@ type Begun = Readonly<{ input: unknown; start: number; place: Place }>;
 
 /** Pairs the events of TiPocket's recorder, which are in time order, into whole operations. State `dump` events are skipped. */
 export class TipocketEvents {
+  hasDumps = false;
   readonly #add: (operation: JsonRecord, place: Place) => void;
   readonly #running = new Map<unknown, Begun>();
   #time = 0;
@@ -22,6 +23,7 @@ export class TipocketEvents {
 
   /** @throws HistoryError with the location of the event */
   add({ action, proc, data }: JsonRecord, place: Place): void {
+    this.hasDumps ||= action === 'dump';
     if (action === 'dump') return;
     if (!isRecord(data) || (action === 'invoke' && !('op' in (plainFields(data) ?? {})))) {
       throw malformed(place, 'TiPocket\'s operations on a register, with "Op" 0 (read) or 1 (write)', printed(data));
