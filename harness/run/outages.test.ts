@@ -67,3 +67,13 @@ test('without final reads, a node that had served is watched until it answers or
   expect([until(15).hasDoubtfulNode, until(15).silentNodes.size]).toEqual([true, 0]);
   expect([until(31).hasDoubtfulNode, until(31).silentNodes.size]).toEqual([false, 1]);
 });
+
+test('if a node refused its clients before any fault, refusals count as answers, but timeouts do not', () => {
+  const before: readonly TimedCall[] = [
+    { at: 1, f: 'add' },
+    { at: 2, f: 'add', node: 'n2', type: 'fail', error: 'ask n1' },
+  ];
+  const silentAfter = (error: string): number =>
+    outagesOf([...before, ...failing('read', [11, 40], { error, final: true })], 'single-set').silentNodes.size;
+  expect([silentAfter('ask n2'), silentAfter('timeout')]).toEqual([0, 1]);
+});

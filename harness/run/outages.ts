@@ -26,6 +26,8 @@ const gapMsMax = 5000;
 const attemptsMin = 3;
 /** The node works, and sends the client to another one. */
 const isNotLeader = /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i;
+/** The request got no response at all. */
+const isUnanswered = /time.?out|timed out|connect|ECONN|socket|closed/i;
 
 /** Follows a history, and finds the times after the final heal in which the cluster took no write, or a node answered nothing. */
 export class Outages {
@@ -37,6 +39,9 @@ export class Outages {
   readonly #invoked = new Map<number, Op>();
   /** The nodes that have served an operation at any time. */
   readonly #served = new Set<string>();
+  readonly #asked = new Set<string>();
+  /** Whether a node had refused everything before the first fault. Then a refusal may mean "not the leader", in any words. */
+  #hasRoles: boolean | undefined;
   readonly #ofNodes = new Map<string, Streak>();
   readonly #silent = new Map<string, Outage>();
   #ofWrites: Streak | undefined;
@@ -79,6 +84,7 @@ export class Outages {
   take(op: Op): void {
     const { process, type, f, timeNs, error = '' } = op;
     if (process === 'nemesis') {
+      this.#hasRoles ??= this.#asked.size > this.#served.size;
       if (f === 'heal-all') this.#healedNs = timeNs;
       return;
     }
@@ -89,6 +95,7 @@ export class Outages {
     const invoke = this.#invoked.get(process) ?? op;
     this.#invoked.delete(process);
     const { node = '', final = false } = invoke;
+    this.#asked.add(node);
     if (type === 'ok') this.#served.add(node);
     if (invoke.timeNs < this.#healedNs || error === 'interrupted') return;
     const part = this.#partOf(process);
@@ -103,7 +110,8 @@ export class Outages {
       this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op);
     }
     const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
-    if (isServed || isNotLeader.test(error)) this.#ofNodes.delete(node);
+    const isFollower = isNotLeader.test(error) || (this.#hasRoles === true && !isUnanswered.test(error));
+    if (isServed || isFollower) this.#ofNodes.delete(node);
     else if (isTest && (canTell || final)) {
       const streak = extended(this.#ofNodes.get(node), invoke, op);
       this.#ofNodes.set(node, streak);
