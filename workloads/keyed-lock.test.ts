@@ -46,3 +46,18 @@ test('a lock is replaced after many attempts, because its holder may be lost', (
   const keys = new Set(driven(2000).map(({ op }) => op.key));
   expect(keys.size).toBeGreaterThan(5);
 });
+
+test('in a run with faults, clients return to a lock after failed attempts have replaced it', () => {
+  const lateKeys = (keepsState: boolean): ReadonlySet<unknown> => {
+    const ops = drive(keyedLock.generator({ ...usualOptions, keepsState }), {
+      processes: 4,
+      rng: seededRng(5),
+      opTimeNs: 5e6,
+      opsMax: 300,
+      outcome: () => ({ type: 'fail', value: null }),
+    });
+    return new Set(ops.slice(150).map(({ key }) => key));
+  };
+  expect(lateKeys(false)).toEqual(new Set(['lock1']));
+  expect(lateKeys(true)).toEqual(new Set(['lock0', 'lock1']));
+});

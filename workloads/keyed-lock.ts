@@ -8,6 +8,8 @@ const holdMs = { min: 20, max: 300 } as const;
 /** A new lock replaces the current one after this many attempts, because a client in an unknown state may hold it forever. */
 const acquiresEach = 150;
 const lateShare = 0.2;
+/** With faults, this share of the attempts goes to an earlier lock, whose tokens the system must still remember. */
+const earlierShare = 0.1;
 
 /**
  * Locks that give a token to each holder. Clients acquire a lock, write with its token, and release it. Some write once more with their
@@ -17,7 +19,8 @@ export const keyedLock: Workload = {
   name: 'keyed-lock',
   description: 'locks with keys, each held by one client at a time, with increasing tokens',
   operations: { acquire: updateAndReturn, write, release: update },
-  generator: () => opsWith({ held: new Map(), late: new Map(), acquires: 0, opsIssued: 0 }),
+  generator: ({ keepsState = false }) =>
+    opsWith({ held: new Map(), late: new Map(), acquires: 0, opsIssued: 0, keepsState }),
   hasReads: false,
   check: { model: 'fenced-lock' },
   checker: 'lock',
@@ -33,6 +36,7 @@ type State = Readonly<{
   late: ReadonlyMap<number, Grant>;
   acquires: number;
   opsIssued: number;
+  keepsState: boolean;
 }>;
 
 function opsWith(state: State): Generator {
@@ -52,7 +56,7 @@ function opsWith(state: State): Generator {
 }
 
 function nextOp(
-  { held, late, acquires, opsIssued }: State,
+  { held, late, acquires, opsIssued, keepsState }: State,
   { free, nowNs, rng: all }: GeneratorContext,
 ): PlannedOp | null {
   if (free.length === 0) return null;
@@ -70,7 +74,9 @@ function nextOp(
   if (before !== undefined && rng.fraction() < lateShare) {
     return { ...planned, f: 'write', key: before.key, value: before.token };
   }
-  return { ...planned, f: 'acquire', key: `lock${Math.floor(acquires / acquiresEach)}`, value: null };
+  const current = Math.floor(acquires / acquiresEach);
+  const number = keepsState && rng.fraction() < earlierShare ? rng.int(0, current) : current;
+  return { ...planned, f: 'acquire', key: `lock${number}`, value: null };
 }
 
 function afterEvent(

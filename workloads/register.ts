@@ -17,9 +17,9 @@ export const registers: Workload = {
     cas: { ...cas, takesValueSize: true },
   },
   // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
-  generator: ({ register, nodes, retiresKeys = false }) =>
+  generator: ({ register, nodes, keepsState = false }) =>
     registerOps(
-      retiresKeys && nodes.length > 1 ? { ...register, keysInUse: Math.max(2, register.keysInUse) } : register,
+      keepsState && nodes.length > 1 ? { ...register, keysInUse: Math.max(2, register.keysInUse) } : register,
     ),
   hasReads: true,
   hasIndependentOps: true,

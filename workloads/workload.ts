@@ -49,8 +49,8 @@ export type WorkloadOptions = Readonly<{
   nodes: readonly string[];
   register: RegisterOptions;
   append: AppendOptions;
-  /** Whether faults retire keys (default: false). */
-  retiresKeys?: boolean;
+  /** Whether the run keeps state from before its faults (default: false). */
+  keepsState?: boolean;
 }>;
 
 export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;

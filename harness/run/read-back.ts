@@ -40,11 +40,11 @@ export class ReadBack {
     this.#partOf = workload.partOf;
     this.#homeOf = homeOf;
     this.#rng = rng;
-    const retiresKeys = plan.schedule.length > 0;
-    const parts = workload.parts.filter(({ kept }) => retiresKeys && kept !== undefined);
+    const keepsState = plan.schedule.length > 0;
+    const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
     this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, plan.nodes)]));
     const isAllowed = (op: PlannedOp): boolean => this.#keepers.get(this.#partOf(op.process))?.allows(op) ?? true;
-    this.ops = new DrawnOps(workload.generator({ ...plan, retiresKeys }), isAllowed);
+    this.ops = new DrawnOps(workload.generator({ ...plan, keepsState }), isAllowed);
   }
 
   /** Takes a line of the history. */
