@@ -6,5 +6,5 @@ export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
 export { type RunRequest, runOptions } from './run-options.ts';
 export type { RunPlan } from './run-plan.ts';
-export { startDateFor, usualStartDate, type Validity } from './start-date.ts';
+export { startDateFor, type Validity } from './start-date.ts';
 export type { AskedRun, OptionHelp, PlannedTest, SystemPlan, TestedSystem } from './tested-system.ts';

@@ -6,6 +6,7 @@ import {
   type RunRequest,
   refuseWithLocks,
   type SystemPlan,
+  startDateFor,
   type TestedSystem,
 } from '#harness/plan';
 import { clientsSender } from '#nemesis';
@@ -23,6 +24,7 @@ import type { Settings, SystemDefinition } from './definition.ts';
 import { keepsData } from './keeps-data.ts';
 import type { LoadedDefinition } from './load-definition.ts';
 import { logPatternText } from './log-pattern.ts';
+import { namedCertificates } from './named-certificates.ts';
 import { neededQuorums } from './needed-nodes.ts';
 import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
 import { planRollingChange } from './plan-rolling-change.ts';
@@ -183,7 +185,12 @@ function planned(
     quorums: quorums === null ? neededQuorums(nodes.length, needs) : quorumFamily(quorums),
     ...(quorums !== null && changeTo !== null && { changeableQuorums: quorums, rollingTarget: changeTo }),
     own: { system },
-    defaults: { ...pace, resend: '0', ...(changeTo !== null && rollingDefaults(given)) },
+    defaults: {
+      ...pace,
+      resend: '0',
+      ...(changeTo !== null && rollingDefaults(given)),
+      ...(given.environment === 'sim' && { startDate: startDateFor(namedCertificates(source, Object.values(set))) }),
+    },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),

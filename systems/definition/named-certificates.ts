@@ -1,0 +1,71 @@
+import { X509Certificate } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import type { Validity } from '#harness/plan';
+
+const textBytesMax = 2 ** 18;
+/** A file with more certificates is a list of authorities, of which a run needs hardly any. */
+const chainMax = 5;
+/** A larger folder is not one of certificates. */
+const filesPerFolderMax = 100;
+const placeholder = /\$?\{[^{}\s]*\}|\*/;
+const word = new RegExp(`(?:[\\w./@+-]|${placeholder.source})+`, 'g');
+const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+/**
+ * The certificates in the files that a definition names: in its text, in `settings`, or in a script or configuration that it names. A
+ * placeholder in a file name stands for any text, and a folder for its files.
+ */
+export function namedCertificates(source: string, settings: readonly string[]): readonly Validity[] {
+  const texts = new Map<string, string>();
+  const follow = (text: string): readonly string[] =>
+    [...new Set(text.match(word))]
+      .flatMap((name) => filesNamed(resolve(dirname(source), name), name))
+      .filter((path) => !texts.has(path) && texts.set(path, textOf(path)))
+      .map((path) => texts.get(path) ?? '');
+  const own = textOf(source);
+  if (own !== '') for (const text of follow([own, ...settings].join(' '))) follow(text);
+  return [own, ...texts.values()].flatMap(validitiesIn);
+}
+
+function filesNamed(path: string, name: string): readonly string[] {
+  const parts = basename(path).split(placeholder);
+  // Words such as "." and "{node}" would name every file.
+  if (!/\w/.test(basename(name).split(placeholder).join(''))) return [];
+  if (parts.length === 1) return [path, ...filesIn(path).filter((file) => /\.(?:pem|ce?rt|cer)$/.test(file))];
+  const pattern = new RegExp(`^${parts.map((part) => part.replaceAll(/\W/g, '\\$&')).join('.*')}$`);
+  return filesIn(dirname(path)).filter((file) => pattern.test(basename(file)));
+}
+
+function filesIn(folder: string): readonly string[] {
+  try {
+    const names = readdirSync(folder).toSorted();
+    return names.length > filesPerFolderMax ? [] : names.map((name) => join(folder, name));
+  } catch {
+    return []; // most words are no folders
+  }
+}
+
+/** Empty unless it is a small text file. Files of the kernel have size 0, and reading some of them waits. */
+function textOf(path: string): string {
+  try {
+    const status = statSync(path, { throwIfNoEntry: false });
+    const isSmall = status?.isFile() === true && status.size > 0 && status.size <= textBytesMax;
+    const text = isSmall ? readFileSync(path, 'latin1') : '';
+    return text.includes('\0') ? '' : text;
+  } catch {
+    return ''; // the program that needs it will say so
+  }
+}
+
+function validitiesIn(text: string): readonly Validity[] {
+  const chain = text.match(pem) ?? [];
+  return (chain.length > chainMax ? [] : chain).flatMap((block) => {
+    try {
+      const { validFrom, validTo } = new X509Certificate(block.replaceAll(/^ +/gm, ''));
+      return [{ fromMs: Date.parse(validFrom), toMs: Date.parse(validTo) }];
+    } catch {
+      return [];
+    }
+  });
+}
