@@ -33,8 +33,6 @@ async function summaryOf(nemesis: string, flaw: string): Promise<string> {
 
 describe.skipIf(isSupervisorAbsent)('a store with a preallocated log', () => {
   test.each([
-    ['error:write-eio', 'crashes', /^INVALID: n1 ended by itself \(was ended by SIGSEGV\)/],
-    ['error:write-eio', 'sulks', /^INVALID: n1 cannot start after a failed write .*the last run failed\n/],
     ['disk:torn', 'strict', /^INVALID: n1 cannot start after a torn write .*incomplete record\n/],
     [
       'disk:torn',

@@ -26,9 +26,9 @@ export async function readLogFrom(path: string, startBytes: number): Promise<str
 const afterError =
   /^(\s|$|goroutine \d|created by |runtime stack:|\[signal |exit status \d|\.\.\.|[\w./*()[\]{}·-]+\(.*\)$|Node\.js v|\}$|stack backtrace:|note: )/;
 
-/** The last lines of a log, at most `linesMax`. If it ends with a stack trace, they are the lines up to the error. */
-export async function logTail(path: string, linesMax: number): Promise<string> {
-  const text = await readLogFrom(path, Math.max(0, (await logSizeBytes(path)) - tailBytesMax));
+/** The last lines of a log, at most `linesMax`, and none before `fromBytes`. If it ends with a stack trace, they are the lines up to the error. */
+export async function logTail(path: string, linesMax: number, fromBytes = 0): Promise<string> {
+  const text = await readLogFrom(path, Math.max(fromBytes, (await logSizeBytes(path)) - tailBytesMax));
   const lines = text.trimEnd().split('\n');
   const error = lines.findLastIndex((line) => !afterError.test(line));
   const isTrace = error !== -1 && lines.length - error > 2;

@@ -1,4 +1,8 @@
-import { expect, test } from 'vitest';
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Exit, Fault } from '#ports';
 import { Node, type NodeParts } from './node.ts';
 
 test('a node is not started on a mount point that has lost its disk', async () => {
@@ -9,4 +13,47 @@ test('a node is not started on a mount point that has lost its disk', async () =
   };
   const node = new Node({ driver, system: {} } as unknown as NodeParts);
   await expect(node.start(1000, new AbortController().signal)).rejects.toThrow('no disk');
+});
+
+const fault: Fault = { kind: 'disk', variant: 'full', nodes: ['n1'] };
+const never = new AbortController().signal;
+
+/** Ends a node under a full disk with `exit`, and lets it recover. Returns the unexpected exits. */
+async function exitsAfter(
+  exit: Exit,
+  { startsAgain }: Readonly<{ startsAgain: boolean }>,
+): Promise<readonly unknown[]> {
+  const directory = mkdtempSync(join(tmpdir(), 'node-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const log = join(directory, 'node.log');
+  const first = Promise.withResolvers<Exit>();
+  const lives = [first.promise, startsAgain ? new Promise<Exit>(() => {}) : Promise.resolve({ code: 3 })];
+  const start = async () => {
+    appendFileSync(log, `${lives.length} starts are left\n`);
+    return { exited: lives.shift() };
+  };
+  const exits: unknown[] = [];
+  const node = new Node({
+    driver: { node: 'n1', files: { directory, log }, start, saveLog: async () => undefined },
+    system: { isReady: async () => startsAgain || lives.length > 0 },
+    onReady: () => undefined,
+    onUnexpectedExit: (end: unknown) => exits.push(end),
+  } as unknown as NodeParts);
+  await node.start(1000, never);
+  node.expectEnd(fault, true);
+  first.resolve(exit);
+  await expect.poll(() => node.isRunning).toBe(false);
+  await node.recover({ fault, from: 'a full disk', timeoutMs: 1000 }, never).catch(() => undefined);
+  return exits;
+}
+
+test('a fault excuses an error, but no segmentation fault', async () => {
+  expect(await exitsAfter({ code: 1 }, { startsAgain: true })).toEqual([]);
+  expect(await exitsAfter({ code: 139 }, { startsAgain: true })).toMatchObject([{ exit: { code: 139 } }]);
+});
+
+test('a fault does not excuse the start after it, whose own log is quoted', async () => {
+  expect(await exitsAfter({ code: 1 }, { startsAgain: false })).toMatchObject([
+    { exit: { code: 3 }, startsAfter: 'a full disk', logTail: '1 starts are left' },
+  ]);
 });

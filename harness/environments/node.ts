@@ -19,7 +19,7 @@ import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd } from './exit.ts';
 import type { FaultyNode, NodeLife, Recovery } from './faults/faulty-node.ts';
-import { logTail } from './log-file.ts';
+import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
 export type NodeParts = Readonly<{
@@ -36,10 +36,10 @@ export type NodeParts = Readonly<{
   onMishap(sentence: string): void;
 }>;
 
-/** One start of a node. `end` is null while it runs. `startsAfter`: as in `UnexpectedExit`, until it is ready. */
+/** One start of a node. `end` is null while it runs. `recovery`, until it is ready: what it recovers from, and where its log begins. */
 type Incarnation = {
   askedEnd: AskedEnd;
-  startsAfter: string | null;
+  recovery: Readonly<{ from: string; logBytes: number }> | null;
   end: Pick<UnexpectedExit, 'exit' | 'status'> | null;
 };
 
@@ -72,8 +72,8 @@ export class Node implements FaultyNode, StatedNode {
   #isClosed = false;
   /** The faults under which the node may stop with an error. */
   readonly #excuses = new Set<Fault>();
-  /** While `recover` starts the node: what it recovers from. */
-  #recoversFrom: string | null = null;
+  /** Set while `recover` starts the node. */
+  #recovery: Incarnation['recovery'] = null;
 
   constructor(parts: NodeParts) {
     const { driver } = parts;
@@ -174,11 +174,12 @@ export class Node implements FaultyNode, StatedNode {
     } finally {
       this.expectEnd(fault, false);
     }
-    this.#recoversFrom = from;
+    await this.#logTail();
+    this.#recovery = { from, logBytes: await logSizeBytes(this.driver.files.log).catch(() => 0) };
     try {
       await this.start(timeoutMs, signal);
     } finally {
-      this.#recoversFrom = null;
+      this.#recovery = null;
     }
   }
 
@@ -217,7 +218,7 @@ export class Node implements FaultyNode, StatedNode {
     const patience = { timeoutMs, pauseShare: 1 / 25, signal };
     const isReady = await waitUntil(async () => isOver() || (await this.isHealthy()), patience);
     if (isReady && !isOver()) {
-      if (this.#current !== null) this.#current.startsAfter = null;
+      if (this.#current !== null) this.#current.recovery = null;
       return;
     }
     const refusal = this.isRunning ? (this.#parts.system.refusal?.(this.node) ?? null) : null;
@@ -319,7 +320,7 @@ export class Node implements FaultyNode, StatedNode {
     if (this.hasStarted) await this.#saveOutput(as);
     this.#isLogSaved = false;
     const started = await this.driver.start(async () => (as === 'replacement' ? as : this.#parts.occasion()));
-    this.#current = { askedEnd: 'none', startsAfter: this.#recoversFrom, end: null };
+    this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     void this.#watch(this.#current, started);
     if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
     await this.driver.afterStart?.();
@@ -339,12 +340,12 @@ export class Node implements FaultyNode, StatedNode {
     );
     if (this.#isClosed || (end.exit === undefined ? excuses.length > 0 : isExcusedEnd(excuses, end.exit))) return;
     if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
-    const { startsAfter } = current;
-    const tail = await this.#logTail();
+    const { recovery } = current;
+    const tail = await this.#logTail(recovery?.logBytes);
     this.#parts.onUnexpectedExit({
       node: this.node,
       ...end,
-      ...(startsAfter !== null && { startsAfter }),
+      ...(recovery !== null && { startsAfter: recovery.from }),
       logTail: tail,
     });
     const { restartTimeoutMs } = this.driver;
@@ -358,8 +359,8 @@ export class Node implements FaultyNode, StatedNode {
       await this.start(timeoutMs, AbortSignal.timeout(timeoutMs));
   }
 
-  #logTail(): Promise<string> {
-    const tail = this.#reading.then(() => savedLogTail(this.driver));
+  #logTail(fromBytes = 0): Promise<string> {
+    const tail = this.#reading.then(() => savedLogTail(this.driver, fromBytes));
     this.#reading = tail;
     return tail;
   }
@@ -374,7 +375,7 @@ export class Node implements FaultyNode, StatedNode {
 }
 
 /** Saves the log of a node, and returns its last lines; empty when it cannot be read. */
-export async function savedLogTail(driver: Pick<NodeDriver, 'saveLog' | 'files'>): Promise<string> {
+export async function savedLogTail(driver: Pick<NodeDriver, 'saveLog' | 'files'>, fromBytes = 0): Promise<string> {
   await driver.saveLog().catch(() => null);
-  return logTail(driver.files.log, 5).catch(() => '');
+  return logTail(driver.files.log, 5, fromBytes).catch(() => '');
 }

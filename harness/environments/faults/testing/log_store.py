@@ -1,14 +1,11 @@
 """A register store with checksummed records in a preallocated file. Usage: log_store.py PORT DATA FLAW
 
-It reads the file through a mapping, and also writes a diary that it never reads. The flaws:
-  strict   it does not start if the last record is incomplete
-  crashes  a failed write ends it with SIGSEGV
-  sulks    after a failed write it never starts again
+It reads the file through a mapping, and also writes a diary that it never reads. With the flaw `strict`, it does not start if the last record
+is incomplete.
 """
 
 import mmap
 import os
-import signal
 import socket
 import sys
 import zlib
@@ -16,8 +13,6 @@ import zlib
 port, flaw = int(sys.argv[1]), sys.argv[3]
 os.chdir(sys.argv[2])
 RECORD, UNUSED = 100, b"\xff"
-if os.path.exists("sulking"):
-    sys.exit("error: the last run failed")
 records, diary = os.open("records", os.O_RDWR | os.O_CREAT), open("diary", "a")
 if os.fstat(records).st_size == 0:
     os.write(records, UNUSED * 2**20)
@@ -41,16 +36,9 @@ if flaw == "strict" and stored != UNUSED * RECORD:
 
 def put(key, value):
     global end
-    try:
-        print(f"{key} is now {value}. " * 60, file=diary, flush=True)
-        end += os.pwrite(records, record(key, value), end)
-        os.fsync(records)
-    except OSError as error:
-        if flaw == "crashes":
-            os.kill(os.getpid(), signal.SIGSEGV)
-        if flaw == "sulks":
-            os.mkdir("sulking")
-        sys.exit(f"panic: {error}")
+    print(f"{key} is now {value}. " * 60, file=diary, flush=True)
+    end += os.pwrite(records, record(key, value), end)
+    os.fsync(records)
     data[key] = value
 
 
