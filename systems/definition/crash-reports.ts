@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+
 /** A line of a log that reports a bug. `what`: for example `a data race`. `text`: the words that show it. */
 export type CrashReport = Readonly<{ what: string; text: string }>;
 
@@ -25,11 +27,7 @@ const searchedLength = 500;
 const prefix = /^(?:(?:\[[^\]]*\]:?|\d[\d\-/:.,TZ+]*|[\w.-]+ *\|) +)+(?=\S)/;
 
 function withoutPrefix(line: string): string {
-  // oxlint-disable-next-line no-control-regex -- sanitizers colour their reports
-  return line
-    .slice(0, searchedLength)
-    .replaceAll(/\u001b\[[\d;]*m/g, '')
-    .replace(prefix, '');
+  return stripVTControlCharacters(line.slice(0, searchedLength)).replace(prefix, '');
 }
 
 /** `after` has to match the last line before that is not indented, together with the first indented line that follows it. */
