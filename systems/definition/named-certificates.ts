@@ -10,6 +10,7 @@ const chainMax = 5;
 const filesPerFolderMax = 100;
 const placeholder = /\$?\{[^{}\s]*\}|\*/;
 const word = new RegExp(`(?:[\\w./@+-]|${placeholder.source})+`, 'g');
+const key = /^ *\w+:/gm;
 const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
@@ -19,7 +20,7 @@ const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 export function namedCertificates(source: string, settings: readonly string[]): readonly Validity[] {
   const texts = new Map<string, string>();
   const follow = (text: string): readonly string[] =>
-    [...new Set(text.match(word))]
+    [...new Set(text.replaceAll(key, '').match(word))]
       .flatMap((name) => filesNamed(resolve(dirname(source), name), name))
       .filter((path) => !texts.has(path) && texts.set(path, textOf(path)))
       .map((path) => texts.get(path) ?? '');
