@@ -11,7 +11,6 @@ import {
 import type { Explanation } from './explain/explanation.ts';
 import { transactionsHeadline } from './explain/transactions-headline.ts';
 import { failedWriteHint } from './failed-write-hint.ts';
-import { hasObservation } from './has-observation.ts';
 import type { Doubt } from './history/doubt.ts';
 import type { Mapping } from './history/fields/mapping.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
@@ -27,6 +26,7 @@ import { type AnyModel, ModelError } from './models/model.ts';
 import { type MultiRegisterState, multiRegisterModel } from './models/multi-register.ts';
 import { tableAnomaly } from './naming/table-anomaly.ts';
 import { type NilReads, nilReadHint, withoutNilAnswers } from './nil-reads.ts';
+import { observation } from './observation.ts';
 import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
 import { plainVerdict } from './plain/plain-verdict.ts';
@@ -80,8 +80,8 @@ export type HistoryVerdict = Verdict &
 
 /**
  * Checks a history against a model: an object such as a register, or transactions. The history is a table from `readTable`,
- * or a list of events or whole operations, read like those of a file. If no read or other
- * observation ended in `ok`, the verdict is `unknown`.
+ * or a list of events or whole operations, read like those of a file. If no operation ended in `ok`, or none of
+ * its reads did, the verdict is `unknown`.
  *
  * ```ts
  * import { checkHistory } from 'ballotproof/checker';
@@ -160,10 +160,14 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
     return hint === null ? verdict : { ...verdict, evidence: [...verdict.evidence, hint] };
   }
   if (table.type.includes(endings.indexOf('ok'))) {
-    const { kind, model } = verdict;
-    const isExempt = kind === 'unknown' || typeof options.model === 'object' || plainCheckerNamed(model) !== undefined;
-    if (isExempt || hasObservation(withUsualFunctions(table), model)) return verdict;
-    return { kind: 'unknown', reasons: ['No read succeeded, and writes alone are legal in any order.'], model };
+    const { model } = verdict;
+    if (verdict.kind === 'unknown' || typeof options.model === 'object' || plainCheckerNamed(model)) return verdict;
+    const found = observation(withUsualFunctions(table), model);
+    if (found === 'answered') return verdict;
+    const weak = 'and writes alone are legal in any order.';
+    return found === 'none'
+      ? { ...verdict, evidence: [...verdict.evidence, `This is weak evidence: the history has no read, ${weak}`] }
+      : { kind: 'unknown', reasons: [`No read succeeded, ${weak}`], model };
   }
   const reason =
     table.size === 0

@@ -71,13 +71,19 @@ test.each<[string, readonly Done[]]>([
 
 test.each<[string, readonly Done[]]>([
   ['register', [['write', 4], failed('read')]],
-  ['key-value', [['put', 'a']]],
+  ['key-value', [['put', 'a'], failed('get')]],
   ['counter', [['add', 4], failed('read')]],
   ['jepsen-counter', [['add', 4]]],
-  ['fifo-queue', [['enqueue', 4]]],
-  ['set', [['add', 4]]],
+  [
+    'fifo-queue',
+    [
+      ['enqueue', 4],
+      ['dequeue', null, null, 'info'],
+    ],
+  ],
+  ['set', [['add', 4], failed('contains', 4)]],
   ['total-queue', [['drain', null, []]]],
-  ['list-append', [['txn', [['append', 'x', 4]]]]],
+  ['list-append', [['txn', [['append', 'x', 4]]], failed('txn', [['r', 'x', null]])]],
 ])('%s is unknown if nothing was read', (model, operations) => {
   expect(verdictOf(model, operations).kind).toBe('unknown');
 });
@@ -108,6 +114,13 @@ test('the old value in the record of a whole write is not dropped, and an acknow
 test.each([{ output: { value: 4 } }, { found: true }, { prev_value: 4 }])('a delete with %j is refused', (result) => {
   const put = { op: 'put', value: 4, start: 1, end: 2 };
   expect(() => checkHistory([put, { op: 'delete', ...result, start: 3, end: 4 }])).toThrow('does not check the result');
+});
+
+test('a history of writes alone is valid, and the verdict says how little that means', () => {
+  expect(verdictOf('register', [['write', 4]])).toMatchObject({
+    kind: 'valid',
+    evidence: expect.arrayContaining([expect.stringContaining('weak evidence')]),
+  });
 });
 
 test('jepsen-set says that it checks only the last read', () => {

@@ -29,6 +29,15 @@ test.each<[string, readonly Step[]]>([
   ['a watch that is repeated after a lost answer', [...both, [0, 'fail', 'watch', { after: 0 }], watch(0, [a, b])]],
   ['a subscriber that starts again from an older revision', [...both, watch(0, [a, b]), watch(2, [b])]],
   ['a compacted change', [...both, watch(0, { compacted: 3 }), watch(3, [b])]],
+  [
+    'compactions at the end of a stream that has resumed after others',
+    [
+      ...both,
+      watch(0, { compacted: 3 }),
+      watch(3, [b]),
+      ...[5, 6, 7].flatMap((next) => [publish(next, next), watch(next - 1, { compacted: next })]),
+    ],
+  ],
   ['an unknown write that took effect', [[8, 'info', 'publish', 10], publish(20, 4), watch(0, [a, b])]],
   ['an unknown write that did not', [[8, 'info', 'publish', 10], publish(20, 4), watch(0, [b])]],
   ['an unknown write that took effect late', [[8, 'info', 'publish', 20], publish(10, 2), watch(0, [a, b])]],
@@ -96,7 +105,10 @@ test.each<[string, readonly Step[]]>([
   ['Subscriber 1 on n1 received 0 of 2 changes', [...both, watch(0, [a, b]), watch(0, { compacted: 4 }, 1)]],
   ['Subscriber 1 on n1 received no change', [...both, watch(0, [a, b]), watch(4, [], 1)]],
   ['no client saw a revision above 4', [...both, watch(0, [a]), watch(2, { compacted: 90 })]],
-  ['received only 1 of 3 changes', [...both, publish(30, 5), watch(0, { compacted: 4 }), watch(4, [[5, 30]])]],
+  [
+    'received only 1 of 6 changes',
+    [...[1, 2, 3, 4, 5, 6].map((next) => publish(next, next)), watch(0, { compacted: 5 }), watch(5, [[6, 6]])],
+  ],
   [
     'received 3 of 6 changes, and none after revision 5',
     [

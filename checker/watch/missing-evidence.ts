@@ -3,8 +3,9 @@ import { isCompaction } from './poll.ts';
 import { firstAbove } from './watch-errors.ts';
 import type { RecordedPoll, WatchHistory } from './watch-history.ts';
 
-/** A subscriber that ends with this many compactions, and no event between them, does not show that the stream resumes. */
+/** A stream that ends with this many compactions in a row may have stopped. It gets more if it has resumed after some before. */
 const compactionsMax = 3;
+const skippedPerEventMax = 4;
 const keepLonger = 'Compacted changes cannot be checked; let the server keep them for longer.';
 
 /** Why a history without violations proves too little; null: it proves enough. */
@@ -58,7 +59,7 @@ function unseenRevision({ attempts, acknowledged, polls }: WatchHistory): string
   return `Subscriber ${beyond.by.process}${onNode(beyond.by)} was told that the changes up to revision ${beyond.reached} were compacted, but no client saw a revision above ${newest}.`;
 }
 
-/** Each subscriber needs events, also after its compactions. Together they need at least as many as were compacted. */
+/** Each subscriber needs events, also after its compactions. Together they need a fifth of the changes. */
 function fewEvents({ subscribers, acknowledged, polls }: WatchHistory): string | null {
   const sorted = acknowledged.toSorted((one, other) => one.revision - other.revision);
   const sum = (some: readonly RecordedPoll[], count: (poll: RecordedPoll) => number): number =>
@@ -73,17 +74,20 @@ function fewEvents({ subscribers, acknowledged, polls }: WatchHistory): string |
     const [last, own = []] = [watches.at(-1), pollsOf.get(process)];
     if (last === undefined) continue;
     const lastEvent = own.findLast((poll) => delivered(poll) > 0);
-    const later = own
-      .slice(lastEvent === undefined ? 0 : own.indexOf(lastEvent) + 1)
-      .filter((poll) => skipped(poll) > 0);
+    // The compactions in a row: the most after which events came again, and those at the end.
+    let [resumed, later] = [0, 0];
+    for (const poll of own) {
+      if (delivered(poll) > 0) [resumed, later] = [Math.max(resumed, later), 0];
+      else if (skipped(poll) > 0) later += 1;
+    }
     const who = `Subscriber ${process}${onNode(last)}`;
-    if (lastEvent === undefined && later.length > 0) return `${who} received ${share(own)}. ${keepLonger}`;
+    if (lastEvent === undefined && later > 0) return `${who} received ${share(own)}. ${keepLonger}`;
     if (lastEvent === undefined && last.type !== 'info')
       return `${who} received no change, so its stream was not checked.`;
-    if (later.length >= compactionsMax)
+    if (later >= compactionsMax + 2 * resumed)
       return `${who} received ${share(own)}, and none after revision ${lastEvent?.reached}: all later ones were reported as compacted. ${keepLonger}`;
   }
-  return sum(polls, delivered) < sum(polls, skipped)
+  return skippedPerEventMax * sum(polls, delivered) < sum(polls, skipped)
     ? `The subscribers received only ${share(polls)}. ${keepLonger}`
     : null;
 }
