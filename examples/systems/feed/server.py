@@ -13,7 +13,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 port, path, resume = int(sys.argv[1]), os.path.join(sys.argv[2], "feed.log"), sys.argv[3]
 log = open(path, "a")
-log.truncate(open(path, "rb").read().rfind(b"\n") + 1)  # a power failure may have torn the last line
+# A power failure may have torn the last line, or left zeros in it.
+log.truncate(open(path, "rb").read().partition(b"\0")[0].rfind(b"\n") + 1)
+os.fsync(log.fileno())
 values, changed = open(path).read().split(), threading.Condition()
 
 

@@ -24,9 +24,11 @@ def store(method, key, value):
 
 
 if os.path.exists(log_path):
-    os.truncate(log_path, open(log_path, "rb").read().rfind(b"\n") + 1)  # a power failure may have torn the last line
+    with open(log_path, "r+b") as file:  # a power failure may have torn the last line, or left zeros in it
+        file.truncate(file.read().partition(b"\0")[0].rfind(b"\n") + 1)
+        os.fsync(file.fileno())
     for line in open(log_path):
-        store(*line.split())
+        store(*line[:-1].split(" ", 2))
 
 
 class Handler(BaseHTTPRequestHandler):
