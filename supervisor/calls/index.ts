@@ -23,7 +23,7 @@ const missingCalls: Handlers = {
   // The C library tries these two in every program.
   'rseq clone3': answering(-ERROR.ENOSYS),
   [`io_uring_setup io_setup timer_create futex_waitv openat2 statx pidfd_open pidfd_send_signal userfaultfd
-    copy_file_range preadv2 pwritev2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
+    copy_file_range preadv2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
     answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
 };
 
