@@ -65,7 +65,7 @@ export class Disk {
 
   /** How many bytes from the start of the range need no new block. A full disk refuses even an append that fits the last block. */
   roomIn(file: Descriptor, { from, to }: Range): number {
-    const written = new Set(this.unsynced(file).content.pagesIn({ from, to }));
+    const written = new Map(this.unsynced(file).content.pagesIn({ from, to }));
     let end = from;
     while (end < to) {
       const { from: page } = inPages({ from: end, to });

@@ -12,10 +12,8 @@ export const wholeFile: Range = { from: 0, to: Number.POSITIVE_INFINITY };
 export interface FileContent {
   readonly size: number;
   readonly isDeleted: boolean;
-  /** The pages that touch the range and are not holes. */
-  pagesIn(range: Range): Iterable<number>;
-  /** Zeros follow the end of the file. The next call may overwrite the result. */
-  peek(page: number): Buffer;
+  /** The pages that touch the range and are not holes. Zeros follow the end of the file. The next page may overwrite the bytes. */
+  pagesIn(range: Range): Iterable<readonly [page: number, bytes: Buffer]>;
   replace(pages: ReadonlyMap<number, Buffer>, size: number): void;
   close(): void;
 }

@@ -27,12 +27,9 @@ class MemoryFile implements FileContent {
   blocks = new Set([0, pageBytes]);
   size = 5000;
 
-  pagesIn(within: Range): number[] {
-    return pages.filter((page) => touches(within, page) && this.blocks.has(page));
-  }
-
-  peek(page: number): Buffer {
-    return this.bytes.subarray(page, page + pageBytes);
+  pagesIn(within: Range): (readonly [number, Buffer])[] {
+    const found = pages.filter((page) => touches(within, page) && this.blocks.has(page));
+    return found.map((page) => [page, this.bytes.subarray(page, page + pageBytes)]);
   }
 
   replace(left: ReadonlyMap<number, Buffer>, size: number): void {

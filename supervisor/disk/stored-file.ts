@@ -4,7 +4,8 @@ import { CALL } from '../linux.ts';
 import { type FileContent, inPages, pageBytes, type Range } from './file-content.ts';
 
 const SEEK = { DATA: 3, HOLE: 4 } as const;
-const lastRead = Buffer.alloc(pageBytes);
+const chunk = Buffer.alloc(64 * pageBytes);
+const chunkPages = Array.from({ length: 64 }, (_, index) => chunk.subarray(index * pageBytes, (index + 1) * pageBytes));
 
 /** A file in the memory file system of a node. */
 export class StoredFile implements FileContent {
@@ -22,20 +23,23 @@ export class StoredFile implements FileContent {
     return fstatSync(this.#file).nlink === 0;
   }
 
-  *pagesIn(range: Range): Generator<number> {
+  *pagesIn(range: Range): Generator<readonly [number, Buffer]> {
     const { from, to } = inPages(range);
     for (let page = from; page < to; ) {
       page = syscall(CALL.lseek, this.#file, page, SEEK.DATA);
       if (page < 0 || page >= to) return;
-      // The search for a hole takes as long as the file is.
-      const end = to - page <= 64 * pageBytes ? page + 1 : syscall(CALL.lseek, this.#file, page, SEEK.HOLE);
-      for (; page < Math.min(end, to); page += pageBytes) yield page;
+      // The search for a hole takes as long as the file is, so a short range goes page by page.
+      const hole = to - page <= chunk.length ? page + 1 : syscall(CALL.lseek, this.#file, page, SEEK.HOLE);
+      const end = inPages({ from: page, to: Math.min(hole, to) }).to;
+      while (page < end) {
+        const length = Math.min(chunk.length, end - page);
+        chunk.fill(0, readSync(this.#file, chunk, 0, length, page), length);
+        for (const bytes of chunkPages.slice(0, length / pageBytes)) {
+          yield [page, bytes];
+          page += pageBytes;
+        }
+      }
     }
-  }
-
-  peek(page: number): Buffer {
-    const length = readSync(this.#file, lastRead, 0, pageBytes, page);
-    return length === pageBytes ? lastRead : lastRead.fill(0, length);
   }
 
   replace(pages: ReadonlyMap<number, Buffer>, size: number): void {

@@ -106,7 +106,7 @@ export class UnsyncedFile {
     this.#noticeChanges(wholeFile);
     return Array.from(this.#pages, ([page, olds]) => {
       const blocked = olds.findIndex(({ until, needsJournal }) => needsJournal && until >= lostFrom);
-      const versions = [...olds.map(({ bytes }) => bytes), copyOf(this.content.peek(page))];
+      const versions = [...olds.map(({ bytes }) => bytes), this.#copyPage(page)];
       const changedAt = olds.at(-1)?.until ?? 0;
       return { page, changedAt, versions: blocked < 0 ? versions : versions.slice(0, blocked + 1) };
     });
@@ -133,7 +133,7 @@ export class UnsyncedFile {
     if (result < 0) return result;
     const at = this.#journal.tick();
     for (const [page, bytes] of before) this.#keep(page, bytes, at, true);
-    for (const page of before.keys()) this.#seen?.set(page, copyOf(this.content.peek(page)));
+    for (const page of before.keys()) this.#seen?.set(page, this.#copyPage(page));
     if (size !== null) this.#sizes.push({ at, size });
     this.#awaited.push(at);
     const commit = (): void => {
@@ -149,7 +149,12 @@ export class UnsyncedFile {
 
   #read(range: Range): ReadonlyMap<number, Buffer> {
     this.#noticeChanges(range);
-    return new Map(Array.from(this.content.pagesIn(range), (page) => [page, copyOf(this.content.peek(page))]));
+    return new Map(Array.from(this.content.pagesIn(range), ([page, bytes]) => [page, copyOf(bytes)]));
+  }
+
+  #copyPage(page: number): Buffer {
+    const [found] = this.content.pagesIn({ from: page, to: page + 1 });
+    return found === undefined ? blankPage : copyOf(found[1]);
   }
 
   /** A blank page may be a hole, so it counts as one. */
@@ -188,8 +193,8 @@ export class UnsyncedFile {
     if (size !== this.#size) [this.#syncedSize, this.#sizes] = [size, []];
     if (this.#seen === null) return;
     const at = this.#journal.tick();
-    for (const page of this.content.pagesIn(range)) {
-      const [old, now] = [this.#seen.get(page) ?? blankPage, this.content.peek(page)];
+    for (const [page, now] of this.content.pagesIn(range)) {
+      const old = this.#seen.get(page) ?? blankPage;
       if (old.equals(now)) continue;
       this.#keep(page, old, at, false);
       this.#seen.set(page, copyOf(now));
@@ -198,7 +203,7 @@ export class UnsyncedFile {
 
   #see(range: Range): void {
     if (this.#seen === null) return;
-    for (const page of this.content.pagesIn(range)) this.#seen.set(page, copyOf(this.content.peek(page)));
+    for (const [page, bytes] of this.content.pagesIn(range)) this.#seen.set(page, copyOf(bytes));
   }
 }
 

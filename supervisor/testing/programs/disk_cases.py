@@ -214,6 +214,26 @@ def test_every_way_to_sync_keeps_the_data():
         equal(outcomes(write), [{'a': 'new'}])
 
 
+@simulated
+def test_a_large_mapped_file_with_holes_keeps_its_synced_pages():
+    reset()
+    places = [*range(0, 400_000, 3000), 2**32 - 1]
+    with open('data/a', 'w+b') as file:
+        file.truncate(2**32)
+        memory = mmap.mmap(file.fileno(), 0)
+
+    def left():
+        for value in b'on':
+            memory.flush()
+            for at in places:
+                memory[at] = value
+        ask('losePower', 'n1', False)
+        return bytes(memory[at] for at in places)
+
+    found = {runs(left().decode()) for _ in range(12)}
+    assert 'o' in found and '0' not in ''.join(found), found
+
+
 def write_mapped_in_child():
     with open('data/a', 'r+b') as file:
         memory = mmap.mmap(file.fileno(), 0)
