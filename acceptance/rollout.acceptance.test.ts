@@ -1,47 +1,48 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'vitest';
+import { type Patch, type PaxosExample, patchedExample, wrongRules } from '../cli/quorum/testing/broken-examples.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof } from './testing/ballotproof.ts';
-import { type ProgramResult, projectDirectory, type Shell } from './testing/shell.ts';
+import type { ProgramResult, Shell } from './testing/shell.ts';
 
-const examples = join(projectDirectory, 'examples', 'systems');
+/** Runs `quorum certify` with these words on a patched copy of an example. */
+function certifyExample(shell: Shell, example: PaxosExample, words: string, patch?: Patch): Promise<ProgramResult> {
+  const store = shell.storeDirectory;
+  const options = ['--system', patchedExample(example, store, patch), '--store', store];
+  return ballotproof(shell, ['quorum', 'certify', ...words.split(' '), ...options]);
+}
 
-/** A text of the example's server.py, and its replacement. */
-type Patch = readonly [text: string, replacement: string];
-
-/** Certifies 5/4/2 on a patched copy of the example. */
 function certify(shell: Shell, today: string, patch?: Patch): Promise<ProgramResult> {
-  const copy = join(shell.storeDirectory, 'example');
-  for (const name of ['flexible-paxos', 'flexible-paxos.yaml'])
-    cpSync(join(examples, name), join(copy, name), { recursive: true });
-  if (patch !== undefined) {
-    const server = join(copy, 'flexible-paxos', 'server.py');
-    const source = readFileSync(server, 'utf8');
-    expect(source).toContain(patch[0]);
-    writeFileSync(server, source.replace(...patch));
-  }
-  const options = [
-    '--system',
-    join(copy, 'flexible-paxos.yaml'),
-    '--environment',
-    'process',
-    '--store',
-    shell.storeDirectory,
-  ];
-  return ballotproof(shell, ['quorum', 'certify', '5/4/2', '--today', today, ...options]);
+  return certifyExample(shell, 'flexible-paxos', `5/4/2 --today ${today} --environment process`, patch);
 }
 
 function fixed(assignment: string): Patch {
   return ['args = parser.parse_args()', `args = parser.parse_args()\n${assignment}`];
 }
 
-test('a safe change has no objection within ten minutes', async ({ shell }) => {
-  const startMs = performance.now();
-  const { status, stdout } = await certify(shell, '5/4/3');
-  expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*5\/3\/2 .*5\/4\/1/)]);
-  expect(performance.now() - startMs).toBeLessThan(600_000);
-});
+const safeChanges = [
+  ['flexible-paxos', '5/4/2 --today 5/4/3'],
+  ['fast-paxos', '5/3/3/4 --today 5/3/3'],
+] as const;
+
+for (const [example, change] of safeChanges) {
+  for (const environment of ['process', 'sim']) {
+    test(`${change} on ${example} in ${environment} has no objection within ten minutes`, async ({ shell }) => {
+      const startMs = performance.now();
+      const { status, stdout } = await certifyExample(shell, example, `${change} --environment ${environment}`);
+      expect([status, stdout]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND: .*\nThe votes show [1-9]/)]);
+      expect(performance.now() - startMs).toBeLessThan(600_000);
+    });
+  }
+}
+
+for (const [example, setting] of [['flexible-paxos', '5/3/3'], ['fast-paxos', '5/3/3/4']] as const) {
+  for (const [what, patch] of Object.entries<Patch>(wrongRules[example])) {
+    test(`simulated nodes of ${example} that ${what} are convicted`, async ({ shell }) => {
+      const { status, stdout } = await certifyExample(shell, example, `${setting} --environment sim --seed 1`, patch);
+      expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: a test failed/)]);
+    });
+  }
+}
 
 test('a rolling restart between quorums that need not intersect is ruled out', async ({ shell }) => {
   const { status, stdout } = await certify(shell, '5/3/3');

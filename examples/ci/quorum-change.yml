@@ -18,13 +18,13 @@ jobs:
           node-version: 24
       - if: steps.quorums.outputs.changed
         run: npm ci
-      # Add "--system my-paxos.yaml" to test your own nodes instead of the built-in node (docs/rollouts.md in Ballotproof).
+      # my-paxos.yaml defines your nodes (docs/rollouts.md in Ballotproof). --require-contested-pick fails the job if it loses its "claims".
       # Status 1 is an objection. Status 2, not enough evidence, stops the merge too: nobody has shown that the change is harmless. Raise the
       # time limit, or let a person decide who has read the page.
       - if: steps.quorums.outputs.changed
         run: |
           if git show HEAD^1:quorums.json > quorums-today.json; then set -- --today quorums-today.json; fi
-          npx --no ballotproof quorum certify quorums.json "$@" --time-limit 20m >> "$GITHUB_STEP_SUMMARY"
+          npx --no ballotproof quorum certify quorums.json "$@" --system my-paxos.yaml --require-contested-pick --time-limit 20m >> "$GITHUB_STEP_SUMMARY"
       - if: always() && steps.quorums.outputs.changed
         uses: actions/upload-artifact@v7
         with:

@@ -1,0 +1,45 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { type Patch, patchedExample, wrongRules } from './testing/broken-examples.ts';
+
+const wrong = wrongRules['fast-paxos'];
+
+/** Runs a command on a copy of the fast example. */
+async function simulate(command: string, patch?: Patch) {
+  const store = mkdtempSync(join(tmpdir(), 'ballotproof-paxos-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const options = ['--system', patchedExample('fast-paxos', store, patch), '--environment', 'sim', '--store', store];
+  return { store, ...(await startBallotproof(...command.split(' '), ...options, '--seed', '1').ended) };
+}
+
+function staged(fault: string, windows: number): string {
+  const timing = `--nemesis-interval 4 --time-limit ${4 * windows}`;
+  return `run register --nemesis quorum:${fault} ${timing} --rate 10 --concurrency 4n --op-timeout 2`;
+}
+
+// The acceptance case `rollout` has all wrong rules, with `quorum certify`.
+describe.skipIf(isSupervisorAbsent)('the fast example in the simulator', () => {
+  test.each([
+    ['contested-classic', 'pick the commonest value', 'olderInMajority'],
+    ['contested-fast', 'want one vote too many', 'splitVotes'],
+  ] as const)('%s convicts nodes that %s, and the picks are counted', async (fault, rule, kind) => {
+    const { status, stdout, store } = await simulate(staged(fault, 1), wrong[rule]);
+    expect([status, stdout]).toEqual([1, expect.stringContaining('two values are chosen')]);
+    const { facts } = JSON.parse(readFileSync(join(store, 'latest', 'results.json'), 'utf8'));
+    expect(facts.contestedPicks[kind]).toBeGreaterThan(0);
+  });
+
+  test('restart-promised convicts nodes that forget a promise', async () => {
+    const { status, stdout } = await simulate(staged('restart-promised', 1), wrong['forget a promise']);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/acceptor rules: n\d, line \d+: /)]);
+  });
+
+  test('a measurement notices nodes that ignore their classic quorum', async () => {
+    const { status, stdout } = await simulate('quorum measure 3/2/2', ['args.quorums["classic"]', '1']);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/classic +1 +n\d +progress .* yes\n.*no progress .* NO\n/)]);
+  });
+});
