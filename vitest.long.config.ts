@@ -8,6 +8,7 @@ const computing = [
   'checker/**/*',
   'simulator/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
+  'cli/quorum/simulated-paxos',
   'cli/simulation/{exact-search,simulation}',
   'harness/environments/compose/read-project',
   'harness/environments/supervised/{native-comparison,system-calls}',

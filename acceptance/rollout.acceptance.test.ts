@@ -35,7 +35,10 @@ for (const [example, change] of safeChanges) {
   }
 }
 
-for (const [example, setting] of [['flexible-paxos', '5/3/3'], ['fast-paxos', '5/3/3/4']] as const) {
+for (const [example, setting] of [
+  ['flexible-paxos', '5/3/3'],
+  ['fast-paxos', '5/3/3/4'],
+] as const) {
   for (const [what, patch] of Object.entries<Patch>(wrongRules[example])) {
     test(`simulated nodes of ${example} that ${what} are convicted`, async ({ shell }) => {
       const { status, stdout } = await certifyExample(shell, example, `${setting} --environment sim --seed 1`, patch);

@@ -88,7 +88,8 @@ test.each([0, 1, 2])(
     const examined = await runStep(scriptWith('certify'), status);
     expect(examined).toEqual({
       status,
-      written: '--no ballotproof quorum certify quorums.json --today quorums-today.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n',
+      written:
+        '--no ballotproof quorum certify quorums.json --today quorums-today.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n',
     });
     expect(readFileSync(join(repository, 'quorums-today.json'), 'utf8')).toBe('old');
   },
@@ -97,7 +98,9 @@ test.each([0, 1, 2])(
 test('the first quorum file of a repository is compared with the default', async () => {
   await pullRequest({ 'quorums.json': 'new' }, {});
   const { written } = await runStep(scriptWith('certify'));
-  expect(written).toBe('--no ballotproof quorum certify quorums.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n');
+  expect(written).toBe(
+    '--no ballotproof quorum certify quorums.json --system my-paxos.yaml --require-contested-pick --time-limit 20m\n',
+  );
 });
 
 test('the page is kept even if the command fails', () => {

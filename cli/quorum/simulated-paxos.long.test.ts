@@ -40,6 +40,9 @@ describe.skipIf(isSupervisorAbsent)('the fast example in the simulator', () => {
 
   test('a measurement notices nodes that ignore their classic quorum', async () => {
     const { status, stdout } = await simulate('quorum measure 3/2/2', ['args.quorums["classic"]', '1']);
-    expect([status, stdout]).toEqual([1, expect.stringMatching(/classic +1 +n\d +progress .* yes\n.*no progress .* NO\n/)]);
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(/classic +1 +n\d +progress .* yes\n.*no progress .* NO\n/),
+    ]);
   });
 });

@@ -74,7 +74,7 @@ export class DefinitionRuns {
       '--seed',
       seed,
     ];
-    say(`${neighbour === null ? test.what : `the same on ${nameOf(neighbour)}`}, ${seconds} s`);
+    say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${seconds} s`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
     if (result.kind !== 'run') return runOutcome(result, commandText(args), []);

@@ -83,8 +83,6 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   if (testsChange) planOf(target, today, { nemesis: 'none' });
   const runs = await DefinitionRuns.open(target, request);
   const all = faultTests(candidate, can);
-  const ofControls = all.find(({ isOfControls }) => isOfControls === true);
-  invariant(ofControls !== undefined, 'one test is that of the controls');
   const tests: FaultTest[] = [];
   for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
   const hasClaims = definition.claims !== undefined;
@@ -92,7 +90,6 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const evidence = await gatherEvidence({
     ...rules,
     tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : [])],
-    ofControls,
     lanes: runs.isSimulated ? availableParallelism() : 1,
     neighbours: unsafeNeighbours(candidate),
     usesAllTime: request.hasTimeLimit,

@@ -16,7 +16,7 @@ export type FaultTest = Readonly<{
   isUnderLoad?: boolean;
   /** The contested picks that it stages. With claims it is repeated until they are seen. */
   picks?: readonly PickKind[];
-  /** Whether the negative controls take it too (default: false). */
+  /** Whether it is repeated whenever the negative controls are (default: false). */
   isOfControls?: boolean;
   /** The quorums at the start (default: those under test). */
   startsWith?: QuorumSystem;
@@ -55,7 +55,7 @@ export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>
     {
       what: 'leader changes after a minimal quorum has decided',
       faults: tight,
-      windows: controlWindows * tight.length,
+      windows: 2 * tight.length,
       windowSeconds: 10,
       isOfControls: true,
     },
@@ -84,12 +84,14 @@ export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>
   return tests.filter((test) => test !== false);
 }
 
-const controlWindows = 2;
-
-/** The part of a test that aims at the quorum that is too small. */
-export function controlTest(test: FaultTest, { phase }: Neighbour): FaultTest {
-  const faults = [phase === 'fast' ? 'quorum:tight-fast' : 'quorum:tight-classic'];
-  return phase === 'phase1' ? test : { ...test, faults, windows: controlWindows };
+/** The faults of the tests that aim at the quorum that is too small, with one window each. */
+export function controlTest({ system, phase }: Neighbour, windowSeconds: number): FaultTest {
+  const paths = [
+    ...(phase === 'fast' ? [] : ['classic']),
+    ...(phase !== 'classic' && usesFastRounds(system) ? ['fast'] : []),
+  ];
+  const faults = paths.flatMap((path) => [`quorum:contested-${path}`, `quorum:tight-${path}`]);
+  return { what: 'leader changes', faults, windows: faults.length, windowSeconds, flags: manyClients };
 }
 
 /** The change itself, under load. */

@@ -47,7 +47,6 @@ async function certified({
   const evidence = await gatherEvidence({
     ...rules,
     tests,
-    ofControls: tests.find(({ isOfControls }) => isOfControls === true) as FaultTest,
     neighbours: unsafeNeighbours(sizes(setting)),
     lanes,
     usesAllTime,

@@ -8,8 +8,6 @@ import { picksOf } from './wanted-picks.ts';
 export type Gathering = EvidenceRules &
   Readonly<{
     tests: readonly FaultTest[];
-    /** The test of the negative controls. It is among `tests`, unless the quorums of the candidate do not allow it. */
-    ofControls: FaultTest;
     neighbours: readonly Neighbour[];
     /** Whether to go on testing after the evidence is complete, until the time is up. */
     usesAllTime: boolean;
@@ -29,7 +27,7 @@ const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
 
 /**
  * Tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only what is missing. The
- * candidate takes the controls' test in every round in which they do, so it is never tested less than they are.
+ * candidate gets tight faults in every round in which the controls do.
  */
 export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
   const { usesAllTime, hasClaims, lanes, say } = gathering;
@@ -84,9 +82,11 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
       for (const { path, outcome } of evidence.paths) say(`${path}: ${outcome}`);
       if (hasOutcome('contradicted')) break;
     }
-    const ofControls = tests.find(({ test }) => test.isOfControls === true)?.test ?? gathering.ofControls;
+    const windowSeconds = Math.max(
+      ...tests.map(({ test }) => (test.startsWith === undefined ? test.windowSeconds : 0)),
+    );
     const tryOn = ({ neighbour }: Evidence['controls'][number]) =>
-      gathering.run(controlTest(ofControls, neighbour), neighbour);
+      gathering.run(controlTest(neighbour, windowSeconds), neighbour);
     for await (const [control, outcome] of inBatches(open, lanes, tryOn)) {
       if (outcome === null) return evidence;
       control.runs.push(outcome);
