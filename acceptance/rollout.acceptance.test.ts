@@ -39,7 +39,7 @@ for (const [example, setting] of [
   ['flexible-paxos', '5/3/3'],
   ['fast-paxos', '5/3/3/4'],
 ] as const) {
-  for (const [what, patch] of Object.entries<Patch>(wrongRules[example])) {
+  for (const [what, patch] of Object.entries(wrongRules[example])) {
     test(`simulated nodes of ${example} that ${what} are convicted`, async ({ shell }) => {
       const { status, stdout } = await certifyExample(shell, example, `${setting} --environment sim --seed 1`, patch);
       expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: a test failed/)]);

@@ -159,13 +159,22 @@ function pickStages(variant: QuorumVariant, quorums: NamedQuorums, pick: PickRol
   const deciding = quorums.hold('classic', rest)
     ? quorums.smallest('classic', rest, without(rest, reporters))
     : reporters;
+  const candidacy = {
+    faults: [only(reporters), ...asleep(sleeping), ...asleep(without(reporters, [picker, ...sleeping]))],
+    forMs: stageMs.candidacy,
+    clientsAt: [],
+  };
   return [
+    { name: `${picker} becomes a candidate`, ...candidacy },
+    // Their first answers may be lost with their old connections.
     {
-      name: `${picker} becomes a candidate`,
-      faults: [only(reporters), ...asleep(sleeping), ...asleep(without(reporters, [picker, ...sleeping]))],
-      forMs: stageMs.candidacy,
+      name: 'the others connect to it',
+      faults: [only(reporters)],
+      forMs: stageMs.votes,
       clientsAt: [],
+      readyWithinMs: 0,
     },
+    { name: `${picker} tries again`, ...candidacy },
     { name: 'a phase-1 quorum reports different votes', faults: [only(reporters)], ...untilLedBy(reporters) },
     { name: 'the new leader goes on', faults: [only(deciding)], forMs: null },
   ];

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { CheckedClaim } from './claim.ts';
 import { claimFacts } from './claim-facts.ts';
 import { claimedRun } from './claimed-run.ts';
+import type { ContestedPicks } from './contested-picks.ts';
 
 /** One claim of each of these nodes. */
 type Step = readonly [nodes: string, claim: object];
@@ -12,8 +13,8 @@ const vote = (nodes: string, round: number, value: string, kind = 'classic'): St
 ];
 const promise = (nodes: string, round: number): Step => [nodes, { event: 'promise', round }];
 
-/** The numbers of picks between rounds, with the older value in the majority, and between split votes. N=5 L=3 R=3 F=4. */
-function countsOf(...steps: readonly Step[]): readonly number[] {
+/** With N=5 L=3 R=3 F=4. */
+function picksOf(...steps: readonly Step[]): ContestedPicks {
   const nodes = ['1', '2', '3', '4', '5'].map((number) => ({
     node: `n${number}`,
     mayLack: 'nothing' as const,
@@ -22,7 +23,7 @@ function countsOf(...steps: readonly Step[]): readonly number[] {
       .map(([, claim], line) => ({ ...claim, line }) as CheckedClaim),
   }));
   const run = claimedRun(nodes, [{ kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: 4 }]);
-  return Object.values(claimFacts(run).contestedPicks);
+  return claimFacts(run).contestedPicks;
 }
 
 const overwritten = [vote('12', 1, 'old'), promise('345', 2), vote('345', 2, 'new')];
@@ -56,5 +57,18 @@ test.each<[string, readonly Step[], readonly number[]]>([
     [0, 0, 0],
   ],
 ])('%s', (_, steps, counts) => {
-  expect(countsOf(...steps)).toEqual(counts);
+  const { ofRounds, olderInMajority, splitVotes } = picksOf(...steps);
+  expect([ofRounds, olderInMajority, splitVotes]).toEqual(counts);
+});
+
+const countedBy = (nodes: string): Step => [nodes, { ...counted[1], round: 3 }];
+
+test.each<[string, readonly Step[], readonly number[]]>([
+  ['an election', [...overwritten, election, ...pickBy('123')], [1, 0, 0]],
+  ['the only learner', [...overwritten, ...pickBy('123'), countedBy('3')], [0, 1, 0]],
+  ['the only learner of split votes', [...split, ...pickBy('345'), countedBy('5')], [0, 0, 1]],
+  ['nothing, if several nodes count votes', [...overwritten, ...pickBy('123'), countedBy('13')], [0, 0, 0]],
+])('the order of the votes follows from %s', (_, steps, counts) => {
+  const { olderFirst, chosenFirst, dissentFirst } = picksOf(...steps);
+  expect([olderFirst, chosenFirst, dissentFirst]).toEqual(counts);
 });

@@ -11,9 +11,25 @@ export type ContestedPicks = Readonly<{
   olderInMajority: number;
   /** The votes of a fast round were split, and the chosen value had as few reports as it can have. */
   splitVotes: number;
+  /**
+   * Most leaders count their own vote first, so it tells the order. These are the picks of `ofRounds` whose leader had an older vote, or the
+   * chosen one, and those of `splitVotes` whose leader had a losing vote. None counts if the claims do not show the leader.
+   */
+  olderFirst: number;
+  chosenFirst: number;
+  dissentFirst: number;
 }>;
 
-export const noContestedPicks: ContestedPicks = { ofRounds: 0, olderInMajority: 0, splitVotes: 0 };
+export const noContestedPicks: ContestedPicks = {
+  ofRounds: 0,
+  olderInMajority: 0,
+  splitVotes: 0,
+  olderFirst: 0,
+  chosenFirst: 0,
+  dissentFirst: 0,
+};
+
+export const pickKinds: readonly (keyof ContestedPicks)[] = Object.keys(noContestedPicks) as (keyof ContestedPicks)[];
 
 /** A ballot, and the reporters whose last vote it has. */
 type Report = Readonly<{ ballot: Ballot; by: number }>;
@@ -27,6 +43,7 @@ export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: rea
   if (votes.unread !== 0 || run.ambiguity !== null) return counts;
   const everybody = votes.nodes.setOf(run.nodes);
   const elected = new Set(run.elections.map(({ round }) => round));
+  const leaders = leadersOf(run);
   for (const pick of picks) {
     const reporters = votes.nodes.setOf(pick.reporters);
     const reports = lastVotes(votes.ballots(pick.instance), reporters, pick.round);
@@ -37,13 +54,23 @@ export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: rea
     const isExact = elected.has(pick.round) || isMinimal(reporters, reporters, run.family.isPhase1);
     if (!isExact || pick.reporters.some((node) => knowsResult(run, node, pick))) continue;
     const older = rivals.filter(({ ballot }) => ballot.round < newest.ballot.round);
-    if (older.length > 0) counts.ofRounds += 1;
-    if (older.some(({ ballot }) => reportsOf(ballot.value, older) > reportsOf(newest.ballot.value, reports)))
-      counts.olderInMajority += 1;
+    const leader = votes.nodes.setOf(leaders.get(pick.round) ?? []);
+    const isLeaderIn = (some: readonly Report[]): boolean => some.some(({ by }) => (by & leader) !== 0);
     const isSplit =
-      newest.ballot.roundKind === 'fast' && rivals.some(({ ballot }) => ballot.round === newest.ballot.round);
-    if (isSplit && isMinimal(newest.by | (everybody & ~reporters), newest.by, run.family.isFast))
-      counts.splitVotes += 1;
+      newest.ballot.roundKind === 'fast' &&
+      rivals.some(({ ballot }) => ballot.round === newest.ballot.round) &&
+      isMinimal(newest.by | (everybody & ~reporters), newest.by, run.family.isFast);
+    const is: Record<keyof ContestedPicks, boolean> = {
+      ofRounds: older.length > 0,
+      olderInMajority: older.some(
+        ({ ballot }) => reportsOf(ballot.value, older) > reportsOf(newest.ballot.value, reports),
+      ),
+      splitVotes: isSplit,
+      olderFirst: isLeaderIn(older),
+      chosenFirst: older.length > 0 && isLeaderIn([newest]),
+      dissentFirst: isSplit && isLeaderIn(rivals),
+    };
+    for (const kind of pickKinds) counts[kind] += Number(is[kind]);
   }
   return counts;
 }
@@ -55,6 +82,17 @@ export function contestedText({ ofRounds, olderInMajority, splitVotes }: Contest
     ...(splitVotes === 0 ? [] : [`${splitVotes} between the split votes of a fast round`]),
   ];
   return `${counted(ofRounds + splitVotes, 'contested pick')}${parts.length === 0 ? '' : `: ${parts.join(', and ')}`}`;
+}
+
+/** For each round, its leader alone or nobody: the node that logged its election, or else the only one that counted its votes. */
+function leadersOf({ elections, traces }: LoggedRun): ReadonlyMap<number, readonly string[]> {
+  const leaders = new Map<number, readonly string[]>();
+  for (const { node, events } of traces) {
+    const rounds = new Set(events.flatMap((event) => (event.kind === 'decided' ? event.round : [])));
+    for (const round of rounds) leaders.set(round, leaders.has(round) ? [] : [node]);
+  }
+  for (const { node, round } of elections) leaders.set(round, [node]);
+  return leaders;
 }
 
 /** The last vote of each reporter before `round`; the highest round first. */

@@ -16,7 +16,7 @@ const commonest = 'return max(counts, key=counts.get)';
 const forgetful: Patch = ['self.persist(round=round)\n', 'self.promised = round\n'];
 
 /** Wrong rules of Paxos in the two examples. */
-export const wrongRules = {
+export const wrongRules: Readonly<Record<PaxosExample, Readonly<Record<string, Patch>>>> = {
   'flexible-paxos': {
     'pick the first vote': [sorting, `${reports}[::-1]`],
     'pick the last vote': [sorting, reports],
@@ -32,7 +32,7 @@ export const wrongRules = {
     'want one vote too many': [commonest, `${commonest} if len(counts) == 1 else NOTHING`],
     'forget a promise': forgetful,
   },
-} as const satisfies Record<PaxosExample, Record<string, Patch>>;
+};
 
 /** Copies an example to `folder`, and returns the path of its definition. */
 export function patchedExample(name: PaxosExample, folder: string, patch?: Patch): string {

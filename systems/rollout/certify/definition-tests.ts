@@ -16,7 +16,7 @@ import { gatherEvidence } from './gather-evidence.ts';
 import { planOf, type RunTarget } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
-import { picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
+import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
 export async function definitionTests(
@@ -110,6 +110,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       ...all
         .filter((test) => !tests.includes(test))
         .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),
+      ...(counts === null ? [] : missingOrders(rules.picks, counts)).map(
+        (vote) => `A contested pick whose leader has ${vote} itself: such a node was never elected.`,
+      ),
       ...(runs.isSimulated ? ['Real nodes: the simulator cannot see races between two system calls.'] : []),
       ...(hasClaims
         ? []

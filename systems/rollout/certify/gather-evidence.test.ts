@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { noContestedPicks } from '../../claims/contested-picks.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { controlOf, missingEvidence } from './evidence.ts';
 import { type FaultTest, faultTests } from './fault-tests.ts';
@@ -102,7 +103,7 @@ test('a violation on the candidate ends the tests', async () => {
   expect(await certified({ candidate, lanes: 2 })).toMatchObject({ words: 'DO NOT', runs: 6 });
 });
 
-const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1 };
+const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1, olderFirst: 1, chosenFirst: 1, dissentFirst: 1 };
 
 test.each([
   ['ofRounds', /no contested pick between votes of different rounds, /],
@@ -117,8 +118,14 @@ test.each([
 });
 
 test('claims with every kind of pick that the quorums allow are enough', async () => {
-  const candidate = () => ({ picks: { ofRounds: 1, olderInMajority: 0, splitVotes: 0 } });
+  const candidate = () => ({ picks: { ...noContestedPicks, ofRounds: 1 } });
   expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 8 });
+});
+
+test('an order of the votes that was not seen is sought in every round, but is not required', async () => {
+  const candidate = () => ({ picks: { ...allPicks, olderFirst: 0 } });
+  const { verdict, evidence } = await certified({ candidate, hasClaims: true });
+  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1]]);
 });
 
 test('quorums that allow no contested pick get no certificate from claims', async () => {

@@ -3,7 +3,7 @@ import { controlOf, type Evidence, type EvidenceRules, missingEvidence, nameOf }
 import { controlTest, type FaultTest } from './fault-tests.ts';
 import type { RunOutcome } from './run-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
-import { picksOf } from './wanted-picks.ts';
+import { missingOrders, picksOf } from './wanted-picks.ts';
 
 export type Gathering = EvidenceRules &
   Readonly<{
@@ -37,15 +37,18 @@ export async function gatherEvidence(gathering: Gathering): Promise<Evidence> {
   const hasOutcome = (wanted: PathResult['outcome']): boolean =>
     evidence.paths.some(({ outcome }) => outcome === wanted);
   for (let round = 1; usesAllTime || round <= roundsDefault; round += 1) {
-    const isComplete = missingEvidence(evidence, gathering).length === 0;
+    const seen = picksOf(tests.flatMap(({ runs }) => runs));
+    const lacksOrder = (kinds: EvidenceRules['picks']): boolean =>
+      round <= roundsDefault && missingOrders(kinds, seen).length > 0;
+    const isComplete = missingEvidence(evidence, gathering).length === 0 && !lacksOrder(gathering.picks);
     if (isComplete && !usesAllTime) break;
     const open = controls.filter((control) => controlOf(control).convicted === 0);
-    const seen = picksOf(tests.flatMap(({ runs }) => runs));
     const due = tests.filter(
       ({ test: { picks = [], isOfControls }, runs }) =>
         isComplete ||
         !hasValid(runs) ||
         (hasClaims && picks.some((kind) => seen[kind] === 0)) ||
+        lacksOrder(picks) ||
         (isOfControls === true && open.length > 0),
     );
     for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);

@@ -1,9 +1,9 @@
 import { contestedKinds } from '#nemesis';
 import { nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
-import { type ContestedPicks, contestedText, noContestedPicks } from '../../claims/contested-picks.ts';
+import { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from '../../claims/contested-picks.ts';
 import type { RunOutcome } from './run-outcome.ts';
 
-export type PickKind = keyof ContestedPicks;
+export type PickKind = 'ofRounds' | 'olderInMajority' | 'splitVotes';
 
 /** The kinds of contested picks that the faults can stage with these quorums. */
 export function wantedPicks(candidate: QuorumSystem): readonly PickKind[] {
@@ -13,8 +13,9 @@ export function wantedPicks(candidate: QuorumSystem): readonly PickKind[] {
 
 /** The contested picks of all these runs. */
 export function picksOf(runs: readonly RunOutcome[]): ContestedPicks {
-  const sum = (kind: PickKind): number => runs.reduce((all, { picks = noContestedPicks }) => all + picks[kind], 0);
-  return { ofRounds: sum('ofRounds'), olderInMajority: sum('olderInMajority'), splitVotes: sum('splitVotes') };
+  const sum = { ...noContestedPicks };
+  for (const { picks = noContestedPicks } of runs) for (const kind of pickKinds) sum[kind] += picks[kind];
+  return sum;
 }
 
 const situations: Readonly<Record<PickKind, string>> = {
@@ -31,6 +32,20 @@ export function missingPicks(wanted: readonly PickKind[], runs: readonly RunOutc
   const kind = wanted.find((one) => seen[one] === 0);
   if (kind === undefined) return null;
   return `the votes show no contested pick between ${situations[kind]}, so the rule for picking a value was not tested; let the nodes log their promises and elections, or give a longer --time-limit`;
+}
+
+/**
+ * The orders of votes in picks of these kinds that the claims could show, but do not. They are sought, but not required, because some
+ * elections always prefer the same node.
+ */
+export function missingOrders(kinds: readonly PickKind[], seen: ContestedPicks): readonly string[] {
+  const { olderFirst, chosenFirst, dissentFirst } = seen;
+  if (olderFirst + chosenFirst + dissentFirst === 0) return [];
+  return [
+    ...(kinds.includes('ofRounds') && olderFirst === 0 ? ['an older vote'] : []),
+    ...(kinds.includes('ofRounds') && chosenFirst === 0 ? ['the chosen vote'] : []),
+    ...(kinds.includes('splitVotes') && dissentFirst === 0 ? ['a losing vote of a fast round'] : []),
+  ];
 }
 
 /** What a certificate says about contested picks. `picks` null: the definition has no claims. */
