@@ -4,7 +4,9 @@ import type { RunFacts } from './run-facts.ts';
 
 /** The sentence about a cluster that takes no write after all faults have ended, if it does not. */
 export function noWriteIn(facts: RunFacts): readonly string[] {
-  const outage = isExplained(facts) ? null : (facts.outages?.withoutWrites ?? null);
+  // Wrong data can be the reason why writes are refused, as in a bank that has lost its money.
+  const hasWrongData = facts.verdicts.some(({ verdict }) => verdict.kind === 'invalid');
+  const outage = isExplained(facts) || hasWrongData ? null : (facts.outages?.withoutWrites ?? null);
   if (outage === null) return [];
   return [
     `the cluster took no write ${during(outage)}: ${failures(outage, 'write')} through ${outage.nodes.join(', ')}${lastError(outage)}`,
