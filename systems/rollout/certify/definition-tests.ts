@@ -82,10 +82,10 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     quorumsArgument(today) !== quorumsArgument(candidate);
   if (testsChange) planOf(target, today, { nemesis: 'none' });
   const runs = await DefinitionRuns.open(target, request);
-  const all = faultTests(candidate, can);
+  const hasClaims = definition.claims !== undefined;
+  const all = faultTests(candidate, can, { hasClaims });
   const tests: FaultTest[] = [];
   for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
-  const hasClaims = definition.claims !== undefined;
   const rules = { hasClaims, picks: wantedPicks(candidate) };
   const evidence = await gatherEvidence({
     ...rules,

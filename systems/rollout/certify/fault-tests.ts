@@ -1,5 +1,5 @@
 import type { Capability } from '#ports';
-import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import { quorumsArgument } from '../../definition/declared-quorums.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';
@@ -26,13 +26,18 @@ export type FaultTest = Readonly<{
 const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
 
 /** The runs that test a candidate on a definition. Those that find a wrong rule of Paxos come first. */
-export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>): readonly FaultTest[] {
+export function faultTests(
+  candidate: QuorumSystem,
+  can: ReadonlySet<Capability>,
+  { hasClaims }: Readonly<{ hasClaims: boolean }>,
+): readonly FaultTest[] {
   const isFast = usesFastRounds(candidate);
   const tight = ['quorum:tight-classic', ...(isFast ? ['quorum:tight-fast'] : [])];
   const limits = ['crash', 'keep-classic', 'bridge', ...(isFast ? ['lose-phase1', 'lose-fast', 'collide'] : [])];
   const crashes = ['kill@all', 'kill@leader', ...(can.has('disks') ? ['power@all'] : [])];
   const wanted = wantedPicks(candidate);
-  const staged = { windows: 4, windowSeconds: 8, flags: manyClients };
+  // A client notices only some wrong picks, because later writes cover them up.
+  const staged = { windows: hasClaims ? 4 : 8, windowSeconds: 8, flags: manyClients };
   const tests: readonly (FaultTest | false)[] = [
     {
       what: 'new leaders that get votes of different rounds',
@@ -55,7 +60,7 @@ export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>
     {
       what: 'leader changes after a minimal quorum has decided',
       faults: tight,
-      windows: 2 * tight.length,
+      windows: 1 + tight.length,
       windowSeconds: 10,
       isOfControls: true,
     },
@@ -85,12 +90,9 @@ export function faultTests(candidate: QuorumSystem, can: ReadonlySet<Capability>
 }
 
 /** The faults of the tests that aim at the quorum that is too small, with one window each. */
-export function controlTest({ system, phase }: Neighbour, windowSeconds: number): FaultTest {
-  const paths = [
-    ...(phase === 'fast' ? [] : ['classic']),
-    ...(phase !== 'classic' && usesFastRounds(system) ? ['fast'] : []),
-  ];
-  const faults = paths.flatMap((path) => [`quorum:contested-${path}`, `quorum:tight-${path}`]);
+export function controlTest({ system }: Neighbour, windowSeconds: number): FaultTest {
+  const path = examineQuorums(withoutFast(system)).safety === 'unsafe' ? 'classic' : 'fast';
+  const faults = [`quorum:contested-${path}`, `quorum:tight-${path}`];
   return { what: 'leader changes', faults, windows: faults.length, windowSeconds, flags: manyClients };
 }
 

@@ -43,7 +43,7 @@ async function certified({
   setting = '5/4/2',
 }: Nodes) {
   let runs = 0;
-  const tests = faultTests(sizes(setting), new Set(['persistence']));
+  const tests = faultTests(sizes(setting), new Set(['persistence']), { hasClaims });
   const rules = { hasClaims, picks: wantedPicks(sizes(setting)) };
   const evidence = await gatherEvidence({
     ...rules,
@@ -184,6 +184,8 @@ test('slow elections get longer windows', async () => {
 
 test('nodes without data are not killed', () => {
   expect(
-    faultTests(sizes('5/4/2'), new Set()).filter(({ faults }) => /kill|power|restart/.test(faults.join())),
+    faultTests(sizes('5/4/2'), new Set(), { hasClaims: true }).filter(({ faults }) =>
+      /kill|power|restart/.test(faults.join()),
+    ),
   ).toEqual([]);
 });
