@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { missingDisks, NodeDisk, removeDisks } from './index.ts';
 import { runProgram } from './run-program.ts';
 
@@ -32,16 +32,18 @@ describe.skipIf(missingDisks() !== null)('the disk of a node', () => {
     expect(await readFile(join(disk.mountPoint, 'unsynced'), 'utf8').catch(() => '')).toBe('');
   });
 
-  test('knows whether a byte was read', async () => {
+  test('knows whether a byte was read, also if its file is gone', async () => {
     const path = join(disk.mountPoint, 'watched');
     await writeFile(path, Buffer.alloc(2 ** 23, 1));
-    const wasRead = await disk.watchRead(path, 5);
-    expect(await wasRead()).toBe(false);
+    const byte = await disk.watchRead(path, 5);
+    onTestFinished(() => byte.close?.());
+    expect(await byte.wasRead()).toBe(false);
     await using file = await open(path);
     await file.read(Buffer.alloc(1), 0, 1, 2 ** 23 - 1);
-    expect(await wasRead()).toBe(false);
+    expect(await byte.wasRead()).toBe(false);
     await file.read(Buffer.alloc(10), 0, 10, 0);
-    expect(await wasRead()).toBe(true);
+    await rm(path);
+    expect(await byte.wasRead()).toBe(true);
   });
 
   test('keeps synced data over a power failure while another mount holds its file system', async () => {

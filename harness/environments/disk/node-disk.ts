@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { OperatingError, waitUntil } from '#foundation';
 import { runProgram } from './run-program.ts';
 import { tryWrite } from './try-write.ts';
-import { watchRead } from './watch-read.ts';
+import { type WatchedByte, watchRead } from './watch-read.ts';
 
 /** Sparse: the file takes only the space that is written. */
 const sizeBytes = 8 * 2 ** 30;
@@ -159,8 +159,8 @@ export class NodeDisk {
     return tryWrite(join(this.mountPoint, probeName));
   }
 
-  /** Watches a byte of a file while the node is down. The result tells whether the node has read it since. */
-  watchRead(path: string, at: number): Promise<() => Promise<boolean>> {
+  /** Watches a byte of a file while the node is down. */
+  watchRead(path: string, at: number): Promise<WatchedByte> {
     return watchRead(path, at);
   }
 

@@ -1,5 +1,8 @@
-import { stat, utimes } from 'node:fs/promises';
+import { open, stat, utimes } from 'node:fs/promises';
 import { runProgram } from './run-program.ts';
+
+/** `wasRead`: whether the node has read it. The disk is in use until `close`. */
+export type WatchedByte = Readonly<{ wasRead(): Promise<boolean>; close?(): Promise<void> }>;
 
 /** The numbers of `mmap` and `mincore`. */
 const callNumbers: Readonly<Record<string, readonly string[]>> = { x64: ['9', '27'], arm64: ['222', '232'] };
@@ -14,19 +17,23 @@ my $pages = "-" x 16; syscall($mincore + 0, $address, $length + 0, $pages) == 0 
 $pages =~ s/-+$//; print ord(substr($pages, -1)) & 1;`;
 
 /**
- * Watches a byte of a file that nobody uses now. The result tells whether it was read since: the file has a new access time, and the page of
- * the byte is in the cache again. The kernel reads ahead, so a read shortly before the byte counts too.
+ * Watches a byte of a file that nobody uses now. It was read if the file has a new access time, and the page of the byte is in the cache
+ * again or was cut off. The kernel reads ahead, so a read shortly before the byte counts too.
  */
-export async function watchRead(path: string, at: number): Promise<() => Promise<boolean>> {
+export async function watchRead(path: string, at: number): Promise<WatchedByte> {
   await runProgram('sync', path); // only clean pages can be dropped
   await runProgram('dd', `if=${path}`, 'iflag=nocache', 'count=0', 'status=none');
-  const { ino, mtime } = await stat(path);
-  await utimes(path, 0, mtime);
-  return async () => {
-    const now = await stat(path).catch(() => null);
-    const numbers = callNumbers[process.arch];
-    if (now?.ino !== ino || now.atimeMs === 0 || numbers === undefined) return false;
+  await utimes(path, 0, (await stat(path)).mtime);
+  // It stays open, because a node may replace a file that it has read.
+  const file = await open(path, 'r');
+  const wasRead = async (): Promise<boolean> => {
+    const [{ atimeMs, size }, numbers] = [await file.stat(), callNumbers[process.arch]];
+    if (atimeMs === 0 || numbers === undefined) return false;
+    if (size <= at) return true;
     const range = [at - (at % alignBytes), (at % alignBytes) + 1].map(String);
-    return (await runProgram('perl', '-e', isCached, path, ...range, ...numbers).catch(() => '')) === '1';
+    return (
+      (await runProgram('perl', '-e', isCached, `/proc/${process.pid}/fd/${file.fd}`, ...range, ...numbers)) === '1'
+    );
   };
+  return { wasRead, close: () => file.close() };
 }

@@ -1,5 +1,6 @@
 import { invariant, OperatingError } from '#foundation';
 import type { Fault, ProbeResult } from '#ports';
+import type { WatchedByte } from '../disk/index.ts';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import { cutShort, type Damage, flipBit, type Inflict, tearWrite } from './damage.ts';
@@ -9,7 +10,7 @@ import type { NodeFaultParts } from './node-fault.ts';
 type DataTrouble = 'flipped' | 'short' | 'torn';
 
 /** `isMet`: whether the node has read the damage, or has failed to start on it. */
-type Hit = { readonly damage: Damage; readonly wasRead: () => Promise<boolean>; isMet: boolean };
+type Hit = { readonly damage: Damage; readonly byte: WatchedByte; isMet: boolean };
 
 const inflict: Readonly<Record<DataTrouble, Inflict>> = { flipped: flipBit, short: cutShort, torn: tearWrite };
 
@@ -74,17 +75,17 @@ export class DamagedData implements PreparedFault {
       path !== (node.journal ?? path) || hits.some(({ damage }) => kindOf(damage.path) === kindOf(path));
     while (hits.length < filesMax) {
       const damage = await inflict[trouble]({ node, directory, isSpared, clock }, signal);
-      const hit =
-        damage === null ? null : { damage, wasRead: await disk.watchRead(damage.path, damage.at), isMet: false };
+      const hit = damage === null ? null : { damage, byte: await disk.watchRead(damage.path, damage.at), isMet: false };
       if (hit !== null) hits.push(hit);
       if (damage?.repair !== undefined) node.expectEnd?.(this.fault, true);
       const isReady = await this.#start(node, signal).then(() => true, notReady);
-      if (hit !== null) hit.isMet = (await node.life()) === null || (await hit.wasRead());
+      if (hit !== null) hit.isMet = (await node.life()) === null || (await hit.byte.wasRead());
       if (hit === null || hit.isMet || !isReady) return;
     }
   }
 
   async #restore(node: FaultyNode, hits: readonly Hit[], signal: AbortSignal): Promise<void> {
+    for (const { byte } of hits) await byte.close?.();
     const repairs = hits.flatMap(({ damage }) => damage.repair?.bind(damage) ?? []);
     // A node that has noticed the damage may refuse to work until it is restarted.
     const isRunning = repairs.length === 0 || ((await node.life()) !== null && (await node.isHealthy()));
@@ -112,7 +113,7 @@ export class DamagedData implements PreparedFault {
         ? `${node.node} made no write across two sectors of 512 bytes, which could be torn; raise --rate or --value-size`
         : `${node.node} wrote too little data to damage; raise --rate`;
     }
-    if (!this.#isHealing) for (const hit of hits) hit.isMet ||= await hit.wasRead();
+    if (!this.#isHealing) for (const hit of hits) hit.isMet ||= await hit.byte.wasRead();
     const texts = hits.map(({ damage, isMet }) => `${damage.text}${isMet ? '' : ', which it did not read again'}`);
     const runs = hits.some(({ isMet }) => isMet) ? '; it read that and runs' : '';
     return `${node.node}: ${texts.join(', and ')}${(await node.life()) === null ? '; it does not start' : runs}`;

@@ -74,7 +74,7 @@ export function supervisedDisk(node: string): FaultyDisk {
     tryWrite: () => tryWrite(nodePlaces(node).diskProbe),
     watchRead: async (path, at) => {
       const byte = ask('watchRead', node, path, at);
-      return async () => ask('wasRead', node, byte);
+      return { wasRead: async () => ask('wasRead', node, byte) };
     },
   };
 }
