@@ -17,3 +17,13 @@ test.each([
   const found = directory.find(host, port);
   expect(found && `${found.node.name} ${found.port}`).toBe(expected);
 });
+
+test('a client may call a node by its name, or by any of its ports', () => {
+  const directory = new NodeDirectory();
+  for (const [index, name] of ['n1', 'n2'].entries()) {
+    const ports = { port: 100 + index, namedPorts: { peer: 200 + index } };
+    directory.add({ name, index, address: '127.0.0.1', ...ports, all: ['n1', 'n2'] });
+  }
+  const said = ['n2', '127.0.0.1:101', '127.0.0.1:200', '127.0.0.1:9', 'n7'];
+  expect(said.map((text) => directory.called(text)?.name)).toEqual(['n2', 'n2', 'n1', undefined, undefined]);
+});

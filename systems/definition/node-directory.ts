@@ -20,7 +20,10 @@ export class NodeDirectory {
   called(said: string): ClusterNode | null {
     const [, host = said, port] = /^(.*):(\d+)$/.exec(said) ?? [];
     if (port === undefined) return this.named(host) ?? this.at(host, null);
-    return this.at(host, Number(port)) ?? this.find(host, Number(port))?.node ?? null;
+    const byNamedPort = [...this.#nodes.values()].findLast(
+      ({ address, namedPorts = {} }) => address === host && Object.values(namedPorts).includes(Number(port)),
+    );
+    return this.at(host, Number(port)) ?? byNamedPort ?? this.find(host, Number(port))?.node ?? null;
   }
 
   /** The node that a client reaches at this address. Processes share their host, and differ in their ports. */

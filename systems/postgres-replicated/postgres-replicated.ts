@@ -70,7 +70,7 @@ export const postgresReplicated: SystemDefinition = defineSystem({
       try {
         const own = await readSession(at);
         const writer = isPrimary(at) ? primary : afterAnswerOf(own, primary);
-        return readingFrom(reads === 'primary' ? writer : own, writer, () =>
+        return readingFrom(reads === 'primary' ? writer : own, { writer, primary: first.name }, () =>
           Promise.all([own.close?.(), primary.close?.()]),
         );
       } catch (error) {
@@ -93,11 +93,21 @@ function afterAnswerOf(own: Session, primary: Session): Session {
   };
 }
 
-/** Sends transactions that only read to `reader`, and the others to `writer`. */
-function readingFrom(reader: Session, writer: Session, close: () => unknown): Session {
+/** Sends transactions that only read to `reader`, and the others to `writer`, which leads to the node `primary`. */
+function readingFrom(
+  reader: Session,
+  { writer, primary }: Readonly<{ writer: Session; primary: string }>,
+  close: () => unknown,
+): Session {
+  let latest = reader;
   return {
-    perform: (f, micros: readonly Micro[]) =>
-      (micros.every(([kind]) => kind === 'r') ? reader : writer).perform(f, micros),
+    get answeredBy() {
+      return latest === writer ? primary : undefined;
+    },
+    perform: (f, micros: readonly Micro[]) => {
+      latest = micros.every(([kind]) => kind === 'r') ? reader : writer;
+      return latest.perform(f, micros);
+    },
     close,
   };
 }
