@@ -1,6 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
@@ -43,12 +44,24 @@ async function check(start?: string): Promise<readonly [number | null, readonly 
 describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
   test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
     const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
-    await startBallotproof('run', '--system', definition(), ...options.split(' '), '--store', folder).ended;
+    const system = definition('print(time.strftime("%F %H"), flush=True)');
+    await startBallotproof(
+      'run',
+      '--system',
+      system,
+      ...options.split(' '),
+      '--start-date',
+      '2031-02-03T04:05',
+      '--store',
+      folder,
+    ).ended;
     const read = (name: string): string => readFileSync(join(folder, 'latest', name), 'utf8');
     const reports = (): readonly string[] => ['summary.txt', 'report.html', 'results.json'].map(read);
     const [summary, page, results = ''] = reports();
     const { hash, calls, packets } = JSON.parse(read('simulation.json'));
     const { facts, directory } = JSON.parse(results);
+    expect(read('nodes/n1/node.log')).toBe('2031-02-03 04\n');
+    expect(summary).toContain(' --start-date 2031-02-03T04:05:00Z ');
     expect(facts.simulation).toEqual({ hash, calls, packets });
     for (const text of [summary, page]) {
       expect(text).toContain(`Hash of ${calls} system calls and ${packets} packets: ${hash}`);
@@ -58,6 +71,26 @@ describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
     expect(Number(measured)).toBeCloseTo(Number(asked), 2);
     await startBallotproof('check', directory).ended;
     expect(reports()).toEqual([summary, page, results]);
+  });
+
+  test('is the same run from another folder and with a longer PATH, but not in another version', async () => {
+    const [root, copy] = [join(import.meta.dirname, '..'), join(folder, 'a copy of Ballotproof at a longer path')];
+    const system = join(root, 'examples/systems/my-kv-process.yaml');
+    const options = '--environment sim --nodes 1 --nemesis none --time-limit 1 --rate 20 --seed 1'.split(' ');
+    await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;
+    for (const name of ['bin', 'dist', 'package.json']) cpSync(join(root, name), join(copy, name), { recursive: true });
+    symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+    const replay = ['replay', join(folder, 'latest'), '--store', join(folder, 'replays')];
+    const env = { PATH: `${copy}:${folder}:${process.env['PATH']}` };
+    const { stdout } = await execa(process.execPath, [join(copy, 'bin/ballotproof.mjs'), ...replay], { env });
+    expect(stdout).toMatch(/^VALID: the same run/);
+
+    const record = join(folder, 'latest/simulation.json');
+    const { model: _, ...older } = JSON.parse(readFileSync(record, 'utf8'));
+    writeFileSync(record, JSON.stringify({ ...older, hash: 'another' }));
+    expect((await startBallotproof(...replay).ended).stdout).toMatch(
+      /another version of Ballotproof made the stored run/,
+    );
   });
 
   test('has its pause proved although its client program has no read that could ask the node', async () => {

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { check, NativeBuffer, syscall } from '#tracer';
 import { CALL } from './linux.ts';
 
-const MS_BIND = 0x1000;
+const [MS_BIND, MS_REC] = [0x1000, 0x4000];
 const MNT_DETACH = 2;
 const slotBytes = 4096;
 const texts = new NativeBuffer(4 * slotBytes);
@@ -13,7 +13,7 @@ export function mountMemory(path: string): void {
 }
 
 export function bindDirectory(from: string, to: string): void {
-  mount(from, to, MS_BIND, '');
+  mount(from, to, MS_BIND | MS_REC, '');
 }
 
 export function unmount(path: string): void {

@@ -1,19 +1,28 @@
-import { moduleUrl } from '#foundation';
+import { existsSync, realpathSync } from 'node:fs';
+import { moduleUrl, packageRoot } from '#foundation';
 
 export const supervisorProgram: URL = moduleUrl('supervisor/main.ts');
 
 const root = '/run/ballotproof';
 
 /** The paths inside a simulation. They are the same in every run, because programs see them. */
-export const places: Readonly<Record<'root' | 'run' | 'home' | 'staged', string>> = {
+export const places: Readonly<Record<'root' | 'run' | 'home' | 'packages' | 'staged', string>> = {
   root,
   /** The directory of the run. */
   run: `${root}/run`,
   /** A link to the home directory of the user. */
   home: `${root}/home`,
+  /** Shows `packagesFolder`. */
+  packages: `${root}/node_modules`,
   /** Files that replace those of the machine, under their own paths. */
   staged: `${root}/staged`,
 };
+
+/** The packages of a checkout of Ballotproof; null: it has none. Its Node is often on the PATH, and behaves differently at another path. */
+export function packagesFolder(): string | null {
+  const folder = new URL('node_modules', packageRoot);
+  return existsSync(folder) ? realpathSync(folder) : null;
+}
 
 export type NodePlaces = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 'temporary' | 'diskProbe', string>>;
 

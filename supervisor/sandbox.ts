@@ -5,7 +5,7 @@ import { CALL, FAMILY, FLAG } from './linux.ts';
 import { machineFiles } from './machine-files.ts';
 import { bindDirectory, mountMemory } from './mounts.ts';
 import { interfaceAddress } from './network/addresses.ts';
-import { places } from './places.ts';
+import { packagesFolder, places } from './places.ts';
 import type { SimulationRequest } from './protocol.ts';
 
 const RLIMIT = { STACK: 3, CORE: 4 } as const;
@@ -23,6 +23,8 @@ export function prepareSandbox({ directory, home, nodes }: SimulationRequest): v
   bindDirectory(`/proc/self/fd/${run}`, places.run);
   closeSync(run);
   symlinkSync(home, places.home);
+  const packages = packagesFolder();
+  if (packages !== null) bindDirectory(packages, places.packages);
   for (const [path, text] of Object.entries(machineFiles(nodes))) {
     mkdirSync(dirname(places.staged + path), { recursive: true });
     writeFileSync(places.staged + path, text);

@@ -2,7 +2,7 @@ import { createHash, hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { homedir, release } from 'node:os';
-import { places, type SimulationEnd } from '#supervisor';
+import { packagesFolder, places, type SimulationEnd } from '#supervisor';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
@@ -34,7 +34,8 @@ export async function simulationRecord(
   const files: Record<string, string> = {};
   for (const inside of paths) {
     const path = inside.replace(places.home, homedir());
-    const digest = await fileHash(path).catch(() => null); // programs also try paths that do not exist
+    const real = path.replace(places.packages, packagesFolder() ?? '');
+    const digest = await fileHash(real).catch(() => null); // programs also try paths that do not exist
     if (digest !== null) files[path] = digest;
   }
   const notable = gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : []));

@@ -29,7 +29,7 @@ const lockWaiters = new WeakSet<Thread>();
 const realClock = new SystemClock();
 const realStartMs = realClock.wallMs();
 /** Files there are no inputs of the run. */
-const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/))\//;
+const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/|\/node_modules\/))\//;
 
 export const fileCalls: Handlers = {
   ...mappingCalls,

@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs';
 import type { Command } from '#ports';
-import { nodePlaces, places } from '#supervisor';
+import { nodePlaces, packagesFolder, places } from '#supervisor';
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -11,9 +11,13 @@ const pathBytes = 2048;
 
 /** The variables of this process that every simulated node gets. PATH has no links, because a simulation has its own /run. */
 export function passedVariables(): Variables {
+  const packages = packagesFolder();
   const folders = (process.env['PATH'] ?? '').split(':').flatMap((folder) => {
     try {
-      return realpathSync(folder);
+      const real = realpathSync(folder);
+      return packages !== null && real.startsWith(`${packages}/`)
+        ? places.packages + real.slice(packages.length)
+        : real;
     } catch {
       return [];
     }
