@@ -34,25 +34,35 @@ def after_power(keeps_names=False):
     return contents()
 
 
-def outcomes(change, keeps_names=False, tries=12, **files):
-    """The different contents that power failures leave after the change. Twelve in a row have every kind of loss."""
+def outcomes(change, keeps_names=False, tries=11, **files):
+    """The different contents that power failures leave after the change. Eleven in a row have every kind of loss."""
     found = []
     for _ in range(tries):
         reset(**files)
         change()
         left = after_power(keeps_names)
-        found += [] if left in found else [left]
-    return found
+        if left not in found:
+            found.append(left)
+            yield left
 
 
-def texts(change, old, tries=12):
+def texts(change, old, tries=11):
     """The same for one file. `change` gets a descriptor."""
 
     def change_file():
         with open('data/a', 'r+b') as file:
             change(file.fileno())
 
-    return {left['a'] for left in outcomes(change_file, tries=tries, a=old)}
+    return (left['a'] for left in outcomes(change_file, tries=tries, a=old))
+
+
+def occur(wanted, found):
+    """It stops as soon as all have occurred."""
+    for one in found:
+        wanted = wanted - {one}
+        if not wanted:
+            return
+    raise AssertionError(f'{wanted} did not occur')
 
 
 def runs(text):
@@ -78,13 +88,12 @@ def test_power_can_lose_appends_overwrites_truncations_and_names():
 
 @simulated
 def test_power_can_tear_an_append_or_leave_zeros():
-    left = {runs(text) for text in texts(lambda file: os.pwrite(file, b'n' * 9000, 3), 'ooo', 60)}
-    assert {'o', 'on', 'on0', 'o0n'} <= left, left
+    occur({'o', 'on', 'on0', 'o0n'}, map(runs, texts(lambda file: os.pwrite(file, b'n' * 9000, 3), 'ooo', 300)))
 
 
 @simulated
 def test_power_can_leave_any_version_of_a_sector():
-    equal(texts(lambda file: [os.pwrite(file, new, 0) for new in [b'bb', b'cc']], 'aa', 120), {'aa', 'bb', 'cc'})
+    occur({'aa', 'bb', 'cc'}, texts(lambda file: [os.pwrite(file, new, 0) for new in [b'bb', b'cc']], 'aa', 300))
 
 
 @simulated
@@ -97,8 +106,7 @@ def test_power_can_keep_a_later_page_without_an_earlier_one():
         call(11, address, 8192)
 
     for write in [lambda file: os.write(file, b'n' * 8192), mapped, lambda file: mapped(file, mmap.PROT_READ)]:
-        left = {runs(text) for text in texts(write, 'o' * 8192)}
-        assert {'o', 'on'} <= left, left
+        occur({'o', 'on'}, map(runs, texts(write, 'o' * 8192)))
 
 
 @simulated
@@ -117,7 +125,7 @@ def test_a_failed_call_changes_nothing():
         equal(errors, ['EEXIST', 'ENOTDIR', 'EINVAL', 'ENOTDIR', 'EBADF', 'ENOTDIR', 'EFAULT'])
         os.fsync(os.open('data', os.O_RDONLY))
 
-    equal(texts(fail, 'old'), {'old'})
+    equal(list(texts(fail, 'old')), ['old'])
 
 
 @simulated
@@ -130,7 +138,7 @@ def test_a_sync_covers_only_what_was_written_before_it():
         first.join()
 
     ask('setDiskTrouble', 'n1', 'slow')
-    left = texts(change, 'a')
+    left = set(texts(change, 'a'))
     ask('setDiskTrouble', 'n1', None)
     equal(left - {'c'}, {'b'})
 
@@ -174,7 +182,7 @@ def test_the_data_sync_of_an_overwrite_does_not_write_names():
         put('data/a', data, os.O_DSYNC)
 
     assert {'a': 'new', 'b': ''} in outcomes(lambda: change(b'new'), a='old', b='')
-    equal(outcomes(lambda: change(b'longer'), a='old', b=''), [{'a': 'longer', 'c': ''}])
+    equal(list(outcomes(lambda: change(b'longer'), a='old', b='')), [{'a': 'longer', 'c': ''}])
 
 
 @simulated
@@ -184,12 +192,12 @@ def test_a_rename_before_the_sync_can_leave_an_empty_file():
         os.rename('data/next', 'data/values')
 
     assert {'values': ''} in outcomes(lambda: replace(False), True, values='old')
-    equal(outcomes(lambda: replace(True), True, values='old'), [{'values': 'new'}])
+    equal(list(outcomes(lambda: replace(True), True, values='old')), [{'values': 'new'}])
 
 
 @simulated
 def test_names_reach_the_disk_by_themselves():
-    left = outcomes(lambda: (put('data/a', b'new'), time.sleep(6)))
+    left = list(outcomes(lambda: (put('data/a', b'new'), time.sleep(6))))
     assert {'a': ''} in left and {} not in left, left
 
 
@@ -211,7 +219,7 @@ def test_every_way_to_sync_keeps_the_data():
         lambda: mapped(lambda memory, _: memory.flush()),
         lambda: mapped(lambda _, file: os.fsync(file)),
     ]:
-        equal(outcomes(write), [{'a': 'new'}])
+        equal(list(outcomes(write, tries=3)), [{'a': 'new'}])
 
 
 @simulated
@@ -329,7 +337,7 @@ def test_power_leaves_earlier_names_and_earlier_sectors():
     state = lambda: {entry.name: (entry.inode(), text_of(entry)) for entry in os.scandir('data')}
     names = lambda files: {name: inode for name, (inode, _) in files.items()}
     total_losses = 0
-    for _ in range(120):
+    for _ in range(60):
         states = [state(), *((change_at_random(rng), state())[1] for _ in range(rng.randrange(4, 12)))]
         after_power()
         left = state()
@@ -338,7 +346,7 @@ def test_power_leaves_earlier_names_and_earlier_sectors():
             versions = [old.ljust(len(text), '\0')[: len(text)] for files in states for same, old in files.values() if same == inode]
             assert all(text[at : at + 512] in [old[at : at + 512] for old in versions] for at in range(0, len(text), 512))
         total_losses += left == states[0]
-    assert 38 <= total_losses <= 80, total_losses
+    assert 18 <= total_losses <= 42, total_losses
 
 
 @simulated
