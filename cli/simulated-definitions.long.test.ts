@@ -26,7 +26,7 @@ function definition(start = 'pass'): string {
      const perform = async (f, value, key) => (f === 'write' ? void values.set(key, value) : (values.get(key) ?? null));
      export default {
        nodes: 1,
-       process: () => 'exec python3 -S node.py',
+       process: ({ data }) => 'exec python3 -S node.py ' + data,
        ready: async () => true,
        without: ['cas'],
        workloads: { register: () => ({ perform }) },
@@ -91,6 +91,29 @@ describe.skipIf(isSupervisorAbsent)('a simulated definition', () => {
     expect((await startBallotproof(...replay).ended).stdout).toMatch(
       /another version of Ballotproof made the stored run/,
     );
+  });
+
+  test('has power failures after which a peer gets a FIN, and others after which it gets a reset', async () => {
+    const peer = `import socket
+own = int(os.uname().nodename[1:])
+server = socket.create_server(('127.0.0.1', 20000 + 100 * own))
+while own == 1:
+    time.sleep(0.1)
+    with socket.socket() as link:
+        try: link.connect(('127.0.0.1', 20200))
+        except OSError: continue
+        for option in [(1, 9, 1), (6, 4, 1)]: link.setsockopt(*option)  # a keepalive probe after 1 s
+        try: print(link.recv(1), flush=True)
+        except OSError as error: print(error.strerror, flush=True)
+links = [server.accept()]`;
+    const system = definition(peer);
+    const options =
+      '--environment sim --nodes 2 --nemesis power@n2 --nemesis-interval 1 --time-limit 10 --rate 2 --seed 1'.split(
+        ' ',
+      );
+    const { stderr } = await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;
+    const log = readFileSync(join(folder, 'latest/nodes/n1/node.log'), 'utf8').split('\n');
+    expect(log, stderr).toEqual(expect.arrayContaining(["b''", 'Connection reset by peer']));
   });
 
   test('has its pause proved although its client program has no read that could ask the node', async () => {

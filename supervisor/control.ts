@@ -82,7 +82,7 @@ function controlOf(world: World): Control {
     },
     tell: (message) => tellCommand({ kind: 'told', message }),
     start: (node, command) => {
-      network.powerOn(world.named(node));
+      network.plugIn(world.named(node));
       startProgram(world.named(node), command, nodePlaces(node).directory);
     },
     signal: (node, signal) => {
@@ -90,6 +90,7 @@ function controlOf(world: World): Control {
       if (signal === 'SIGKILL') killProcesses(processes);
       else for (const process of processes) signalProcess(process, SIGNAL[signal]);
     },
+    unplug: (node) => network.unplug(world.named(node)),
     life: (node) => {
       const { main } = world.named(node);
       return main === null || main.hasEnded ? null : { pid: main.pid, isPaused: main.isPaused };
@@ -110,10 +111,7 @@ function controlOf(world: World): Control {
     arm: (node, rules) => world.named(node).rules.arm(rules),
     disarm: (node) => world.named(node).rules.disarm(),
     hits: (node) => world.named(node).rules.hits,
-    losePower: (node, keepsNames) => {
-      network.losePower(world.named(node));
-      return disk(node).losePower(keepsNames);
-    },
+    losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
     watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
     wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),

@@ -56,7 +56,7 @@ export class Host {
     const bootNs = (index + 1) * 1000 * SECOND;
     this.clock = new HostClock(world.agenda, {
       path: `${own}/clock`,
-      startDate: world.request.startDate,
+      epochSeconds: world.request.epochSeconds,
       bootNs,
       stepNs: this.isNode ? clockStepNs : 0,
     });

@@ -9,8 +9,8 @@ import type { CallRule, Command, Exit, LinkTrouble, RuleHits } from '#ports';
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
-  /** Such as 2027-01-01T00:00:00Z. */
-  startDate: string;
+  /** The wall time at the start, since 1970. */
+  epochSeconds: number;
   nodes: readonly string[];
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
@@ -73,6 +73,8 @@ export interface Control {
   start(node: string, command: Command): void;
   /** Sends a signal to all processes of the node. */
   signal(node: string, signal: NodeJS.Signals): void;
+  /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
+  unplug(node: string): void;
   /** The process that `start` made; null: it has ended. */
   life(node: string): Readonly<{ pid: number; isPaused: boolean }> | null;
   openPorts(node: string): readonly number[];

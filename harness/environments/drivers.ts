@@ -49,6 +49,8 @@ export interface NodeDriver
   isReachable?(): boolean | Promise<boolean>;
   /** The ports on which its server accepts connections. */
   openPorts(): Promise<readonly number[]>;
+  /** As in `FaultyNode`. */
+  unplug?(): void;
   /** The host and ports of its server, for a proxy in front of it. */
   listening?: NonNullable<Cluster['listening']>;
   /** Opens a client (default: the client of the system, at `address`). */

@@ -150,6 +150,11 @@ export class Node implements FaultyNode, StatedNode {
     return this.driver.signal(name);
   }
 
+  async unplug(): Promise<void> {
+    await this.#starting; // it may need its peers to become ready
+    this.driver.unplug?.();
+  }
+
   openPorts(): Promise<readonly number[]> {
     return this.driver.openPorts();
   }

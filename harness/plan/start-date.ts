@@ -1,3 +1,4 @@
+// oxlint-disable eslint/no-restricted-globals -- `Date` only converts dates here, and reads no clock
 import { UsageError } from '#foundation';
 
 /** The time in which a certificate is valid, in milliseconds since 1970. */

@@ -49,7 +49,7 @@ export async function superviseRun(
   const end = await runSupervisor(
     {
       seed: plan.seed,
-      startDate: plan.startDate ?? usualStartDate,
+      epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
       nodes: plan.nodes,
       directory: files.directory,
       home: homedir(),

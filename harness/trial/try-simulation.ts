@@ -25,7 +25,7 @@ export async function trySimulation(): Promise<string | null> {
     const { reason } = await runSupervisor(
       {
         seed: 1,
-        startDate: usualStartDate,
+        epochSeconds: Date.parse(usualStartDate) / 1000,
         nodes: [],
         directory,
         home: homedir(),

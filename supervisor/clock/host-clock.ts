@@ -9,7 +9,7 @@ import { page } from './clock-code.ts';
 export type Deadline = Readonly<{ isWall: boolean; ns: number }>;
 
 /** `bootNs`: the monotonic clock at the start. `stepNs`: the time that a reading takes. */
-type ClockSetting = Readonly<{ path: string; startDate: string; bootNs: number; stepNs: number }>;
+type ClockSetting = Readonly<{ path: string; epochSeconds: number; bootNs: number; stepNs: number }>;
 
 const readingsPerTurn = 1000;
 export const READ_AND_WRITE = 3;
@@ -29,8 +29,8 @@ export class HostClock {
   #offsetNs = 0;
   #seen: (Omit<SeenClocks, 'agoNs'> & Readonly<{ atNs: number }>) | null = null;
 
-  constructor(agenda: Agenda, { path, startDate, bootNs, stepNs }: ClockSetting) {
-    this.epochSeconds = Date.parse(startDate) / 1000;
+  constructor(agenda: Agenda, { path, epochSeconds, bootNs, stepNs }: ClockSetting) {
+    this.epochSeconds = epochSeconds;
     this.path = path;
     this.#agenda = agenda;
     this.#bootNs = bootNs;

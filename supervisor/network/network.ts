@@ -131,18 +131,20 @@ export class Network {
   }
 
   /**
-   * A killed node loses power. If the seed says so, the other nodes get no FIN, and no answer until it starts again. Then it has forgotten
-   * their connections, and resets them. Clients always see the end, because they would only wait instead of testing.
+   * A node is about to lose power. If the seed says so, the other nodes get no FIN, and no answer until it starts again. Clients always
+   * see the end, because they would only wait instead of testing.
    */
-  losePower(node: Host): void {
-    if (node.processes.size > 0 || this.#powerRng.fraction() >= darkChance) return;
-    for (const end of this.#open.keys()) if (end.host === node && end.peer.host.isNode) end.vanish();
+  unplug(node: Host): void {
+    if (node.processes.size === 0 || this.#powerRng.fraction() >= darkChance) return;
     this.#dark.add(node);
     this.#darken(node);
   }
 
-  powerOn(node: Host): void {
-    if (this.#dark.delete(node)) this.#darken(node);
+  /** A node starts. If it was dark, it has forgotten its connections, and resets them when their peers send. */
+  plugIn(node: Host): void {
+    if (!this.#dark.delete(node)) return;
+    for (const end of this.#open.keys()) if (end.host === node && end.peer.host.isNode) end.vanish();
+    this.#darken(node);
   }
 
   watch(end: ConnectionEnd, half: number, isWatched: boolean): void {

@@ -23,6 +23,8 @@ export interface FaultyNode {
   signal(name: NodeJS.Signals): void | Promise<void>;
   /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
   kill(): Promise<void>;
+  /** A power failure is about to kill it. In a simulation its peers may then hear nothing of it until it starts again. */
+  unplug?(): Promise<void>;
   /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */
   openPorts?(): Promise<readonly number[]>;
   /** Null or absent: the node uses the disk of the machine. */

@@ -22,6 +22,7 @@ export class PowerFault implements ActiveFault {
   }
 
   async begin(): Promise<void> {
+    await Promise.all(this.#nodes.map(async (node) => node.unplug?.()));
     await this.#kill.begin();
     await Promise.all(
       this.#nodes.map(async (node) => {

@@ -90,6 +90,10 @@ export class SupervisedDriver implements NodeDriver {
     ask('signal', this.node, name);
   }
 
+  unplug(): void {
+    ask('unplug', this.node);
+  }
+
   async openPorts(): Promise<readonly number[]> {
     return ask('openPorts', this.node);
   }

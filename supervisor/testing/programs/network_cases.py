@@ -226,10 +226,8 @@ def test_a_node_that_lost_power_may_be_silent_and_then_resets():
     while len(outcomes) < 2:
         link, probing = greeted(), with_options(dial(), SO_KEEPALIVE=1, TCP_KEEPIDLE=20)
         probing.recv(99)
-        ask('cut', BACK)  # the two requests take time, in which a FIN would arrive
+        ask('unplug', 'n2')
         ask('signal', 'n2', 'SIGKILL')
-        ask('losePower', 'n2', False)
-        ask('restore', BACK)
         silent = is_silent(link)
         outcomes.add(silent)
         if not silent:

@@ -59,7 +59,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
     const end = await runSupervisor(
       {
         seed,
-        startDate: '2027-01-01T00:00:00Z',
+        epochSeconds: Date.UTC(2027, 0) / 1000,
         nodes,
         directory,
         home: homedir(),
