@@ -1,0 +1,53 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readHistory } from '#checker';
+import { prepareRun } from '#harness/plan';
+import { paxosTest } from '#systems';
+import { testedDefinition } from '../../systems/definition/tested-definition.ts';
+import { loadYamlDefinition } from '../../systems/file/load-yaml-definition.ts';
+import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { sabotagedRun } from '../judge/testing/sabotaged-run.ts';
+import { executeRun } from '../runner/execute-run.ts';
+
+const short = { environment: 'sim', seed: '1', nodes: '3', nemesis: 'none', timeLimit: '1', rate: '10' };
+
+test('if writes are refused at the end, they are tried through each node for 20 s', async () => {
+  const { judgement } = await sabotagedRun('register', short, {
+    connect: (connect, node) => {
+      const endpoint = connect(node);
+      return {
+        node,
+        attempt: async (attempt, timeoutMs) =>
+          attempt.f === 'read' ? endpoint.attempt(attempt, timeoutMs) : { kind: 'rejected', error: 'read-only' },
+        [Symbol.asyncDispose]: () => endpoint[Symbol.asyncDispose](),
+      };
+    },
+  });
+  expect(judgement.findings.map(({ sentence }) => sentence)).toContainEqual(
+    expect.stringMatching(/^the cluster took no write for 20 s .* through n1, n2, n3 \(the last error: read-only\)/),
+  );
+});
+
+test('the final reads wait for the time that a definition gives in agreeSeconds, and no longer', async () => {
+  const store = mkdtempSync(join(tmpdir(), 'agree-'));
+  onTestFinished(() => rmSync(store, { recursive: true }));
+  const source = join(store, 'kv.yaml');
+  writeFileSync(
+    source,
+    'process: kv {port}\nagreeSeconds: 2\nregister:\n  read: GET /{key}\n  write: PUT /{key} {value}\n',
+  );
+  const tested = testedDefinition({ name: 'kv', source, definition: loadYamlDefinition(source) });
+  const { agreeMs = 0 } = tested.open(prepareRun('register', { seed: '1', nemesis: 'none' }, tested)).profile;
+
+  const builtIn = paxosTest(preparePaxosRun('register', short));
+  const never = new AbortController().signal;
+  const options = { store, stop: never, abandon: never };
+  const { files } = await executeRun({ ...builtIn, profile: { ...builtIn.profile, agreeMs } }, options);
+  const { ops } = await readHistory(files.history);
+  const first = ops.findIndex(({ final }) => final === true);
+  const [beforeNs = 0, finalNs = 0] = ops.slice(first - 1, first + 1).map(({ timeNs }) => timeNs);
+  expect(Math.floor((finalNs - beforeNs) / 1e9 + 0.001)).toBe(2);
+  expect(finalNs).toBeLessThan(5e9);
+});
