@@ -102,13 +102,13 @@ while own == 1:
     with socket.socket() as link:
         try: link.connect(('127.0.0.1', 20200))
         except OSError: continue
-        for option in [(1, 9, 1), (6, 4, 1)]: link.setsockopt(*option)  # a keepalive probe after 1 s
+        for option in [(1, 9, 1), (6, 4, 1), (6, 5, 1)]: link.setsockopt(*option)  # a keepalive probe each second
         try: print(link.recv(1), flush=True)
         except OSError as error: print(error.strerror, flush=True)
 links = [server.accept()]`;
     const system = definition(peer);
     const options =
-      '--environment sim --nodes 2 --nemesis power@n2 --nemesis-interval 1 --time-limit 10 --rate 2 --seed 1'.split(
+      '--environment sim --nodes 2 --nemesis power@n2 --nemesis-interval 3 --time-limit 15 --rate 2 --seed 1'.split(
         ' ',
       );
     const { stderr } = await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;
