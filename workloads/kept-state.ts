@@ -16,8 +16,6 @@ export type KeptState = Readonly<{
    * Absent: only a blank object is a loss.
    */
   lacks?: (value: unknown, writes: EarlierWrites) => string | null;
-  /** The operation that adds a unique element, if the check of the workload accepts an element whose operation has failed. */
-  addedBy?: string;
 }>;
 
 export type EarlierWrites = Readonly<{ certain: readonly Operation[]; possible: readonly Operation[] }>;

@@ -15,7 +15,7 @@ export const keyedSet: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
-  kept: { kind: 'growing', addedBy: 'add' },
+  kept: { kind: 'growing' },
   check: { model: 'set-linearizable' },
   checker: 'set',
   plantings: { 'lost element': plantLostElement },

@@ -18,7 +18,7 @@ export const singleQueue: Workload = {
   hasReads: false,
   hasIndependentOps: true,
   finalReads: () => [{ f: 'drain', value: null }],
-  kept: { kind: 'queued', addedBy: 'enqueue' },
+  kept: { kind: 'queued' },
   check: { model: 'total-queue' },
   checker: 'queue',
   plantings: { 'lost element': plantLostMessage },

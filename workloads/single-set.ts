@@ -20,7 +20,6 @@ export const singleSet: Workload = {
       const lost = certain.find(({ input }) => !elements.has(input));
       return lost === undefined ? null : `the element ${JSON.stringify(lost.input)}`;
     },
-    addedBy: 'add',
   },
   check: { model: 'set-full' },
   checker: 'set',

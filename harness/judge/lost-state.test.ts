@@ -66,22 +66,9 @@ test('a bank may hold a transfer with an unknown outcome, but must not lose one 
 });
 
 test.each([
-  ['single-set', 'add', 'read'],
-  ['keyed-set', 'add', 'read'],
-  ['single-queue', 'enqueue', 'drain'],
-])('%s: an element whose operation has failed must not appear', (workload, add, read) => {
-  const found = (type: 'fail' | 'info'): string | undefined =>
-    anomaly(workload, [
-      { at: 1, f: add, value: 4, type, error: 'busy' },
-      { at: 9, f: read, output: [4], final: true },
-    ]);
-  expect(found('fail')).toBe(
-    `Read of a failed write on n1: a ${read} returned 4, although its ${add} had failed on n1 (busy).`,
-  );
-  expect(found('info')).toBeUndefined();
-});
-
-test.each([
+  ['single-set', 'add', 'read', [1]],
+  ['keyed-set', 'add', 'read', [1]],
+  ['single-queue', 'enqueue', 'drain', [1]],
   ['keyed-queue', 'enqueue', 'dequeue', 1],
   ['counter', 'add', 'read', 1],
 ])('%s: its own model convicts a failed operation that took effect', async (workload, add, read, output) => {

@@ -8,36 +8,22 @@ import { faultWindows } from './fault-windows.ts';
 type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean }>;
 
 /**
- * Finds what the models of some workloads accept, although no system may do it: it forgets state from before a fault, or keeps an element
- * whose operation has failed. Null: there is nothing.
+ * Finds what the models of some workloads accept, although no system may do it: it forgets state from before a fault.
+ * Null: there is nothing.
  */
 export function lostState(
   ops: readonly Op[],
   { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
   { mayLag }: Pick<Conditions, 'mayLag'>,
 ): HistoryVerdict | null {
-  const checked = parts.filter(({ kept }) => kept?.isBlank !== undefined || kept?.addedBy !== undefined);
+  const checked = parts.filter(({ kept }) => kept?.isBlank !== undefined);
   if (checked.length === 0) return null;
   const operations = pairOps(ops);
   const faultsNs = faultWindows(ops).flatMap(({ fault, injectedNs }) => (fault === null ? [] : [injectedNs]));
   for (const part of checked) {
     const own = operations.filter(({ process }) => partOf(process) === part);
-    const anomaly = failedElement(own, part) ?? forgottenObject(own, part, { faultsNs, mayLag });
+    const anomaly = forgottenObject(own, part, { faultsNs, mayLag });
     if (anomaly !== null) return { kind: 'invalid', model: part.name, evidence: [anomaly], anomaly };
-  }
-  return null;
-}
-
-function failedElement(operations: readonly Operation[], { kept }: Workload): string | null {
-  const adds = operations.filter(({ f, type }) => f === kept?.addedBy && type === 'fail');
-  const failed = Map.groupBy(adds, ({ key }) => key);
-  for (const operation of operations) {
-    const { f, key, type, output } = operation;
-    if (type !== 'ok' || f === kept?.addedBy || !failed.has(key)) continue;
-    const elements = new Set<unknown>(Array.isArray(output) ? output : [output]);
-    const add = failed.get(key)?.find(({ input }) => elements.has(input));
-    if (add === undefined) continue;
-    return `Read of a failed write on ${nodeOf(operation)}: a ${f} returned ${JSON.stringify(add.input)}, although its ${add.f} had failed on ${nodeOf(add)} (${add.error}).`;
   }
   return null;
 }
