@@ -209,10 +209,10 @@ class Performer {
 
   /** Returns the leader that ended the stage; null: its time did. */
   async #waitOut({ untilRound: roundKind, untilLedBy: among }: FaultStage, forMs: number): Promise<string | null> {
-    if (roundKind !== undefined || among !== undefined)
-      return await findLeader(this.#cluster, forMs, this.#signal, { roundKind, among });
-    await this.#cluster.clock.sleep(forMs, this.#signal);
-    return null;
+    let leader: string | null = null;
+    if (roundKind === undefined && among === undefined) await this.#cluster.clock.sleep(forMs, this.#signal);
+    else leader = await findLeader(this.#cluster, forMs, this.#signal, { roundKind, among });
+    return leader;
   }
 
   async #probe(window: number, active: WindowActive, when: 'injected' | 'before-heal'): Promise<void> {

@@ -24,7 +24,10 @@ export class StagedFault {
     for (const fault of faults) await this.#begin(fault, signal);
     const wanted = faults.map((fault) => JSON.stringify(fault));
     const over = [...this.#inForce.keys()].filter((name) => !wanted.includes(name));
-    if (readyWithinMs === undefined) return await this.#end(over, signal);
+    if (readyWithinMs === undefined) {
+      await this.#end(over, signal);
+      return;
+    }
     // Links come back first, so that a node that wakes finds them.
     const cuts = over.filter((name) => this.#inForce.get(name)?.fault.kind === 'partition');
     await this.#end(cuts, signal);

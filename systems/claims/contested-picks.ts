@@ -51,7 +51,7 @@ export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: rea
     const rivals = reports.filter(({ ballot }) => ballot.value !== chosen);
     const newest = reports.find(({ ballot }) => ballot.value === chosen);
     if (newest === undefined || rivals.length === 0) continue;
-    const isExact = elected.has(pick.round) || isMinimal(reporters, reporters, run.family.isPhase1);
+    const isExact = elected.has(pick.round) || isMinimal(reporters, reporters, (set) => run.family.isPhase1(set));
     if (!isExact || pick.reporters.some((node) => knowsResult(run, node, pick))) continue;
     const older = rivals.filter(({ ballot }) => ballot.round < newest.ballot.round);
     const leader = votes.nodes.setOf(leaders.get(pick.round) ?? []);
@@ -59,7 +59,7 @@ export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: rea
     const isSplit =
       newest.ballot.roundKind === 'fast' &&
       rivals.some(({ ballot }) => ballot.round === newest.ballot.round) &&
-      isMinimal(newest.by | (everybody & ~reporters), newest.by, run.family.isFast);
+      isMinimal(newest.by | (everybody & ~reporters), newest.by, (set) => run.family.isFast(set));
     const is: Record<keyof ContestedPicks, boolean> = {
       ofRounds: older.length > 0,
       olderInMajority: older.some(
