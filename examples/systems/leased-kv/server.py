@@ -7,6 +7,7 @@ Usage: server.py NODE HOST PORT ADDRESSES DATA_FOLDER CLOCK
 CLOCK "wall": n1 names the time at which a lease ends. "monotonic": each node measures its length.
 """
 
+import os
 import sys
 import threading
 import time
@@ -24,6 +25,12 @@ started = time.monotonic()
 granted = defaultdict(lambda: started)  # leases from before a restart may still run
 
 
+def sync(path):
+    descriptor = os.open(path, os.O_RDONLY)
+    os.fsync(descriptor)
+    os.close(descriptor)
+
+
 def perform(key, value, wants_lease):
     """On n1: reads or writes the file of a key. Returns status, text and the end of the lease."""
     file, draft = data / f"value-{key}", data / f"draft-{key}"
@@ -35,7 +42,9 @@ def perform(key, value, wants_lease):
             return status, text, now() + LEASE_SECONDS
         time.sleep(max(0, granted[key] + 1.2 * LEASE_SECONDS - time.monotonic()))
         draft.write_text(value)
+        sync(draft)
         draft.replace(file)
+        sync(data)
         return 200, "", 0
 
 
