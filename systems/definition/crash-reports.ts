@@ -103,6 +103,8 @@ function signalSign(
     String.raw`^(?:\[signal SIG${name}: |SIG${name}: \w.*(?:violation|error|instruction|exception)$)`, // Go
     String.raw`^# +SIG${name} \(0x\w+\) at pc=`, // Java
     String.raw`^==\d+== ?ERROR: \w+Sanitizer: ${name}\b`,
+    String.raw`^\S+ \[BUG\] ${words} at `, // Ruby
+    String.raw`^\*\*\* SIG${name} (?:\(@0x\w+\) )?received (?:by PID|at time=)`, // glog and Abseil
     // Servers about themselves or their workers, and the launcher of named processes.
     String.raw`\b(?:(?:terminated|killed|crashed|exited) (?:by|on|with)|[Gg]ot) (?:signal:? (?:${number}|SIG${name})|SIG${name})\b`,
     String.raw`^ballotproof: .* ended during a fault, with status ${128 + number}$`,
