@@ -4,6 +4,7 @@ import { logPattern, logPatternsObjection, logPatternText } from './log-pattern.
 test.each([
   ['/[1-9] lost/', '3 lost', '0 lost'],
   ['/torn page/', 'a torn page', 'torn'],
+  ['/corrupt/', 'is corrupt', 'sound'],
   ['/corrupt/i', 'CORRUPT', 'sound'],
   ['/I/O error \\d/', 'I/O error 5', 'I/O error'],
   [/corrupt/g, 'is corrupt', 'sound'],

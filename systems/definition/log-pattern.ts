@@ -29,11 +29,14 @@ export function logPatternsObjection(key: string, entries: unknown): string | nu
   return null;
 }
 
+/** One word is a pattern, unless it is a usual folder or no plain word. */
+const folderName = /^(?:bin|data|dev|etc|home|lib|mnt|opt|proc|root|run|srv|sys|tmp|usr|var|\w*[.+-][\w.+-]*)$/;
+
 /** Null: a text. So is a path, such as `/data/` or `/var/lib/my db/`. @throws SyntaxError */
 function expressionOf(entry: string): RegExp | null {
   const [, source, flags = ''] = /^\/(.+)\/([imsuv]*)$/s.exec(entry) ?? [];
   if (source === undefined) return null;
   const hasOperator = /[\\^$*?()[\]{}|]|\.\+/.test(source);
-  const isPath = source.includes('/') || (flags !== 'i' && /^[\w.+-]+$/.test(source));
+  const isPath = source.includes('/') || (flags !== 'i' && folderName.test(source));
   return hasOperator || !isPath ? new RegExp(source, flags) : null;
 }
