@@ -56,6 +56,15 @@ test('each kind of vote gets to lead the pick', () => {
   expect([awake('older'), awake('newer')]).toEqual([['n1'], ['n5']]);
 });
 
+test.each(['older', 'newer'] as const)(
+  'with a phase-1 quorum that is too small, a third voter sleeps through the pick: %s',
+  (picker) => {
+    const stages = contestedClassic(picker, namedQuorums([5, 2, 3, null]), { ...moment, successor: 'n3' }) ?? [];
+    expect([heardBy('n1', stages.at(-2)), hitBy('pause', stages.at(-2))]).toEqual([['n2', 'n5'], ['n5']]);
+    expect([hitBy('pause', stages.at(-3)), hitBy('pause', stages.at(-1))]).toEqual([['n2', 'n5'], []]);
+  },
+);
+
 test('a fast round splits 4 to 1, and two of the four report with the fifth', () => {
   const [, split, ...later] = contestedFast('older', namedQuorums([5, 3, 3, 4]), moment) ?? [];
   expect(split?.clientsAt).toEqual(['n3', 'n2']);

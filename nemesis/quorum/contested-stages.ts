@@ -24,7 +24,9 @@ export function contestedClassic(
   const apart = cut(cutOff(nodes, electors));
   const exact = cut(starAround(next, voters, nodes));
   // A minority that is awake tries ever higher rounds, and so wins the last election.
-  const idle = asleep(picker === 'newer' ? minority : []);
+  const candidate = picker === 'older' ? leader : (witnesses[0] ?? leader);
+  const sleeping = candidate === leader ? [] : minority;
+  const idle = asleep(sleeping);
   return [
     quietStage,
     { name: 'a minority votes', faults: [apart], forMs: stageMs.votes, clientsAt: [leader] },
@@ -45,9 +47,10 @@ export function contestedClassic(
     },
     ...pickStages('contested-classic', quorums, {
       reporters,
-      picker: picker === 'older' ? leader : (witnesses[0] ?? leader),
+      witnesses,
+      picker: candidate,
       knowing: next,
-      sleeping: picker === 'newer' ? minority : [],
+      sleeping,
     }),
   ];
 }
@@ -114,6 +117,7 @@ export function contestedFast(
     { name: 'the votes of a fast round split', faults, forMs: stageMs.votes, clientsAt: [home, dissenter] },
     ...pickStages('contested-fast', quorums, {
       reporters,
+      witnesses,
       picker: picker === 'older' ? dissenter : (witnesses[0] ?? dissenter),
       knowing: leader,
       sleeping: [],
@@ -141,16 +145,13 @@ function splitWithoutLeader(
 }
 
 /** `knowing`: the leader that has learned the chosen values. `sleeping`: the nodes that are paused already. */
-type PickRoles = Readonly<{
-  reporters: readonly string[];
-  picker: string;
-  knowing: string;
-  sleeping: readonly string[];
-}>;
+type PickRoles = Readonly<
+  Record<'reporters' | 'witnesses' | 'sleeping', readonly string[]> & Record<'picker' | 'knowing', string>
+>;
 
 /** The reporters elect a leader, and go on without `knowing`. `picker` becomes a candidate while the others sleep, so it usually wins. */
 function pickStages(variant: QuorumVariant, quorums: NamedQuorums, pick: PickRoles): readonly FaultStage[] {
-  const { reporters, picker, knowing, sleeping } = pick;
+  const { reporters, witnesses, picker, knowing, sleeping } = pick;
   const { nodes } = quorums;
   // Each other node is alone, so that `knowing` tells nobody.
   const only = (members: readonly string[]) =>
@@ -159,23 +160,20 @@ function pickStages(variant: QuorumVariant, quorums: NamedQuorums, pick: PickRol
   const deciding = quorums.hold('classic', rest)
     ? quorums.smallest('classic', rest, without(rest, reporters))
     : reporters;
+  // With unsafe quorums the reporters may have no chosen vote. The other voters then sleep through the election, which they would correct.
+  const late = witnesses.length === 0 ? without(deciding, reporters) : [];
+  const electing = [only([...reporters, ...late]), ...asleep(late)];
   const candidacy = {
-    faults: [only(reporters), ...asleep(sleeping), ...asleep(without(reporters, [picker, ...sleeping]))],
+    faults: [...electing, ...asleep(sleeping), ...asleep(without(reporters, [picker, ...sleeping]))],
     forMs: stageMs.candidacy,
     clientsAt: [],
   };
   return [
     { name: `${picker} becomes a candidate`, ...candidacy },
     // Their first answers may be lost with their old connections.
-    {
-      name: 'the others connect to it',
-      faults: [only(reporters)],
-      forMs: stageMs.votes,
-      clientsAt: [],
-      readyWithinMs: 0,
-    },
+    { name: 'the others connect to it', faults: electing, forMs: stageMs.votes, clientsAt: [], readyWithinMs: 0 },
     { name: `${picker} tries again`, ...candidacy },
-    { name: 'a phase-1 quorum reports different votes', faults: [only(reporters)], ...untilLedBy(reporters) },
+    { name: 'a phase-1 quorum reports different votes', faults: electing, ...untilLedBy(reporters) },
     { name: 'the new leader goes on', faults: [only(deciding)], forMs: null },
   ];
 }

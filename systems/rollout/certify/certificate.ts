@@ -125,6 +125,6 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     words: 'NO OBJECTION FOUND',
     reason: isBuiltIn
       ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
-      : `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${controls.map(({ what }) => what).join(' and ')}`,
+      : `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what))}`,
   };
 }
