@@ -36,8 +36,8 @@ export function faultTests(
   const limits = ['crash', 'keep-classic', 'bridge', ...(isFast ? ['lose-phase1', 'lose-fast', 'collide'] : [])];
   const crashes = ['kill@all', 'kill@leader', ...(can.has('disks') ? ['power@all'] : [])];
   const wanted = wantedPicks(candidate);
-  // A client notices only some wrong picks, because later writes cover them up.
-  const staged = { windows: hasClaims ? 4 : 8, windowSeconds: 8, flags: manyClients };
+  // Claims show whether a test has to be repeated. A client notices only some wrong picks, because later writes cover them up.
+  const staged = { windows: hasClaims ? 2 : 8, windowSeconds: 8, flags: manyClients };
   const tests: readonly (FaultTest | false)[] = [
     {
       what: 'new leaders that get votes of different rounds',
