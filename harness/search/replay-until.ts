@@ -29,11 +29,8 @@ export async function replayUntil(
       '--until does not work for this run: it was interrupted, so it does not repeat. Leave it out.',
     );
   }
-  if (isOfOtherVersion(stored)) {
-    throw new UsageError(
-      '--until does not work for this run: another version of Ballotproof made it, so it does not repeat. Use that version, or leave it out.',
-    );
-  }
+  if (isOfOtherVersion(stored))
+    runner.say('another version of Ballotproof made the stored run, so its seed gives another run in this one');
   const tooLate = new UsageError(`--until ${moment}: the run had ended by then; give a time of its history.`);
   if (untilMs >= record.simulatedMs) throw tooLate;
   const test = await open(plan);
