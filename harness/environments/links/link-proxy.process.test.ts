@@ -127,6 +127,8 @@ describe('a link', () => {
     for (let count = 0; count < 100; count += 1) sender.write(block);
     await quiet(() => proxy.counters.passedBytes);
     expect(sender.writableLength).toBeGreaterThan(10_000_000);
+    // On a busy machine the counter also stands still before the buffers are full, and a cut would find nothing to drop.
+    await eventually(() => proxy.hasPendingData);
     proxy.cut();
     await eventually(() => sender.destroyed);
     expect(await probeLink(proxy)).toBe('cut');

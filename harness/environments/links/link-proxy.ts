@@ -84,6 +84,11 @@ export class LinkProxy implements AsyncDisposable {
     return Math.max(0, this.#refused - this.#otherRefusals) + this.#frozen.filter(({ holdsData }) => holdsData).length;
   }
 
+  /** Whether a connection has bytes that a cut would drop. */
+  get hasPendingData(): boolean {
+    return [...this.#connections].some(({ hasPendingData }) => hasPendingData);
+  }
+
   /** Notes that the next connection is a probe. */
   expectProbe(): void {
     this.#otherRefusals += 1;

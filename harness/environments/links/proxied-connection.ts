@@ -61,6 +61,11 @@ export class ProxiedConnection implements SteeredConnection {
     return this.#isFrozen && (this.#hasLostData || this.#source.readableLength + this.#target.readableLength > 0);
   }
 
+  /** Whether bytes were read from one side, and the other has not taken them yet. */
+  get hasPendingData(): boolean {
+    return !this.#line.isEmpty || this.#source.writableLength > 0 || this.#target.writableLength > 0;
+  }
+
   handOn(bytes: Buffer): void {
     if (!this.#isFrozen) this.#write(bytes, this.#target);
   }
@@ -80,9 +85,9 @@ export class ProxiedConnection implements SteeredConnection {
     this.#isFrozen = true;
     this.#source.pause();
     this.#target.pause();
-    const isWaiting = !this.#line.isEmpty || this.#source.writableLength > 0 || this.#target.writableLength > 0;
-    this.#hasLostData ||= this.#isDialing || isWaiting;
-    if (this.#isDialing || isWaiting) this.reset();
+    if (!this.#isDialing && !this.hasPendingData) return;
+    this.#hasLostData = true;
+    this.reset();
   }
 
   /** Ends the connection immediately. Both sides see a reset, and data in flight is dropped. */
