@@ -6,7 +6,7 @@ const never = ['**/node_modules/**', 'store/**', 'dist/**'];
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
-  'simulator/**/*',
+  'cluster-node/simulator/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
   'cli/quorum/simulated-paxos',
   'cli/simulation/{exact-search,simulation}',
@@ -15,7 +15,7 @@ const computing = [
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/report/page/instance-drawing',
   'harness/run/data-bugs',
-  'specification/{play-behaviour,search}',
+  'cluster-node/specification/{play-behaviour,search}',
   'systems/paxos/replay/play/shrink-for-nodes',
 ].map((name) => `${name}.long.test.ts`);
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { protocols, type Situation } from '#simulator';
+import { protocols, type Situation } from '#cluster-node/simulator';
 import { isShort, observe, test } from './testing/acceptance-test.ts';
 import { expectConvictions, TortureThreads } from './testing/torture-threads.ts';
 import type { SeedRangeResult } from './testing/torture-worker.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { MutantReport } from '#simulator';
+import type { MutantReport } from '#cluster-node/simulator';
 import { isShort, longTest, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';

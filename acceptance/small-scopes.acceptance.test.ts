@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Exploration } from '#simulator';
+import type { Exploration } from '#cluster-node/simulator';
 import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';

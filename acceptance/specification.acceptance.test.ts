@@ -14,7 +14,7 @@ const groups = [
 test('the same search finds two chosen values for unsafe sizes, and none for their safe neighbours', async ({
   shell,
 }) => {
-  const command = [process.execPath, join(projectDirectory, 'specification', 'main.ts'), '--seed', '2'];
+  const command = [process.execPath, join(projectDirectory, 'cluster-node/specification/main.ts'), '--seed', '2'];
   for (const group of isShort ? groups.slice(0, 1) : groups) {
     for (const [index, sizes] of group.entries()) {
       const { status, stdout, stderr } = await shell.run([...command, '--samples', isShort ? '500' : '5000', sizes]);

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { VariantExploration } from '#simulator';
+import type { VariantExploration } from '#cluster-node/simulator';
 import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
+import { hunt, type SimLoad, type SimLoadProgress, simulateLoad, situations } from '#cluster-node/simulator';
 import { durationMs, SystemClock, textTableRow, wholeNumber } from '#foundation';
-import { hunt, type SimLoad, type SimLoadProgress, simulateLoad, situations } from '#simulator';
 
 // `npm run bench -- sim`: measures how fast simulated clusters run, and whether memory use grows with simulated time.
 

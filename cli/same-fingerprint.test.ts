@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sentenceWords } from '#simulator';
+import { sentenceWords } from '#cluster-node/simulator';
 import { fingerprintOfSentence } from '../harness/nightly/commands/fingerprint.ts';
 
 test('violations of one kind have the same fingerprint, regardless of command, node and time', () => {

@@ -28,8 +28,8 @@ const library = [
 export const entryGroups = [
   [
     'cli/main.ts',
-    'simulator/hunt/hunt-seed.ts',
-    'simulator/mutants/mutant-task.ts',
+    'cluster-node/simulator/hunt/hunt-seed.ts',
+    'cluster-node/simulator/mutants/mutant-task.ts',
     'harness/environments/watchdog/main.ts',
   ],
   library,

@@ -1,39 +1,21 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '..');
-const folders = [
-  'acceptance',
-  'bench',
-  'checker',
-  'cluster-node',
-  'foundation',
-  'fuzz',
-  'harness',
-  'nemesis',
-  'ports',
-  'quorums',
-  'simulator',
-  'specification',
-  'systems',
-  'workloads',
-];
 
 /** Every place in the code that cites docs/paxos/protocol.md, with the section numbers that it names. */
-const citations = folders
-  .flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
-  )
-  .filter((file) => /\.(ts|txt|qnt)$/.test(file))
-  .flatMap((file) => {
-    // a citation may continue on the next line of its comment
-    const text = readFileSync(join(root, file), 'utf8').replaceAll(/\n\s*(\*|\/\/|#)?\s*/g, ' ');
-    return [...text.matchAll(/protocol\.md((?: |,|and|to|section|\d+(?:\.\d+)?)+)/g)].map(([, sections = '']) => ({
-      file,
-      sections: sections.match(/\d+(\.\d+)?/g) ?? [],
-    }));
-  });
+const citations = globSync('**/*.{ts,txt,qnt}', {
+  cwd: root,
+  exclude: ['node_modules/**', 'store/**', 'dist/**', '**/citations.test.ts'],
+}).flatMap((file) => {
+  // a citation may continue on the next line of its comment
+  const text = readFileSync(join(root, file), 'utf8').replaceAll(/\n\s*(\*|\/\/|#)?\s*/g, ' ');
+  return [...text.matchAll(/protocol\.md((?: |,|and|to|section|\d+(?:\.\d+)?)+)/g)].map(([, sections = '']) => ({
+    file,
+    sections: sections.match(/\d+(\.\d+)?/g) ?? [],
+  }));
+});
 
 const headings = new Set(
   readFileSync(join(root, 'docs/paxos/protocol.md'), 'utf8')

@@ -47,7 +47,7 @@ test.each([
   ['ports/a.ts', `export type { SystemDefinition } from '#systems';`],
   ['workloads/a.ts', `export { paxosTest } from '#systems';`],
   ...harnessLayers.flatMap((part) =>
-    ['#cluster-node', '#simulator', '#systems', '#systems/definition', '#cli', '#library/run'].map(
+    ['#cluster-node', '#cluster-node/simulator', '#systems', '#systems/definition', '#cli', '#library/run'].map(
       (face): [string, string] => [`harness/${part}/a.ts`, `import type { A } from '${face}';`],
     ),
   ),

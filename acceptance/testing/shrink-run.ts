@@ -1,4 +1,4 @@
-import type { SimOutcome, SimScenario } from '#simulator';
+import type { SimOutcome, SimScenario } from '#cluster-node/simulator';
 import { ballotproof, printedJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';
 

@@ -1,7 +1,7 @@
 import { mutants } from '#cluster-node';
+import { convictingJudges, drawScenario, type Protocol, runScenario } from '#cluster-node/simulator';
 import { invariant, setInvariants } from '#foundation';
 import { systemText } from '#quorums';
-import { convictingJudges, drawScenario, type Protocol, runScenario } from '#simulator';
 
 /** Seeds `from` to `through` of one setting. */
 export type SeedRange = Readonly<{ protocol: Protocol; from: number; through: number; faults: 'all' | 'none' }>;

@@ -1,6 +1,6 @@
 import { defaultProtocolOptions, encodeCommand, paxosRules, rulesWith, type Value } from '#cluster-node';
+import { type MessageFate, SimCluster } from '#cluster-node/simulator';
 import { seededRng } from '#foundation';
-import { type MessageFate, SimCluster } from '#simulator';
 import {
   commandsPerTurn,
   type Experiment,

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
+import { scenarioText } from '#cluster-node/simulator';
 import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
-import { scenarioText } from '#simulator';
 import {
   type BreakTarget,
   breakResultText,

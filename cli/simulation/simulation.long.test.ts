@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { HuntReport } from '#simulator';
+import type { HuntReport } from '#cluster-node/simulator';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store: string;

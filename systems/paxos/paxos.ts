@@ -1,7 +1,7 @@
+import { simNodesMax } from '#cluster-node/simulator';
 import type { PlannedTest, TestedSystem } from '#harness/plan';
 import type { Capability } from '#ports';
 import { quorumFamily } from '#quorums';
-import { simNodesMax } from '#simulator';
 import { readQuorumSystem } from '../quorums-file.ts';
 import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
 import { paxosProfile } from './paxos-profile.ts';

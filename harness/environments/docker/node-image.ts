@@ -162,6 +162,9 @@ async function sourcesIn(folder: string, name: string): Promise<readonly Context
   );
 }
 
+/** Folders that no node runs. */
+const leftOut = /^(simulator|specification|system)\/|(^|\/)testing\//;
+
 function isSource(path: string): boolean {
-  return path.endsWith(fileAsRun('.ts')) && !path.endsWith('.test.ts') && !path.split('/').includes('testing');
+  return path.endsWith(fileAsRun('.ts')) && !path.endsWith('.test.ts') && !leftOut.test(path);
 }

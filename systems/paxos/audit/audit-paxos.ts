@@ -1,9 +1,9 @@
 import type { ClaimedRun } from '#checker';
 import { defaultProtocolOptions, mutants, noRound, paxosRules, roundWords, rulesWith } from '#cluster-node';
+import { sentenceWords, valueWords } from '#cluster-node/simulator';
 import { plannedWords } from '#nemesis';
 import type { CollectedNode, HarnessRecord, NamedVerdict, SystemAudit } from '#ports';
 import { quorumFamily, systemText } from '#quorums';
-import { sentenceWords, valueWords } from '#simulator';
 import { claimVerdicts } from '../../claims/claim-verdicts.ts';
 import { instanceAtFault, instanceVotes } from '../../claims/instance-votes.ts';
 import { type KindOfRound, type PaxosFiles, readPaxosFiles } from '../paxos-files.ts';

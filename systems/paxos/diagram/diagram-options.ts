@@ -1,5 +1,5 @@
+import type { Around, DiagramScope } from '#cluster-node/simulator';
 import { countIn, durationIn, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
-import type { Around, DiagramScope } from '#simulator';
 
 /** The diagram options of `replay` as given by commander. */
 export type DiagramOptions = Readonly<{

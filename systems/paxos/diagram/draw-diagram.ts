@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { diagramRows, diagramSvg, diagramText, eventsAround, type RecordedEvent } from '#simulator';
+import { diagramRows, diagramSvg, diagramText, eventsAround, type RecordedEvent } from '#cluster-node/simulator';
 import type { DiagramRequest } from './diagram-options.ts';
 
 /** Returns the requested part of a run as a text diagram, and writes it as SVG if a file is given. */

@@ -1,7 +1,7 @@
 import { isRound, settingOf } from '#cluster-node';
+import { instanceDiagram, type RecordedEvent } from '#cluster-node/simulator';
 import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#ports';
 import { quorumFamily } from '#quorums';
-import { instanceDiagram, type RecordedEvent } from '#simulator';
 import { type AuditedPaxosPlan, kindOfRound } from '../audit/audit-paxos.ts';
 import { readEventsFile } from './events-file.ts';
 import { type RunEvents, realRunEvents } from './real-run-events.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import type { RecordedEvent } from '#cluster-node/simulator';
 import type { CollectedNode } from '#ports';
-import type { RecordedEvent } from '#simulator';
 
 /** The name of the file, beside the directories of the nodes. */
 export const eventsFile = 'events.jsonl.gz';

@@ -7,8 +7,8 @@ import {
   type ReplayedBatch,
   type TraceEvent,
 } from '#cluster-node';
+import { isQuietMessage, type RecordedEvent } from '#cluster-node/simulator';
 import type { CollectedNode } from '#ports';
-import { isQuietMessage, type RecordedEvent } from '#simulator';
 import type { PaxosSettings } from '../paxos-system.ts';
 import { RecordedNode } from '../recorded-node.ts';
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ExploreLimits } from '#cluster-node/simulator';
 import { setInvariants } from '#foundation';
-import type { ExploreLimits } from '#simulator';
 
 /** The result of an exploration, with the time and the memory that it took. */
 export type Timed<Found> = Found & Readonly<{ ms: number; rssMB: number }>;

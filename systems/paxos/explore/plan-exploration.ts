@@ -6,9 +6,9 @@ import {
   type RoundKind,
   rulesWith,
 } from '#cluster-node';
+import { type ExploreScope, messageKinds, messagesThatChoose, type PlannedRound } from '#cluster-node/simulator';
 import { oneOf, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
-import { type ExploreScope, messageKinds, messagesThatChoose, type PlannedRound } from '#simulator';
 import { askedVariants, type VariantOptions } from '../plan/protocol-variants.ts';
 
 /** The options of `explore` that choose the events to try, as unchecked text. */

@@ -1,6 +1,6 @@
+import { strategyNames, type VariantScope, variants } from '#cluster-node/simulator';
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem, usesFastRounds } from '#quorums';
-import { strategyNames, type VariantScope, variants } from '#simulator';
 import { exploredNodesMax } from './plan-exploration.ts';
 
 /** The options of `explore --variant`, as unchecked text. */

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { drawScenario, type SimOutcome, type SimScenario } from '#cluster-node/simulator';
 import { countIn, UsageError } from '#foundation';
-import { drawScenario, type SimOutcome, type SimScenario } from '#simulator';
 import { keptRunIn } from './kept-run.ts';
 import { readScenarioFile } from './scenario-file.ts';
 import { drawOptions, firstScenarioFlag, type ScenarioOptions } from './scenario-options.ts';

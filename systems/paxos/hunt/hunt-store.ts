@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { type HuntReport, type SimOutcome, type SimScenario, scenarioText } from '#cluster-node/simulator';
 import { OperatingError } from '#foundation';
 import { newDirectory, writeJson } from '#harness/run';
-import { type HuntReport, type SimOutcome, type SimScenario, scenarioText } from '#simulator';
 
 /** A failing run to store. */
 export type KeptRun = Readonly<{ scenario: SimScenario; outcome: SimOutcome }>;

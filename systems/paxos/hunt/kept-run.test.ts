@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { drawScenario, runScenario, scenarioText } from '#simulator';
+import { drawScenario, runScenario, scenarioText } from '#cluster-node/simulator';
 import { keptRunIn } from './kept-run.ts';
 
 const scenario = drawScenario(1, { faults: 'none', operations: 2 });

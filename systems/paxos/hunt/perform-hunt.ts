@@ -1,5 +1,3 @@
-import { shellQuoted } from '#foundation';
-import { sourceCommit, timeStamp } from '#harness/runner';
 import {
   type HuntReport,
   type HuntRequest,
@@ -8,7 +6,9 @@ import {
   huntReport,
   type ReportedFailure,
   scenarioOf,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import { shellQuoted } from '#foundation';
+import { sourceCommit, timeStamp } from '#harness/runner';
 import { HuntStore } from './hunt-store.ts';
 import { type HuntPlan } from './plan-hunt.ts';
 

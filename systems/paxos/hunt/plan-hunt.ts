@@ -1,5 +1,5 @@
+import { type HuntRequest, type ScenarioSource } from '#cluster-node/simulator';
 import { askedSeed, askedWorkers, durationMs, shellQuoted, UsageError, wholeNumber } from '#foundation';
-import { type HuntRequest, type ScenarioSource } from '#simulator';
 import { readScenarioFile } from './scenario-file.ts';
 import { drawOptions, firstScenarioFlag, type ScenarioOptions, toFlags } from './scenario-options.ts';
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { runScenario, scenarioText } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
-import { runScenario, scenarioText } from '#simulator';
 import { readScenarioFile } from './scenario-file.ts';
 
 let directory: string;

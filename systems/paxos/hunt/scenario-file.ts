@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { parseScenario, ScenarioError, type SimScenario, StoryError, scenarioOfStory } from '#cluster-node/simulator';
 import { decodedText, parseJsonText, UsageError } from '#foundation';
-import { parseScenario, ScenarioError, type SimScenario, StoryError, scenarioOfStory } from '#simulator';
 
 /**
  * Reads a scenario file, or a story (`.txt`) as a scenario.

@@ -1,7 +1,7 @@
 import { type Mutant, mutants, type ReadMode } from '#cluster-node';
+import { type DrawOptions, protocols, simNodesMax } from '#cluster-node/simulator';
 import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
-import { type DrawOptions, protocols, simNodesMax } from '#simulator';
 import { readQuorumSystem } from '../../quorums-file.ts';
 import { paxosRunOptions } from '../plan/paxos-request.ts';
 import { planQuorums } from '../plan/plan-quorums.ts';

@@ -1,6 +1,6 @@
 import type { ProtocolOptions, ReadMode, RulesVersion } from '#cluster-node';
+import type { SimScenario } from '#cluster-node/simulator';
 import type { QuorumSystem } from '#quorums';
-import type { SimScenario } from '#simulator';
 
 export type ProtocolName = 'classic' | 'flexible' | 'fast' | 'fast-flexible';
 

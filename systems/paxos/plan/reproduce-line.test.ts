@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { counterexampleScenario } from '#cluster-node/simulator';
 import { counterexampleOf } from '#quorums';
-import { counterexampleScenario } from '#simulator';
 import { reproduceLine } from '../../../harness/report/reproduce-line.ts';
 import { readQuorumSystem } from '../../quorums-file.ts';
 import { paxosTest } from '../paxos.ts';

@@ -1,7 +1,7 @@
 import { defaultProtocolOptions, type ProtocolOptions, type RulesVersion } from '#cluster-node';
+import type { SimScenario } from '#cluster-node/simulator';
 import type { RunPlan } from '#harness/plan';
 import type { CardinalitySetting, QuorumSystem } from '#quorums';
-import type { SimScenario } from '#simulator';
 import { type ScheduleVersion1, scenarioOfSchedule } from '../replay/break/schedule-version-1.ts';
 import type { PaxosRunPlan } from './paxos-run-plan.ts';
 

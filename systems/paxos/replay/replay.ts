@@ -1,5 +1,5 @@
+import { recordRun } from '#cluster-node/simulator';
 import { nodeNames } from '#quorums';
-import { recordRun } from '#simulator';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { drawDiagram } from '../diagram/draw-diagram.ts';
 import { findRun } from '../hunt/find-run.ts';

@@ -1,5 +1,5 @@
+import { type SimOutcome, type SimScenario } from '#cluster-node/simulator';
 import { systemText } from '#quorums';
-import { type SimOutcome, type SimScenario } from '#simulator';
 
 /** Description of the scenario. */
 export function headLines({

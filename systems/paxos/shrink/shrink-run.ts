@@ -1,9 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  type ShrinkProgress,
+  type Shrunk,
+  type SimScenario,
+  scenarioText,
+  seenByClients,
+  shrink,
+} from '#cluster-node/simulator';
 import { OperatingError, SystemClock } from '#foundation';
 import { newDirectory, writeJson } from '#harness/run';
 import { timeStamp } from '#harness/runner';
-import { type ShrinkProgress, type Shrunk, type SimScenario, scenarioText, seenByClients, shrink } from '#simulator';
 import { type RunSource } from '../hunt/find-run.ts';
 import { keptFiles, shownPath } from '../hunt/hunt-store.ts';
 import { shrinkNearRun } from '../replay/near-run/shrink-near-run.ts';

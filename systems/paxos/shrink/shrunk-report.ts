@@ -1,6 +1,13 @@
+import {
+  diagramRows,
+  diagramSvg,
+  diagramText,
+  eventsAround,
+  recordRun,
+  type SimScenario,
+} from '#cluster-node/simulator';
 import { counted, shellQuoted } from '#foundation';
 import { systemJson } from '#quorums';
-import { diagramRows, diagramSvg, diagramText, eventsAround, recordRun, type SimScenario } from '#simulator';
 import { headLines, outcomeLines } from '../replay/scenario-lines.ts';
 import { type ShrunkRun } from './shrink-run.ts';
 

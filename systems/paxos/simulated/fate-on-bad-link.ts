@@ -1,4 +1,4 @@
-import type { MessageFate } from '#simulator';
+import type { MessageFate } from '#cluster-node/simulator';
 
 /** `delaysMs` has the delay of each arrival; null if the link is good. */
 export function fateOnBadLink(delaysMs: readonly number[] | null): MessageFate | null {

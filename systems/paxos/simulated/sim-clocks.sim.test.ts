@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { SimNodeClock } from '#simulator';
+import { SimNodeClock } from '#cluster-node/simulator';
 import { sabotagedRun } from '../../../harness/judge/testing/sabotaged-run.ts';
 
 test('a clock fault that reaches the probe but not the node proves nothing', async () => {

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { paxosRules } from '#cluster-node';
+import { SimCluster, SimNodeClock } from '#cluster-node/simulator';
 import { seededRng } from '#foundation';
 import { BadLinks } from '#nemesis';
 import type { Fault } from '#ports';
-import { SimCluster, SimNodeClock } from '#simulator';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimFaultInjector, type SimFaultTarget } from './sim-fault-injector.ts';
 import { SimLinks } from './sim-links.ts';

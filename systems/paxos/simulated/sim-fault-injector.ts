@@ -1,3 +1,4 @@
+import type { SimNode } from '#cluster-node/simulator';
 import type { CuttableLinks, Injectors, NodeFaultParts } from '#harness/environments';
 import {
   BegunFaults,
@@ -17,7 +18,6 @@ import {
 } from '#harness/environments';
 import { type BadLinks, injectedKinds } from '#nemesis';
 import type { Clock, Fault, ProbeResult, QuorumNode } from '#ports';
-import type { SimNode } from '#simulator';
 import { SimFaultyNode } from './sim-faulty-node.ts';
 
 /** The parts of a simulated cluster that faults change. */

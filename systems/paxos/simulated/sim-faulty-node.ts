@@ -1,8 +1,8 @@
+import type { SimNode } from '#cluster-node/simulator';
 import { OperatingError } from '#foundation';
 import type { FaultyNode, NodeLife } from '#harness/environments';
 import { waitOnClock } from '#harness/environments';
 import type { Clock } from '#ports';
-import type { SimNode } from '#simulator';
 
 /** A simulated node for faults that kill, start and stop nodes repeatedly. */
 export class SimFaultyNode implements FaultyNode {

@@ -1,8 +1,8 @@
+import type { SimNetwork } from '#cluster-node/simulator';
 import { invariant } from '#foundation';
 import type { CuttableLinks, LinkObservation } from '#harness/environments';
 import { Cuts, clientsSender, type Link } from '#nemesis';
 import type { Clock } from '#ports';
-import type { SimNetwork } from '#simulator';
 
 const observeMs = 50;
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isQuietMessage, RunRecorder, type SimEvent, type SimMoment } from '#simulator';
+import { isQuietMessage, RunRecorder, type SimEvent, type SimMoment } from '#cluster-node/simulator';
 import { eventsBytes, eventsFile } from '../diagram/events-file.ts';
 
 /** The number of events to keep, about one minute's worth. A longer run drops its oldest events. */

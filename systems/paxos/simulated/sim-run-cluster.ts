@@ -9,6 +9,15 @@ import {
   type TraceLine,
   type Value,
 } from '#cluster-node';
+import {
+  type MessageFate,
+  OracleViolation,
+  SimCluster,
+  type SimEvent,
+  type SimNode,
+  type SimObserver,
+  sentenceWords,
+} from '#cluster-node/simulator';
 import { invariant, OperatingError, seededRng } from '#foundation';
 import { MessageGate } from '#harness/environments';
 import { BadLinks, clientsSender } from '#nemesis';
@@ -23,15 +32,6 @@ import type {
   Steering,
   UnexpectedExit,
 } from '#ports';
-import {
-  type MessageFate,
-  OracleViolation,
-  SimCluster,
-  type SimEvent,
-  type SimNode,
-  type SimObserver,
-  sentenceWords,
-} from '#simulator';
 import { type PaxosStatus, roundText } from '../ask-node.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';

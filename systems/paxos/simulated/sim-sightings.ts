@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeOptions } from '#cluster-node';
-import type { SimEvent } from '#simulator';
+import type { SimEvent } from '#cluster-node/simulator';
 import { SightingCollector } from '../audit/witness/sightings.ts';
 import { sightingsFile, sightingsText } from '../audit/witness/sightings-file.ts';
 

@@ -1,5 +1,5 @@
+import { VirtualTime } from '#cluster-node/simulator';
 import type { Clock } from '#ports';
-import { VirtualTime } from '#simulator';
 
 const nanosecondMs = 1e-6;
 

@@ -1,6 +1,6 @@
 import { checkHistory, type HistoryVerdict, type OperationTable } from '#checker';
 import { mutants } from '#cluster-node';
-import { drawScenario, simulate } from '#simulator';
+import { drawScenario, simulate } from '#cluster-node/simulator';
 
 /** A simulated run of a broken protocol in which the clients' history of registers is not linearizable. */
 export type ConvictedRun = Readonly<{

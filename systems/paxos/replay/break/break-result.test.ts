@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { counterexampleFingerprint, counterexampleScenario } from '#cluster-node/simulator';
 import { counterexampleOf } from '#quorums';
-import { counterexampleFingerprint, counterexampleScenario } from '#simulator';
 import { type BreakRun, breakResult } from './break-result.ts';
 import type { BreakTarget } from './break-target.ts';
 

@@ -1,5 +1,5 @@
+import type { FingerprintMatch } from '#cluster-node/simulator';
 import type { Judgement } from '#harness/judge';
-import type { FingerprintMatch } from '#simulator';
 import type { BreakTarget } from './break-target.ts';
 
 /** The judged result of one run of a scenario. `control`: the run used safe quorums. */

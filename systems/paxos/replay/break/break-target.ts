@@ -1,5 +1,5 @@
+import { breakInSimulator, describeSteps, type Fingerprint, type SimScenario } from '#cluster-node/simulator';
 import { nodeNames, type QuorumSystem, systemJson } from '#quorums';
-import { breakInSimulator, describeSteps, type Fingerprint, type SimScenario } from '#simulator';
 import type { ScheduleStep } from './schedule-version-1.ts';
 
 /** A scenario that breaks its quorums, and the fingerprint of its violation. */

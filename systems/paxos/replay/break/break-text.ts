@@ -1,6 +1,6 @@
+import { breakInSimulator, describeSteps, diagramRows, diagramSvg } from '#cluster-node/simulator';
 import { textTable } from '#foundation';
 import { examineQuorums, nodeNames, type QuorumExamination, type QuorumSystem, systemText } from '#quorums';
-import { breakInSimulator, describeSteps, diagramRows, diagramSvg } from '#simulator';
 import { type BreakResult } from './break-result.ts';
 import { type BreakTarget } from './break-target.ts';
 import { type Sweep } from './sweep.ts';

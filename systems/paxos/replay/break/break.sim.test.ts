@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { StepOutcome } from '#ports';
-import { checkSetting, counterexampleOf, nearestSafeSystem, type QuorumSystem } from '#quorums';
 import {
   counterexampleFingerprint,
   counterexampleScenario,
   type FingerprintMatch,
   matchFingerprint,
   type SimScenario,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import type { StepOutcome } from '#ports';
+import { checkSetting, counterexampleOf, nearestSafeSystem, type QuorumSystem } from '#quorums';
 import { readPaxosFiles } from '../../paxos-files.ts';
 import { paxosSystem } from '../../paxos-system.ts';
 import { SimEnvironment } from '../../simulated/sim-environment.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { JournalClaims } from '#checker';
+import type { Evidence } from '#cluster-node/simulator';
 import { jsonOrNull } from '#foundation';
-import type { Evidence } from '#simulator';
 
 /** The files of a finished run. `trace`: the path of the trace; null if there is none. */
 export type RunRemains = Readonly<{

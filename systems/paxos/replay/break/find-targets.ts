@@ -1,6 +1,6 @@
+import { counterexampleFingerprint, counterexampleScenario, type SimScenario } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
 import { counterexampleOf, examineQuorums, type QuorumSystem } from '#quorums';
-import { counterexampleFingerprint, counterexampleScenario, type SimScenario } from '#simulator';
 import { type BreakTarget } from './break-target.ts';
 import { readBreakFile } from './read-break-file.ts';
 import { scheduleSteps } from './schedule-of-counterexample.ts';

@@ -2,14 +2,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { counterexampleOf } from '#quorums';
 import {
   breakInSimulator,
   counterexampleFingerprint,
   counterexampleScenario,
   matchFingerprint,
   scenarioText,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import { counterexampleOf } from '#quorums';
 import { readBreakFile } from './read-break-file.ts';
 
 let directory = '';

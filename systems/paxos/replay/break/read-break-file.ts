@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { parseScenario, ScenarioError, simulatedFingerprint } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
 import { QuorumSettingError } from '#quorums';
-import { parseScenario, ScenarioError, simulatedFingerprint } from '#simulator';
 import type { BreakTarget } from './break-target.ts';
 import { parseSchedule, ScheduleError, scenarioOfSchedule } from './schedule-version-1.ts';
 

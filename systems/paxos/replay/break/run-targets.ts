@@ -1,7 +1,7 @@
+import { matchFingerprint } from '#cluster-node/simulator';
 import { nodeFiles, readObservations } from '#harness/run';
 import { type TestRunner } from '#harness/runner';
 import { nearestSafeSystem, systemText } from '#quorums';
-import { matchFingerprint } from '#simulator';
 import { paxosTest } from '../../paxos.ts';
 import { readPaxosFiles } from '../../paxos-files.ts';
 import { type PaxosRunPlan } from '../../plan/paxos-run-plan.ts';

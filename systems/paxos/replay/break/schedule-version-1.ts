@@ -1,6 +1,6 @@
+import { type Fingerprint, ScenarioByMessages, type SimScenario } from '#cluster-node/simulator';
 import { isObject } from '#foundation';
 import { type Contender, nodeNames, parseQuorumSystem, type QuorumSystem } from '#quorums';
-import { type Fingerprint, ScenarioByMessages, type SimScenario } from '#simulator';
 
 // The old format of counterexamples, from before scenarios could express them. Users still have such files, and old runs store it in
 // plan.json.

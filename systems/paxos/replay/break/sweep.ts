@@ -1,6 +1,11 @@
+import {
+  breakInSimulator,
+  counterexampleFingerprint,
+  counterexampleScenario,
+  matchFingerprint,
+} from '#cluster-node/simulator';
 import type { Clock } from '#ports';
 import { type CardinalitySetting, checkSetting, counterexampleOf, settingText } from '#quorums';
-import { breakInSimulator, counterexampleFingerprint, counterexampleScenario, matchFingerprint } from '#simulator';
 
 export type SweepOptions = Readonly<{
   nodes: number;

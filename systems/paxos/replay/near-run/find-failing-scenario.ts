@@ -1,4 +1,3 @@
-import type { Clock, Rng } from '#ports';
 import {
   convictingJudges,
   type SimFault,
@@ -6,7 +5,8 @@ import {
   type SimScenario,
   seededRng,
   simulate,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import type { Clock, Rng } from '#ports';
 
 export type FindRequest = Readonly<{
   scenario: SimScenario;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { parseScenario, type SimScenario, scenarioText } from '#cluster-node/simulator';
 import type { WindowFault } from '#ports';
 import { systemJson } from '#quorums';
-import { parseScenario, type SimScenario, scenarioText } from '#simulator';
 import { preparePaxosRun } from '../../plan/prepare-paxos-run.ts';
 import { playPlan } from '../play/play-plan.ts';
 import type { ResentCommand } from './resent-commands.ts';

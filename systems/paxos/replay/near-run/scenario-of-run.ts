@@ -1,11 +1,11 @@
 import type { Op } from '#checker';
 import { currentRulesVersion } from '#cluster-node';
+import type { SimFault, SimOperation, SimScenario } from '#cluster-node/simulator';
 import { faultWindows } from '#harness/judge';
 import { clientOfProcess } from '#harness/run';
 import { clientsSender, faultType, grudgeLinks } from '#nemesis';
 import type { ClockSkew, Fault, WindowFault } from '#ports';
 import { nodeNames, systemJson } from '#quorums';
-import type { SimFault, SimOperation, SimScenario } from '#simulator';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import type { ResentCommand } from './resent-commands.ts';
 

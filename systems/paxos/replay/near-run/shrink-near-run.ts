@@ -1,4 +1,4 @@
-import type { Shrunk, SimScenario } from '#simulator';
+import type { Shrunk, SimScenario } from '#cluster-node/simulator';
 import { type NearRunRequest, scenarioNearRun } from './scenario-near-run.ts';
 
 /** A failing scenario found near a run, before and after shrinking. */

@@ -1,6 +1,6 @@
 import { type Mutant } from '#cluster-node';
+import { directedScenarios } from '#cluster-node/simulator';
 import { invariant } from '#foundation';
-import { directedScenarios } from '#simulator';
 import { type PlayPlace, playOnce } from './play-on-cluster.ts';
 import { playScript } from './play-script.ts';
 import { type PlayedMutant, type PlayedReport, type PlayedRun, playedReport } from './played-report.ts';

@@ -1,5 +1,5 @@
+import type { SimScenario } from '#cluster-node/simulator';
 import { nodeNames, type QuorumSystem } from '#quorums';
-import type { SimScenario } from '#simulator';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import { preparePaxosRun } from '../../plan/prepare-paxos-run.ts';
 import { clockModeOf } from './play-script.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { drawScenario, parseScenario, type SimScenario } from '#simulator';
+import { drawScenario, parseScenario, type SimScenario } from '#cluster-node/simulator';
 import { playScript } from './play-script.ts';
 
 const directory = join(import.meta.dirname, '../../../../testdata/directed');

@@ -1,7 +1,4 @@
 import { type Message, mutants, type Value } from '#cluster-node';
-import { assertNever } from '#foundation';
-import type { ClockMode, ClockSkew } from '#ports';
-import { parseQuorumSystem, type QuorumSystem } from '#quorums';
 import {
   lossOf,
   type RecordedEvent,
@@ -11,7 +8,10 @@ import {
   type SimViolation,
   simulate,
   withLeadersNamed,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import { assertNever } from '#foundation';
+import type { ClockMode, ClockSkew } from '#ports';
+import { parseQuorumSystem, type QuorumSystem } from '#quorums';
 
 /** One step on a real cluster. Nodes are names; `atMs` is the time of the step in the simulation. */
 export type PlayStep = Readonly<{ atMs: number }> &

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { defaultProtocolOptions, type Mutant, mutants } from '#cluster-node';
-import { SystemClock } from '#foundation';
 import {
   convictingJudges,
   drawScenario,
@@ -9,7 +8,8 @@ import {
   type SimScenario,
   shrink,
   simulate,
-} from '#simulator';
+} from '#cluster-node/simulator';
+import { SystemClock } from '#foundation';
 import { isPlayable, playScript } from './play-script.ts';
 import { shrinkForNodes } from './shrink-for-nodes.ts';
 import { simulateAsOnNodes, unseenOnNodes } from './simulate-as-on-nodes.ts';

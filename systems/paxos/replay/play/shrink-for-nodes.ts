@@ -1,4 +1,4 @@
-import { type ShrinkRequest, type Shrunk, shrink } from '#simulator';
+import { type ShrinkRequest, type Shrunk, shrink } from '#cluster-node/simulator';
 import { isPlayable } from './play-script.ts';
 import { simulateAsOnNodes } from './simulate-as-on-nodes.ts';
 

@@ -1,4 +1,4 @@
-import { type RunOptions, type SimJudge, type SimOutcome, type SimScenario, simulate } from '#simulator';
+import { type RunOptions, type SimJudge, type SimOutcome, type SimScenario, simulate } from '#cluster-node/simulator';
 
 /** The simulator's judges that have no equivalent on real nodes, each with an explanation. */
 export const unseenOnNodes: ReadonlyMap<SimJudge, string> = new Map([

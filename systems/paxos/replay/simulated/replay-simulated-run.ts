@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { RunRecorder, relevantEvents } from '#cluster-node/simulator';
 import { nemesisEvent, nemesisLines } from '#harness/judge';
 import { type RunEvent, type RunFiles, readObservations, runFiles } from '#harness/run';
 import { type ReportedRun, type TestRunner } from '#harness/runner';
-import { RunRecorder, relevantEvents } from '#simulator';
 import { type DiagramRequest } from '../../diagram/diagram-options.ts';
 import { drawDiagram } from '../../diagram/draw-diagram.ts';
 import { paxosTest } from '../../paxos.ts';

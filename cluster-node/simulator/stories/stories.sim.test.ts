@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { tellStory } from './index.ts';
 
-const directory = join(import.meta.dirname, '../../testdata/stories');
+const directory = join(import.meta.dirname, '../../../testdata/stories');
 const read = (name: string): string => readFileSync(join(directory, name), 'utf8');
 const stories = readdirSync(directory)
   .filter((name) => name.endsWith('.txt'))
@@ -31,7 +31,7 @@ const brokenRules: readonly (readonly [story: string, mutant: string, judge: str
   ['vote-written-and-not-sent', 'own-value-first', 'picking'],
 ];
 
-/** `npm test -- simulator/stories -u` rewrites the output in the files. Review the difference like code. */
+/** `npm test -- cluster-node/simulator/stories -u` rewrites the output in the files. Review the difference like code. */
 describe('the story', () => {
   test.each(stories)('%s matches its recorded output', async (name) => {
     await expect(tellStory(read(name))).toMatchFileSnapshot(join(directory, name));

@@ -8,7 +8,7 @@ import { drawScenario } from './draw-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 import type { SimOutcome } from './sim-outcome.ts';
 
-const examples = join(import.meta.dirname, '..', '..', 'examples');
+const examples = join(import.meta.dirname, '../../../examples');
 const files = readdirSync(examples).filter((name) => name.endsWith('.json'));
 const seeds = 60;
 

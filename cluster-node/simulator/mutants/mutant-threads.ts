@@ -29,7 +29,7 @@ export class MutantThreads implements AsyncDisposable {
   constructor(threads: number, signal: AbortSignal) {
     this.#signal = signal;
     this.#pool = new Piscina({
-      filename: fileURLToPath(moduleUrl('simulator/mutants/mutant-task.ts')),
+      filename: fileURLToPath(moduleUrl('cluster-node/simulator/mutants/mutant-task.ts')),
       minThreads: threads,
       maxThreads: threads,
     });

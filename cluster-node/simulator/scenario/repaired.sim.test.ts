@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 
-const directory = join(import.meta.dirname, '../../testdata/repaired');
+const directory = join(import.meta.dirname, '../../../testdata/repaired');
 
 // The correct protocol once failed in each of these scenarios. Random scenarios rarely reach these states.
 test.each(readdirSync(directory))('%s passes', (name) => {

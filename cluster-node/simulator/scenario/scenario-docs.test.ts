@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 
-const page = readFileSync(join(import.meta.dirname, '../../docs/paxos/scenarios.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '../../../docs/paxos/scenarios.md'), 'utf8');
 const [, example = ''] = /```json\n([^]*?)```/.exec(page) ?? [];
 const whole = JSON.parse(example) as Readonly<Record<string, unknown>>;
 

@@ -29,7 +29,7 @@ describe('a scenario file', () => {
   });
 
   test('is valid for each directed scenario', () => {
-    const directory = join(import.meta.dirname, '../../testdata/directed');
+    const directory = join(import.meta.dirname, '../../../testdata/directed');
     for (const file of readdirSync(directory)) {
       const text = readFileSync(join(directory, file), 'utf8');
       const { system, ...rest } = read(text);
