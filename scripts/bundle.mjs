@@ -38,7 +38,7 @@ export const entryGroups = [
   // The tracer of a node, which starts in the middle of a run.
   ['harness/environments/calls/main.ts'],
   // The supervisor of a simulated run, and the controller that runs under it.
-  ['supervisor/main.ts'],
+  ['simulator/main.ts'],
   ['systems/simulated-controller.ts'],
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],

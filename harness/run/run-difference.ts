@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
-import { firstDifference } from '#supervisor';
+import { firstDifference } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 

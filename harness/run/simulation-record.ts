@@ -2,7 +2,7 @@ import { createHash, hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { homedir, release } from 'node:os';
-import { packagesFolder, places, type SimulationEnd } from '#supervisor';
+import { packagesFolder, places, type SimulationEnd } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 

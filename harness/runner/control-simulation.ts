@@ -1,5 +1,5 @@
 import { errorLine, UsageError } from '#foundation';
-import { ask, places } from '#supervisor';
+import { ask, places } from '#simulator';
 import { ControllerEvents, SupervisedEnvironment } from '../environments/supervised/index.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';

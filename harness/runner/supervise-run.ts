@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
-import { type Gap, places, type SimulationEnd } from '#supervisor';
+import { type Gap, places, type SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
 import { paddedPath, passedVariables, runSupervisor } from '../environments/supervised/index.ts';
 import { usualStartDate } from '../plan/start-date.ts';

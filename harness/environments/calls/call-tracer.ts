@@ -14,7 +14,7 @@ import {
   resumeUntilReturn,
   SIGNAL,
   stoppedCall,
-} from '#tracer';
+} from '#simulator/tracer';
 import type { TracerQuestion, TracerState } from './protocol.ts';
 import { TracedProcesses } from './traced-processes.ts';
 

@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { errorMessage } from '#foundation';
-import { callNumber, check, letSignalInterrupt, NativeBuffer, SIGNAL, SYS, syscall, waitFor } from '#tracer';
+import { callNumber, check, letSignalInterrupt, NativeBuffer, SIGNAL, SYS, syscall, waitFor } from '#simulator/tracer';
 import { CallTracer } from './call-tracer.ts';
 import type { TracerAnswer, TracerQuestion } from './protocol.ts';
 

@@ -15,7 +15,7 @@ import {
   seize,
   syncsEachWrite,
   syscall,
-} from '#tracer';
+} from '#simulator/tracer';
 import { isAlive, type ProcessIdentity, readProcessStat } from '../left-overs/process-identity.ts';
 
 const PF_IO_WORKER = 0x10;

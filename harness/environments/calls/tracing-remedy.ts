@@ -1,5 +1,5 @@
 import { fileTextOrNull } from '#foundation';
-import { missingForTracer } from '#tracer/availability';
+import { missingForTracer } from '#simulator/tracer/availability';
 import { controllerVariable } from '../docker/controller/own-container.ts';
 
 /** Why the system calls of these nodes cannot be traced on this machine, with the remedy; null: they can. */

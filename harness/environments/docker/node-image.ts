@@ -125,7 +125,7 @@ async function removeOldImages(docker: Docker): Promise<void> {
 async function contextFiles(): Promise<readonly ContextFile[]> {
   const isBundled = fileAsRun('main.ts') !== 'main.ts';
   const folders = {
-    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums', tracer: 'tracer' }), // a bundle already includes them
+    ...(isBundled ? {} : { foundation: 'foundation', quorums: 'quorums', 'simulator/tracer': 'simulator/tracer' }), // a bundle already includes them
     'cluster-node': 'cluster-node',
     'clock-agent': 'harness/environments/clock/agent',
     holder: 'harness/environments/docker/holder',
@@ -148,7 +148,9 @@ async function packageOfNode(): Promise<object> {
   };
   return {
     type,
-    imports: Object.fromEntries(['#foundation', '#quorums', '#tracer/vdso'].map((name) => [name, imports[name]])),
+    imports: Object.fromEntries(
+      ['#foundation', '#quorums', '#simulator/tracer/vdso'].map((name) => [name, imports[name]]),
+    ),
   };
 }
 

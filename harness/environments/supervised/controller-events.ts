@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import type { Exit } from '#ports';
-import type { ControllerEvent } from '#supervisor';
+import type { ControllerEvent } from '#simulator';
 
 /** What the supervisor sends to the standard input of its controller. */
 export class ControllerEvents {

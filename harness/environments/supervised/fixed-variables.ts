@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs';
 import type { Command } from '#ports';
-import { nodePlaces, packagesFolder, places } from '#supervisor';
+import { nodePlaces, packagesFolder, places } from '#simulator';
 
 type Variables = Readonly<Record<string, string>>;
 

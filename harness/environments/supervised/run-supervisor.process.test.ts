@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { firstDifference } from '#supervisor';
+import { firstDifference } from '#simulator';
 import { isSupervisorAbsent, nodes, type Options, type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], options: Options = {}): Promise<Simulated> {
@@ -42,7 +42,7 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
   });
 
   test('gives a node none of the descriptors that the command has inherited', async () => {
-    const { callNumber, check, syscall } = await import('#tracer');
+    const { callNumber, check, syscall } = await import('#simulator/tracer');
     // Node hides low descriptors from its children, but passes high ones on.
     const duplicateFrom = 0;
     const inherited = check(syscall(callNumber('fcntl'), 2, duplicateFrom, 200), 'fcntl');

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError } from '#foundation';
-import { type SimulationEnd, type SimulationRequest, type SupervisorMessage, supervisorProgram } from '#supervisor';
+import { type SimulationEnd, type SimulationRequest, type SupervisorMessage, supervisorProgram } from '#simulator';
 import { namespaces } from './namespaces.ts';
 
 export type SupervisorWatch = Readonly<{

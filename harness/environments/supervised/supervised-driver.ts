@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
 import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup } from '#ports';
-import { ask, nodePlaces } from '#supervisor';
+import { ask, nodePlaces } from '#simulator';
 import { NodeClocks, type ServerClocks } from '../clock/index.ts';
 import type { FaultyDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';

@@ -1,7 +1,7 @@
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#ports';
-import { ask } from '#supervisor';
-import { missingForTracer } from '#tracer/availability';
+import { ask } from '#simulator';
+import { missingForTracer } from '#simulator/tracer/availability';
 import { startCluster } from '../cluster.ts';
 import type { ClusterResources } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';

@@ -2,7 +2,7 @@
 import { SystemClock } from '#foundation';
 import type { Link } from '#nemesis';
 import type { NodeCalls } from '#ports';
-import { ask, type DiskTrouble, nodePlaces } from '#supervisor';
+import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../disk/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { firstDifference } from '#supervisor';
+import { firstDifference } from '#simulator';
 import { isSupervisorAbsent, nodes, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 /** Each has the cases for one family of system calls, and prints `ok NAME` for each that passes. */

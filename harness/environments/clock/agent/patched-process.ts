@@ -1,4 +1,4 @@
-import { jumpInstruction, readVdso } from '#tracer/vdso';
+import { jumpInstruction, readVdso } from '#simulator/tracer/vdso';
 import { clockCode, layout, waitEntryBytes } from './clock-code.ts';
 import { Memory, mappings, procText, unlessGone } from './procfs.ts';
 import { strandedWaits } from './stranded-waits.ts';

@@ -4,12 +4,12 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
-import type { SimulationEnd } from '#supervisor';
+import type { SimulationEnd } from '#simulator';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
 import { missingSupervision } from '../supervised-environment.ts';
 
-const testing = join(fileURLToPath(programRoot), 'supervisor/testing');
+const testing = join(fileURLToPath(programRoot), 'simulator/testing');
 export const programs: string = join(testing, 'programs');
 export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
 

@@ -1,0 +1,61 @@
+import { CallMatcher } from '#nemesis';
+import type { CallRule, RuleHits, SystemCall } from '#ports';
+import { stoppedCall } from '#simulator/tracer';
+import type { Host } from './host.ts';
+import { ERROR, MS } from './linux.ts';
+import { nodePlaces } from './places.ts';
+import type { Thread } from './thread.ts';
+
+/** The faults at the system calls of one node: delays, errors and crashes. */
+export class CallRules {
+  readonly #host: Host;
+  #matcher = new CallMatcher([]);
+  #isArmed = false;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  get hits(): readonly RuleHits[] {
+    return this.#matcher.hits;
+  }
+
+  arm(rules: readonly CallRule[]): void {
+    this.#matcher = new CallMatcher(rules);
+    this.#isArmed = true;
+  }
+
+  disarm(): void {
+    this.#isArmed = false;
+    for (const thread of this.#host.threads()) thread.wake();
+  }
+
+  /** Applies the rules to a write, sync or rename. `proceed` handles the call as usual. */
+  apply(thread: Thread, proceed: () => void): void {
+    const call = this.#isArmed
+      ? stoppedCall(thread.tid, thread.registers, nodePlaces(this.#host.name).directory, this.#matcher.tornFiles)
+      : null;
+    const rule = call === null ? null : this.#matcher.ruleFor(call);
+    if (call === null || rule === null) return proceed();
+    if (rule.outcome === 'run') this.#matcher.hit(rule, call);
+    thread.waitUntil({
+      isReady: () => !this.#isArmed,
+      onReady: proceed,
+      deadline: this.#host.clock.after(rule.delayMs * MS),
+      onTimeout: () => this.#strike(thread, { rule, call, proceed }),
+    });
+  }
+
+  #strike(thread: Thread, hit: Readonly<{ rule: CallRule; call: SystemCall; proceed: () => void }>): void {
+    const { rule, call, proceed } = hit;
+    const halt = (): void => {
+      this.#host.isHalted = true;
+      this.#matcher.hit(rule, call);
+    };
+    if (rule.outcome === 'halt-before') return halt();
+    if (rule.outcome === 'halt-after') thread.afterCall = () => void (this.#isArmed && halt());
+    if (rule.outcome === 'halt-after' || rule.outcome === 'run') return proceed();
+    this.#matcher.hit(rule, call);
+    thread.answer(-ERROR[rule.outcome]);
+  }
+}

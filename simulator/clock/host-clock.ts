@@ -1,0 +1,119 @@
+import { closeSync, ftruncateSync, openSync } from 'node:fs';
+import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import type { Agenda } from '../agenda.ts';
+import { CALL, MS, SECOND } from '../linux.ts';
+import type { SeenClocks } from '../protocol.ts';
+import { page } from './clock-code.ts';
+
+/** A time on one of the clocks of a host. */
+export type Deadline = Readonly<{ isWall: boolean; ns: number }>;
+
+/** `bootNs`: the monotonic clock at the start. `stepNs`: the time that a reading takes. */
+type ClockSetting = Readonly<{ path: string; epochSeconds: number; bootNs: number; stepNs: number }>;
+
+const readingsPerTurn = 1000;
+export const READ_AND_WRITE = 3;
+export const MAP_SHARED = 1;
+
+/** The wall clock and the monotonic clock of one host. Both run at one rate, and the wall clock can jump. */
+export class HostClock {
+  /** The date at the start. Wall times are counted from then, so that a number holds their nanoseconds. */
+  readonly epochSeconds: number;
+  readonly path: string;
+  readonly page: NativeBuffer;
+  readonly #agenda: Agenda;
+  readonly #bootNs: number;
+  readonly #stepNs: number;
+  #rate = 1;
+  #anchor = { trueNs: 0, ownNs: 0 };
+  #offsetNs = 0;
+  #seen: (Omit<SeenClocks, 'agoNs'> & Readonly<{ atNs: number }>) | null = null;
+
+  constructor(agenda: Agenda, { path, epochSeconds, bootNs, stepNs }: ClockSetting) {
+    this.epochSeconds = epochSeconds;
+    this.path = path;
+    this.#agenda = agenda;
+    this.#bootNs = bootNs;
+    this.#stepNs = stepNs;
+    const file = openSync(path, 'w+');
+    ftruncateSync(file, page.size);
+    const address = check(syscall(CALL.mmap, 0, page.size, READ_AND_WRITE, MAP_SHARED, file, 0), 'mmap');
+    closeSync(file);
+    this.page = new NativeBuffer(page.size, address);
+    this.page.setWord(page.step, stepNs);
+    this.setOffset(0);
+  }
+
+  get monotonicNs(): number {
+    return this.#bootNs + this.#elapsedNs;
+  }
+
+  /** Since `epochSeconds`. */
+  get wallNs(): number {
+    return this.#elapsedNs + this.#offsetNs;
+  }
+
+  after(durationNs: number): Deadline {
+    return { isWall: false, ns: this.monotonicNs + durationNs };
+  }
+
+  leftNs({ isWall, ns }: Deadline): number {
+    return Math.max(0, ns - (isWall ? this.wallNs : this.monotonicNs));
+  }
+
+  /** The true time at which the deadline is reached, unless the clocks are changed. */
+  trueNs(deadline: Deadline): number {
+    return this.#agenda.nowNs + Math.ceil(this.leftNs(deadline) / this.#rate);
+  }
+
+  setOffset(offsetNs: number): void {
+    this.#offsetNs = Math.round(offsetNs);
+    const offset = BigInt(this.epochSeconds) * BigInt(SECOND) + BigInt(this.#offsetNs - this.#bootNs);
+    this.page.view.setBigInt64(page.wallOffset, offset, true);
+  }
+
+  setRate(rate: number): void {
+    this.#anchor = { trueNs: this.#agenda.nowNs, ownNs: this.#elapsedNs };
+    this.#rate = rate;
+  }
+
+  /** Shows the time to the thread that runs next. */
+  publish(): void {
+    this.page.setWord(page.monotonic, this.monotonicNs);
+    this.page.setWord(page.budget, readingsPerTurn); // and clears the marks
+  }
+
+  /** Lets the time pass that a thread of `program` has spent on reading the clocks. */
+  collect(program: string): void {
+    const marks = this.page.view.getUint8(page.marks);
+    if (marks === 0) return;
+    const readings = readingsPerTurn - Math.max(0, this.page.view.getInt32(page.budget, true));
+    this.#agenda.nowNs += Math.ceil((readings * this.#stepNs) / this.#rate);
+    this.noteReading(program, marks > 1);
+  }
+
+  noteReading(program: string, isWall: boolean): void {
+    if (this.#isRight) this.#seen = null;
+    else if (isWall || this.#rate !== 1) this.#seen = { ...this.#errors, atNs: this.#agenda.nowNs, reader: program };
+  }
+
+  get seen(): SeenClocks | null {
+    if (this.#isRight) return { ...this.#errors, agoNs: 0, reader: null };
+    if (this.#seen === null) return null;
+    const { atNs, ...seen } = this.#seen;
+    return { ...seen, agoNs: this.#agenda.nowNs - atNs };
+  }
+
+  get #isRight(): boolean {
+    return this.#offsetNs === 0 && this.#rate === 1;
+  }
+
+  get #errors(): Pick<SeenClocks, 'wallMs' | 'monotonicMs'> {
+    const { nowNs } = this.#agenda;
+    return { wallMs: Math.round((this.wallNs - nowNs) / MS), monotonicMs: Math.round((this.#elapsedNs - nowNs) / MS) };
+  }
+
+  get #elapsedNs(): number {
+    return this.#anchor.ownNs + Math.floor((this.#agenda.nowNs - this.#anchor.trueNs) * this.#rate);
+  }
+}

@@ -1,0 +1,41 @@
+import { NativeBuffer, syscall } from '#simulator/tracer';
+import { CALL, ERROR, POLL, pollNow } from './linux.ts';
+import type { SimulationRequest } from './protocol.ts';
+
+const standardInput = { descriptor: 0, events: POLL.IN };
+
+/** The standard input of the supervisor, which comes from the command. */
+export class CommandInput {
+  hasEnded = false;
+  readonly #chunk = new NativeBuffer(65_536);
+  #bytes: Buffer = Buffer.alloc(0);
+
+  /** Waits for the first line. */
+  request(): SimulationRequest {
+    while (!this.hasEnded && !this.#bytes.includes('\n')) this.#read();
+    const end = this.#bytes.indexOf('\n');
+    const line = this.#bytes.toString('utf8', 0, end);
+    this.#bytes = this.#bytes.subarray(end + 1);
+    return JSON.parse(line);
+  }
+
+  /** Reads what has arrived, without waiting. */
+  look(): this {
+    while (!this.hasEnded && pollNow([standardInput]) > 0) this.#read();
+    return this;
+  }
+
+  /** Whether the command has asked to end the workload since the last call. */
+  takeStop(): boolean {
+    const isAsked = this.#bytes.length > 0;
+    if (isAsked) this.#bytes = Buffer.alloc(0);
+    return isAsked;
+  }
+
+  #read(): void {
+    const { address, bytes } = this.#chunk;
+    const size = syscall(CALL.read, standardInput.descriptor, address, bytes.length);
+    if (size > 0) this.#bytes = Buffer.concat([this.#bytes, bytes.subarray(0, size)]);
+    else if (size !== -ERROR.EINTR) this.hasEnded = true;
+  }
+}

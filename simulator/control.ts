@@ -1,0 +1,119 @@
+import { writeFileSync } from 'node:fs';
+import type { Link } from '#nemesis';
+import type { Exit } from '#ports';
+import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import type { Disk } from './disk/disk.ts';
+import type { Host } from './host.ts';
+import { killProcesses, signalProcess, startProgram } from './lifecycle.ts';
+import { CALL, FLAG, MS, SIGNAL } from './linux.ts';
+import type { Route } from './network/route.ts';
+import { nodePlaces } from './places.ts';
+import type { Control, ControllerEvent, SupervisorMessage } from './protocol.ts';
+import { rescheduleTimers } from './system-calls/timers.ts';
+import type { Thread } from './thread.ts';
+import type { ControlChannel, World } from './world.ts';
+
+const standardOutput = 1;
+
+export function tellCommand(message: SupervisorMessage): void {
+  writeFileSync(standardOutput, `${JSON.stringify(message)}\n`);
+}
+
+/** Starts the controller, answers its requests, and sends it events. */
+export class Controller implements ControlChannel {
+  readonly #world: World;
+  readonly #control: Control;
+  readonly #events: number;
+  #answer: Buffer = Buffer.alloc(0);
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#control = controlOf(world);
+    const pipe = new NativeBuffer(8);
+    check(syscall(CALL.pipe2, pipe.address, FLAG.CLOEXEC), 'pipe2');
+    this.#events = pipe.view.getInt32(4, true);
+    startProgram(world.clients, world.request.controller, null, pipe.view.getInt32(0, true));
+  }
+
+  takeRequest(thread: Thread): void {
+    const [name, ...values] = JSON.parse(thread.memory.read(thread.argument(1), thread.argument(2)).toString());
+    const answer = (this.#control[name as keyof Control] as (...values: unknown[]) => unknown)(...values);
+    this.#answer = Buffer.from(JSON.stringify(answer ?? null));
+    thread.answer(thread.argument(2));
+  }
+
+  giveAnswer(thread: Thread): void {
+    const part = this.#answer.subarray(0, thread.argument(2));
+    this.#answer = this.#answer.subarray(part.length);
+    thread.memory.write(thread.argument(1), part);
+    thread.answer(part.length);
+  }
+
+  exited(host: Host, exit: Exit): void {
+    const hasFailed = 'code' in exit ? exit.code !== 0 : !['SIGKILL', 'SIGTERM'].includes(exit.signal);
+    if (hasFailed) this.#world.gaps.noteFailure(host.name);
+    if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
+    else this.#world.end ??= { kind: 'exited', exit };
+  }
+
+  send(event: ControllerEvent): void {
+    writeFileSync(this.#events, `${JSON.stringify(event)}\n`);
+    this.#world.clients.hasNews = true;
+  }
+}
+
+function controlOf(world: World): Control {
+  const { agenda, network, request } = world;
+  const routes = (links: readonly Link[]): readonly Route[] =>
+    links.map(({ from, to }) => network.route(world.named(from), world.named(to)));
+  const disk = (node: string): Disk => world.named(node).disk as Disk; // only the clients have none
+  const turnClock = (node: string, turn: (host: Host) => void): void => {
+    turn(world.named(node));
+    for (const thread of world.named(node).threads()) thread.setTimer();
+    rescheduleTimers(world.named(node));
+  };
+  return {
+    begin: (ports, delaysMs) => {
+      for (const [index, node] of world.nodes.entries()) {
+        network.ports.assign(node, ports[node.name] ?? []);
+        for (const to of world.nodes) network.route(node, to).extraNs = (delaysMs[index]?.[to.index] ?? 0) * MS;
+      }
+      if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
+    },
+    tell: (message) => tellCommand({ kind: 'told', message }),
+    start: (node, command) => {
+      network.plugIn(world.named(node));
+      startProgram(world.named(node), command, nodePlaces(node).directory);
+    },
+    signal: (node, signal) => {
+      const processes = [...world.named(node).processes.values()];
+      if (signal === 'SIGKILL') killProcesses(processes);
+      else for (const process of processes) signalProcess(process, SIGNAL[signal]);
+    },
+    unplug: (node) => network.unplug(world.named(node)),
+    life: (node) => {
+      const { main } = world.named(node);
+      return main === null || main.hasEnded ? null : { pid: main.pid, isPaused: main.isPaused };
+    },
+    openPorts: (node) => network.ports.openAt(world.named(node)),
+    saveLog: (node) => world.named(node).log.save(),
+    cut: (links) => routes(links).forEach((route) => route.cut()),
+    restore: (links) => routes(links).forEach((route) => route.restore()),
+    passes: (links) => links.map(({ from, to }) => network.passes(world.named(from), world.named(to))),
+    held: (links) => routes(links).map(({ held }) => held),
+    beginTrouble: (fault, links, trouble) => network.badLinks.begin(fault, links, trouble),
+    endTrouble: (fault) => network.badLinks.end(fault),
+    troubleCounts: (fault) => network.badLinks.countsOf(fault).map(({ sent, suffered }) => ({ sent, suffered })),
+    probe: (link) => routes([link]).forEach((route) => route.delayNs(0, agenda.nowNs)),
+    setClockOffset: (node, offsetMs) => turnClock(node, ({ clock }) => clock.setOffset(offsetMs * MS)),
+    setClockRate: (node, rate) => turnClock(node, ({ clock }) => clock.setRate(rate)),
+    seenClocks: (node) => world.named(node).clock.seen,
+    arm: (node, rules) => world.named(node).rules.arm(rules),
+    disarm: (node) => world.named(node).rules.disarm(),
+    hits: (node) => world.named(node).rules.hits,
+    losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
+    watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
+    wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
+    setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),
+  };
+}

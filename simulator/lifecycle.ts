@@ -1,0 +1,115 @@
+/** How processes and threads begin and end. */
+import { openSync } from 'node:fs';
+import { constants } from 'node:os';
+import type { Command } from '#ports';
+import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
+import type { Host } from './host.ts';
+import { CALL, SIGNAL } from './linux.ts';
+import { prepareProgram } from './new-program.ts';
+import { Process } from './process.ts';
+import { noticeSignal } from './signal-state.ts';
+import { callFilter } from './system-calls/untraced.ts';
+import { Thread } from './thread.ts';
+
+export type Ended = Extract<Report, { kind: 'ended' }>;
+
+const ADDR_NO_RANDOMIZE = 0x40000;
+const PR_SET_TSC = 26;
+const PR_TSC_SIGSEGV = 2;
+const CLONE = { VM: 0x100, VFORK: 0x4000, THREAD: 0x10000 } as const;
+const noInput = openSync('/dev/null', 'r');
+
+/** Starts the main process of a host. `directory` null: that of the supervisor. */
+export function startProgram(host: Host, command: Command, directory: string | null, input: number = noInput): void {
+  const { ids } = host.world;
+  const output = host.log.descriptor;
+  host.beginLife();
+  ids.prepare(host);
+  const pid = launch(
+    { command: [command.file, ...command.args], env: command.env, stdio: [input, output, output] },
+    (injector) => {
+      if (directory !== null) check(injector.call(CALL.chdir, injector.place(Buffer.from(`${directory}\0`))), 'chdir');
+      check(injector.call(CALL.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
+      check(injector.call(CALL.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
+      installFilter(injector, host.reads.filter(callFilter));
+    },
+  );
+  ids.taken(host, pid);
+  host.main = new Process(pid, host, null);
+  prepareProgram(addThread(pid, host.main));
+}
+
+export function addThread(tid: number, process: Process): Thread {
+  const thread = new Thread(tid, process);
+  process.threads.add(thread);
+  thread.wake();
+  return thread;
+}
+
+/** At the event of a `clone`, `fork` or `vfork`. */
+export function adoptChild(thread: Thread): void {
+  const { process, host, callName } = thread;
+  const flags = callName === 'clone' ? thread.int(0) : callName === 'vfork' ? CLONE.VM | CLONE.VFORK : 0;
+  const id = newThreadOf(thread.tid);
+  waitFor(id);
+  host.world.ids.taken(host, id);
+  const child = (flags & CLONE.THREAD) === 0 ? new Process(id, host, process) : process;
+  if ((flags & CLONE.VM) !== 0) child.space = process.space;
+  addThread(id, child);
+  if ((flags & CLONE.VFORK) === 0) return;
+  child.holdsParent = true;
+  thread.waitUntil({ isReady: () => !child.holdsParent || !process.waitingForChild.add(thread) });
+}
+
+/** Sends a signal to a process. The supervisor pauses a process itself, because a real stop would be one more state of each thread. */
+export function signalProcess(process: Process, signal: number): void {
+  if (process.hasEnded) return;
+  if (signal === SIGNAL.SIGSTOP) process.isPaused = true;
+  else if (signal === SIGNAL.SIGCONT) {
+    process.isPaused = false;
+    process.host.world.turns.release();
+  } else {
+    syscall(CALL.kill, process.pid, signal);
+    if (signal === SIGNAL.SIGKILL) endProcess(process, null);
+    else noticeSignal(process);
+  }
+}
+
+/** Kills processes at once, so that none of them sees the end of another. */
+export function killProcesses(processes: readonly Process[]): void {
+  for (const { pid } of processes) syscall(CALL.kill, pid, SIGNAL.SIGKILL);
+  for (const process of processes) endProcess(process, null, false);
+}
+
+/**
+ * Waits until all threads of a dying process are gone. Then its sockets are closed, and its parent has its SIGCHLD, at a fixed point of
+ * the run. `known`: the end of a thread that has been seen, whose status is that of the process.
+ */
+export function endProcess(process: Process, known: Ended | null, tellsParent = true): void {
+  const { host, parent } = process;
+  let ended = known;
+  // The kernel reports the main thread only after all others.
+  for (const thread of [...process.threads].toReversed()) {
+    thread.end();
+    let report = waitFor(thread.tid);
+    while (report?.kind === 'stopped') report = waitFor(thread.tid);
+    ended = report ?? ended;
+  }
+  process.hasEnded = true;
+  syscall(CALL.close, process.pidfd);
+  for (const cleanUp of process.cleanUps) cleanUp();
+  host.processes.delete(process.pid);
+  host.hasNews = true;
+  if (parent === null) host.world.control.exited(host, exitOf(ended));
+  if (parent === null || parent.hasEnded || !tellsParent) return;
+  process.wakeParent();
+  noticeSignal(parent);
+}
+
+function exitOf(ended: Ended | null): Readonly<{ code: number }> | Readonly<{ signal: string }> {
+  if (ended?.signal === 0) return { code: ended.code };
+  const signal = ended?.signal ?? SIGNAL.SIGKILL;
+  return {
+    signal: Object.entries(constants.signals).find(([, number]) => number === signal)?.[0] ?? `signal ${signal}`,
+  };
+}

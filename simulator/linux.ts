@@ -1,0 +1,91 @@
+/** Numbers and small helpers for the system calls of Linux on x86-64. */
+import { constants } from 'node:os';
+import { callNumber, NativeBuffer, syscall } from '#simulator/tracer';
+
+export const ERROR: typeof constants.errno = constants.errno;
+export const SIGNAL: typeof constants.signals = constants.signals;
+
+const names = [
+  'read',
+  'write',
+  'close',
+  'fstat',
+  'fcntl',
+  'ioctl',
+  'lseek',
+  'poll',
+  'open',
+  'mmap',
+  'pipe2',
+  'socket',
+  'bind',
+  'listen',
+  'connect',
+  'accept4',
+  'sendto',
+  'recvfrom',
+  'shutdown',
+  'setsockopt',
+  'getsockopt',
+  'dup3',
+  'epoll_create1',
+  'epoll_ctl',
+  'epoll_wait',
+  'eventfd2',
+  'pidfd_open',
+  'pidfd_getfd',
+  'ftruncate',
+  'kill',
+  'getpgid',
+  'chdir',
+  'personality',
+  'prctl',
+  'prlimit64',
+  'setitimer',
+  'getrusage',
+  'exit',
+  'mount',
+  'umount2',
+  'sethostname',
+  'sched_setaffinity',
+  'sched_getaffinity',
+  'getcpu',
+] as const;
+
+/** The calls that the supervisor makes itself, or injects. */
+export const CALL = Object.fromEntries(names.map((name) => [name, callNumber(name)])) as Readonly<
+  Record<(typeof names)[number], number>
+>;
+
+export const POLL = { IN: 1, PRIORITY: 2, OUT: 4, ERROR: 8, HANG_UP: 16, READ_HANG_UP: 0x2000 } as const;
+export const FLAG = { APPEND: 0x400, NONBLOCK: 0x800, DSYNC: 0x1000, CLOEXEC: 0x80000 } as const;
+export const MESSAGE = { DONT_WAIT: 0x40, WAIT_ALL: 0x100, NO_SIGNAL: 0x4000 } as const;
+export const FAMILY = { UNIX: 1, INET: 2, NETLINK: 16 } as const;
+
+export const US = 1_000;
+export const MS = 1_000_000;
+export const SECOND = 1_000_000_000;
+
+/** A descriptor of the supervisor, with the events that somebody waits for. */
+export type Watched = Readonly<{ descriptor: number; events: number }>;
+
+let polled = new NativeBuffer(1024);
+
+/** Polls without waiting. Returns how many are ready; until the next call, `isPolledReady` says which. */
+export function pollNow(watched: readonly Watched[]): number {
+  if (polled.bytes.length < 8 * watched.length) polled = new NativeBuffer(16 * watched.length);
+  let at = 0;
+  for (const { descriptor, events } of watched) {
+    polled.view.setInt32(at, descriptor, true);
+    polled.view.setInt32(at + 4, events, true);
+    at += 8;
+  }
+  for (;;) {
+    const ready = syscall(CALL.poll, polled.address, watched.length, 0);
+    if (ready !== -ERROR.EINTR) return ready;
+  }
+}
+
+export function isPolledReady(index: number): boolean {
+  return polled.view.getInt16(8 * index + 6, true) !== 0;
+}

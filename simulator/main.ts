@@ -1,0 +1,81 @@
+/** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
+import { NativeBuffer, syscall } from '#simulator/tracer';
+import { CommandInput } from './command-input.ts';
+import { Controller, tellCommand } from './control.ts';
+import { CoreChoice } from './core-choice.ts';
+import { killProcesses } from './lifecycle.ts';
+import { CALL, MS, SECOND } from './linux.ts';
+import type { EndReason } from './protocol.ts';
+import { Refusal } from './refusal.ts';
+import { runWorld } from './run-world.ts';
+import { prepareSandbox } from './sandbox.ts';
+import { Watchdog } from './watchdog.ts';
+import { World } from './world.ts';
+
+/** Unwinds the supervisor from a wait for a thread. */
+class Abandoned extends Error {}
+
+const lookEveryNs = 50 * MS;
+
+const input = new CommandInput();
+const request = input.request();
+prepareSandbox(request);
+const core = new CoreChoice();
+const watchdog = new Watchdog(() => {
+  if (input.look().hasEnded) throw new Abandoned();
+});
+const world = new World(request, watchdog, (own) => new Controller(own));
+const memoryBytes: number[] = [];
+
+every(lookEveryNs, lookOutside);
+every(60 * SECOND, () => memoryBytes.push(process.memoryUsage.rss()));
+const reason = run();
+for (const host of world.hosts) killProcesses([...host.processes.values()]);
+for (const host of world.hosts) host.log.save();
+for (const { disk } of world.nodes) disk?.save();
+tellCommand({
+  kind: 'ended',
+  reason,
+  hash: world.trace.close(),
+  calls: world.trace.calls,
+  packets: world.trace.packets,
+  simulatedMs: world.agenda.nowNs / MS,
+  cpuMs: cpuMs(),
+  memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
+  files: [...world.files].toSorted(),
+  gaps: world.gaps.list((port) => world.network.ports.isKnown(port)),
+});
+process.exit(0);
+
+function run(): EndReason {
+  try {
+    runWorld(world);
+    return world.end ?? { kind: 'abandoned' };
+  } catch (error) {
+    if (error instanceof Abandoned) return { kind: 'abandoned' };
+    if (error instanceof Refusal) return { kind: 'refused', sentence: error.message };
+    throw error;
+  }
+}
+
+function lookOutside(): void {
+  if (input.look().hasEnded) world.end ??= { kind: 'abandoned' };
+  if (input.takeStop()) world.control.send({ kind: 'stop' });
+  core.reconsider(() => world.hosts.flatMap((host) => Array.from(host.threads(), ({ tid }) => tid)));
+}
+
+function every(intervalNs: number, act: () => void): void {
+  world.agenda.after(intervalNs, () => {
+    every(intervalNs, act);
+    act();
+  });
+}
+
+/** Of this process and of those that have ended. */
+function cpuMs(): number {
+  const usage = new NativeBuffer(144);
+  return [0, -1].reduce((sum, who) => {
+    syscall(CALL.getrusage, who, usage.address);
+    return sum + (usage.word(0) + usage.word(16)) * 1000 + Math.round((usage.word(8) + usage.word(24)) / 1000);
+  }, 0);
+}

@@ -1,0 +1,288 @@
+import { NativeBuffer, syscall } from '#simulator/tracer';
+import { Timer } from '../agenda.ts';
+import type { Host } from '../host.ts';
+import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
+import type { PacketKind } from '../trace-record.ts';
+import type { Address } from './addresses.ts';
+import { nextRetryNs } from './route.ts';
+import { OPTION, SocketOptions } from './socket-options.ts';
+import { type TimedConnection, Timeouts } from './timeouts.ts';
+import { newUnixSocket } from './unix-sockets.ts';
+
+type Packet = { readonly kind: PacketKind; atNs: number; data: Buffer };
+
+/** So much unread data makes a unix socket unwritable, which is how a program sees a connect in progress. */
+const ballastBytes = 65_536;
+/** The bytes that may be on their way to one end. Then the sender's own buffer fills, and its writes wait. */
+const windowBytes = 2 ** 20;
+/** Linux takes at least so much for a program that does not read. */
+const receivedBytesMin = 131_072;
+const handedBytesMax = 16_384;
+const SHUT_WR = 1;
+const nothing = Buffer.alloc(0);
+const transfer = new NativeBuffer(2 ** 18);
+
+/** One end of a TCP connection. It turns what its program writes into packets, and gives the program the packets of its peer. */
+export class ConnectionEnd implements TimedConnection {
+  readonly id: number;
+  readonly host: Host;
+  readonly address: Address;
+  readonly timeouts: Timeouts;
+  peer: ConnectionEnd = this;
+  /** Whether the handshake has succeeded. */
+  isEstablished = false;
+  isClosed = false;
+  /** The error that the program has not been told yet; 0: none. */
+  error = 0;
+  /** The options of the program's socket. */
+  options: SocketOptions = new SocketOptions();
+  /** The supervisor's half of the program's socket. */
+  #half = -1;
+  #isReading = false;
+  #hasGotFin = false;
+  #hasSentFin = false;
+  #hasSentReset = false;
+  /** Whether it has ended without a word to its peer. */
+  #hasVanished = false;
+  /** Whether the program has written since the last packet. */
+  #hasWritten = false;
+  /** Whether the program has no room for the next packet. */
+  #isFull = false;
+  readonly #handed: Buffer[] = [];
+  #handedBytes = 0;
+  readonly #arriving: Packet[] = [];
+  #arrivingBytes = 0;
+  #retryNs = 0;
+  readonly #timer = new Timer(() => this.#deliver());
+
+  constructor(id: number, host: Host, address: Address) {
+    this.id = id;
+    this.host = host;
+    this.address = address;
+    this.timeouts = new Timeouts(host.world.agenda, this);
+  }
+
+  /** Whether a packet from `sender` is delivered now. This end is then used up, and the packet takes no time and is not in the trace. */
+  isReachedFrom(sender: ConnectionEnd): boolean {
+    const { agenda, network } = this.host.world;
+    const route = network.route(sender.host, this.host);
+    const { held, isDark } = route;
+    [this.peer, this.isClosed, route.isDark] = [sender, true, false];
+    sender.timeouts.end();
+    this.#arriving.push({ kind: 'FIN', atNs: agenda.nowNs, data: nothing });
+    this.#deliver();
+    agenda.clear(this.#timer);
+    [route.held, route.isDark] = [held, isDark]; // they concern only the packets of programs
+    return this.#arriving.length === 0;
+  }
+
+  /** Begins the handshake. `socket` is the program's, and `half` is joined to it. */
+  dial(socket: number, half: number): void {
+    this.#half = half;
+    this.host.world.network.noteOpen(this, this.address.port);
+    syscall(CALL.sendto, socket, transfer.address, ballastBytes, MESSAGE.DONT_WAIT);
+    this.#send('SYN');
+  }
+
+  /** Call it before each write of the program. */
+  noteWrite(): void {
+    if (this.#hasWritten && this.host.world.network.route(this.host, this.peer.host).leavesAlone()) this.collect();
+    this.#hasWritten = true;
+  }
+
+  /** Whether `hand` can take so many bytes now. Those that the program has written to its socket must go first. */
+  hasRoomFor(size: number): boolean {
+    const isSmall = size > 0 && this.#handedBytes + size <= handedBytesMax;
+    return isSmall && this.#isReading && pollNow([{ descriptor: this.#half, events: POLL.IN }]) === 0;
+  }
+
+  /** Takes the bytes of a write that the kernel does not run. Reading them from the socket would wake the writer for nothing. */
+  hand(bytes: Buffer): void {
+    this.#handed.push(bytes);
+    this.#handedBytes += bytes.length;
+    this.host.world.network.noteHanded(this);
+  }
+
+  /** Sends what was handed over. */
+  flush(): void {
+    if (this.#handedBytes === 0) return;
+    this.#handedBytes = 0;
+    this.#sendData(Buffer.concat(this.#handed.splice(0)));
+    this.#update();
+  }
+
+  /** Sends what the program has written, or its close. */
+  collect(): void {
+    this.flush();
+    while (this.#isReading) {
+      const size = syscall(CALL.read, this.#half, transfer.address, transfer.bytes.length);
+      if (size === -ERROR.EAGAIN) return;
+      if (size < 0) return this.#reset(); // it has closed the socket with unread data
+      if (size === 0 && this.options.resetsAtClose && this.#hasGivenUp()) return this.#reset();
+      this.#hasSentFin = size === 0;
+      if (size === 0) this.#send('FIN');
+      else this.#sendData(Buffer.from(transfer.bytes.subarray(0, size)));
+      this.#update();
+    }
+  }
+
+  /** A window that stays closed counts only against TCP_USER_TIMEOUT. */
+  isStuck(): boolean {
+    const { peer } = this;
+    const isWindowClosed = peer.#isFull && peer.#arrivingBytes > receivedBytesMin;
+    return !this.#isLinked() || (isWindowClosed && this.options.isOn(OPTION.USER_TIMEOUT));
+  }
+
+  probe(): boolean {
+    if (!this.#isLinked()) return false;
+    if (this.peer.#hasVanished) this.peer.#send('RST');
+    return true;
+  }
+
+  timeOut(): void {
+    this.error = ERROR.ETIMEDOUT;
+    this.vanish();
+  }
+
+  /** Ends without a packet, and loses those that are on their way. The peer gets a reset when it sends something. */
+  vanish(): void {
+    const { peer } = this;
+    [peer.#arriving.length, peer.#arrivingBytes, peer.#retryNs, peer.#isFull] = [0, 0, 0, false];
+    this.#hasVanished = true;
+    this.#close();
+  }
+
+  /** Whether a packet and its acknowledgement get through. */
+  #isLinked(): boolean {
+    const { network } = this.host.world;
+    return network.route(this.host, this.peer.host).isOpen && network.route(this.peer.host, this.host).isOpen;
+  }
+
+  #sendData(data: Buffer): void {
+    const route = this.host.world.network.route(this.host, this.peer.host);
+    const arriving = this.peer.#arriving;
+    const [count, last] = [arriving.length, arriving.at(-1)];
+    this.#hasWritten = false;
+    for (const segment of route.segmentsOf(data, count === 0)) this.#send('DATA', segment);
+    if (last?.kind === 'DATA' && route.waitsForNext()) last.atNs = Math.max(last.atNs, arriving[count]?.atNs ?? 0);
+  }
+
+  #send(kind: PacketKind, data: Buffer = nothing): void {
+    const { peer, host } = this;
+    const { agenda, network, trace } = host.world;
+    const atNs = agenda.nowNs + network.route(host, peer.host).delayNs(data.length, agenda.nowNs);
+    trace.addPacket(host, peer.host, kind, data);
+    peer.#arrivingBytes += data.length;
+    if (peer.#arriving.push({ kind, atNs, data }) === 1) agenda.set(peer.#timer, atNs);
+  }
+
+  #deliver(): void {
+    const { agenda, network } = this.host.world;
+    const route = network.route(this.peer.host, this.host);
+    for (let packet = this.#arriving[0]; packet !== undefined; packet = this.#arriving[0]) {
+      if (packet.atNs > agenda.nowNs) return agenda.set(this.#timer, packet.atNs);
+      if (packet.kind === 'SYN' && this.peer.#hasGivenUp()) return this.peer.#close();
+      if (!route.isOpen) {
+        if (route.isCut) route.held += 1;
+        this.peer.timeouts.noteStuck();
+        this.#retryNs = nextRetryNs(this.#retryNs);
+        return agenda.set(this.#timer, agenda.nowNs + this.#retryNs);
+      }
+      this.#retryNs = 0;
+      this.host.hasNews = true;
+      const size = packet.data.length;
+      const left = this.#take(packet);
+      this.#arrivingBytes -= size - left;
+      this.#isFull = left > 0;
+      this.timeouts.noteHeard();
+      if (left < size && this.#isLinked()) this.peer.timeouts.noteAcknowledged();
+      if (this.peer.isStuck()) this.peer.timeouts.noteStuck();
+      this.peer.#update();
+      // A reset needs no room, and what is before it is lost.
+      if (left > 0 && this.peer.#hasSentReset) this.#takeReset();
+      else if (left > 0) return agenda.set(this.#timer, agenda.nowNs + (left < size ? 100 * US : 10 * MS));
+      this.#arriving.shift();
+    }
+  }
+
+  /** Returns the number of bytes for which the program has no room yet. */
+  #take(packet: Packet): number {
+    const { kind } = packet;
+    if (this.isClosed) {
+      if (kind === 'DATA' || kind === 'SYN-ACK' || (kind === 'FIN' && this.#hasVanished)) this.#send('RST');
+    } else if (kind === 'DATA') return this.#write(packet);
+    else if (kind === 'SYN') this.#takeSyn();
+    else if (kind === 'SYN-ACK') {
+      syscall(CALL.read, this.#half, transfer.address, ballastBytes);
+      this.#establish();
+    } else if (kind === 'FIN') {
+      syscall(CALL.shutdown, this.#half, SHUT_WR);
+      this.#hasGotFin = true;
+    } else this.#takeReset();
+    this.#update();
+    return 0;
+  }
+
+  #takeSyn(): void {
+    const { network } = this.host.world;
+    this.#half = newUnixSocket();
+    network.noteOpen(this, this.peer.address.port);
+    if (!network.ports.admit(this, this.#half)) return this.#reset();
+    this.#establish();
+    this.#send('SYN-ACK');
+  }
+
+  #establish(): void {
+    this.isEstablished = true;
+    this.timeouts.noteAcknowledged();
+    this.timeouts.review();
+  }
+
+  /** After a FIN, reads still end in order, and only writes fail. */
+  #takeReset(): void {
+    this.error = this.#hasGotFin ? ERROR.EPIPE : this.isEstablished ? ERROR.ECONNRESET : ERROR.ECONNREFUSED;
+    this.#close();
+  }
+
+  #write(packet: Packet): number {
+    const size = packet.data.copy(transfer.bytes);
+    const written = syscall(CALL.sendto, this.#half, transfer.address, size, MESSAGE.NO_SIGNAL);
+    if (written < 0 && written !== -ERROR.EAGAIN) {
+      if (!this.#hasGivenUp()) return 0; // it has only shut down its reading
+      this.collect(); // what the program wrote before its close
+      if (!this.isClosed) this.#reset();
+      return 0;
+    }
+    packet.data = packet.data.subarray(Math.max(0, written));
+    return packet.data.length;
+  }
+
+  #hasGivenUp(): boolean {
+    return pollNow([{ descriptor: this.#half, events: 0 }]) > 0;
+  }
+
+  #reset(): void {
+    this.#close();
+    this.#hasSentReset = true;
+    this.#send('RST');
+  }
+
+  #close(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.#update();
+    this.timeouts.end();
+    this.host.world.network.noteClosed(this);
+    this.host.hasNews = true;
+    syscall(CALL.close, this.#half);
+  }
+
+  #update(): void {
+    if (this.#hasGotFin && this.#hasSentFin) this.#close();
+    const isOpen = this.isEstablished && !this.isClosed && !this.#hasSentFin;
+    const isReading = isOpen && this.peer.#arrivingBytes < windowBytes;
+    if (isReading === this.#isReading) return;
+    this.#isReading = isReading;
+    this.host.world.network.watch(this, this.#half, isReading);
+  }
+}

@@ -1,0 +1,188 @@
+import { readFileSync } from 'node:fs';
+import type { Rng } from '#foundation';
+import { BadLinks } from '#nemesis';
+import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import type { Descriptor } from '../descriptor.ts';
+import type { Host } from '../host.ts';
+import { CALL, FLAG, POLL } from '../linux.ts';
+import type { World } from '../world.ts';
+import { type Address, hostAddress, isLoopback, loopback } from './addresses.ts';
+import { ConnectionEnd } from './connection-end.ts';
+import { Ports } from './ports.ts';
+import { Route } from './route.ts';
+import { SocketOptions } from './socket-options.ts';
+import { acceptFrom, bindAs, connectTo, listenOn, newUnixSocket } from './unix-sockets.ts';
+
+/** What the supervisor knows about a socket of a program. Of a datagram socket it knows only that it must not be used. */
+export type Socket = {
+  readonly isDatagram: boolean;
+  address: Address;
+  /** Whether `bind` or `listen` gave it its address. */
+  isBound: boolean;
+  /** Null: it is not connected. */
+  end: ConnectionEnd | null;
+  /** Whether `connect` has told the program how the handshake ended. */
+  hasResult: boolean;
+  /** The connections that wait for `accept`; null: it does not listen. */
+  queue: ConnectionEnd[] | null;
+  options: SocketOptions;
+};
+
+const EPOLL = { ADD: 1, DELETE: 2, eventBytes: 12, eventsMax: 4096 } as const;
+const switchboardName = 'supervisor';
+const darkChance = 1 / 2;
+
+/** The simulated TCP network. No packet of it is real, and the namespace has no way out. */
+export class Network {
+  readonly ports: Ports;
+  readonly badLinks: BadLinks;
+  /** The paths that programs have bound unix sockets to. */
+  readonly unixPaths: Set<string> = new Set();
+  readonly #routes: readonly (readonly Route[])[];
+  /** By inode. */
+  readonly #sockets = new Map<number, Socket>();
+  #sweepAt = 1024;
+  readonly #switchboard = newUnixSocket();
+  /** For each host, an epoll descriptor with the halves of its connections. */
+  readonly #pollers: readonly number[];
+  /** For each host, the connections that have bytes to flush. */
+  readonly #withHanded: readonly ConnectionEnd[][];
+  readonly #watched = new Map<number, ConnectionEnd>();
+  readonly #events = new NativeBuffer(EPOLL.eventBytes * EPOLL.eventsMax);
+  readonly #change = new NativeBuffer(16);
+  /** The open ends of all connections, each with the port from which it was dialled. */
+  readonly #open = new Map<ConnectionEnd, number>();
+  readonly #powerRng: Rng;
+  readonly #dark = new Set<Host>();
+  #ends = 0;
+
+  constructor({ hosts, rng }: World) {
+    this.badLinks = new BadLinks(rng.fork('bad links'));
+    this.ports = new Ports(hosts, rng.fork('listeners'));
+    this.#powerRng = rng.fork('power of the network');
+    this.#routes = hosts.map((from) =>
+      hosts.map((to) => new Route({ from: from.name, to: to.name }, rng, this.badLinks)),
+    );
+    this.#pollers = hosts.map(() => check(syscall(CALL.epoll_create1, FLAG.CLOEXEC), 'epoll_create1'));
+    this.#withHanded = hosts.map(() => []);
+    check(bindAs(this.#switchboard, switchboardName) || listenOn(this.#switchboard), 'listen');
+  }
+
+  route(from: Host, to: Host): Route {
+    return this.#routes[from.index]?.[to.index] as Route;
+  }
+
+  /** Tries a link with a packet, which is delivered in the same way as those of programs. */
+  passes(from: Host, to: Host): boolean {
+    const endOn = (host: Host): ConnectionEnd => new ConnectionEnd(-1, host, { ip: 0, port: 0 });
+    return endOn(to).isReachedFrom(endOn(from));
+  }
+
+  /** Null: it is a real socket, such as one half of a pair, or no socket. */
+  socketOf(descriptor: Descriptor | null): Socket | null {
+    return descriptor?.isSocket === true ? (this.#sockets.get(descriptor.inode) ?? null) : null;
+  }
+
+  addSocket({ inode }: Descriptor, isDatagram: boolean): Socket {
+    if (this.#sockets.size >= this.#sweepAt) this.#forgetClosed();
+    const socket: Socket = {
+      isDatagram,
+      address: { ip: 0, port: 0 },
+      isBound: false,
+      end: null,
+      hasResult: false,
+      queue: null,
+      options: new SocketOptions(),
+    };
+    this.#sockets.set(inode, socket);
+    return socket;
+  }
+
+  /** Begins to connect the program's socket `copy` to an address of the host `to`. Null: no port is free. */
+  dial(
+    socket: Socket,
+    copy: number,
+    { from, to, address }: Readonly<{ from: Host; to: Host; address: Address }>,
+  ): ConnectionEnd | null {
+    const ip = socket.address.ip || (isLoopback(address.ip) ? loopback : hostAddress(from.index));
+    const port = socket.address.port || this.ports.drawEphemeral();
+    if (port === null) return null;
+    socket.address = { ip, port };
+    const [own, other] = [
+      new ConnectionEnd(this.#ends++, from, socket.address),
+      new ConnectionEnd(this.#ends++, to, address),
+    ];
+    [own.peer, other.peer, socket.end] = [other, own, own];
+    own.options = socket.options;
+    check(connectTo(copy, switchboardName), 'connect');
+    own.dial(copy, acceptFrom(this.#switchboard));
+    return own;
+  }
+
+  noteOpen(end: ConnectionEnd, dialledFrom: number): void {
+    this.#open.set(end, dialledFrom);
+    this.ports.countEnd(dialledFrom, 1);
+  }
+
+  noteClosed(end: ConnectionEnd): void {
+    const port = this.#open.get(end);
+    if (port !== undefined) this.ports.countEnd(port, -1);
+    this.#open.delete(end);
+  }
+
+  /**
+   * A node is about to lose power. If the seed says so, the other nodes get no FIN, and no answer until it starts again. Clients always
+   * see the end, because they would only wait instead of testing.
+   */
+  unplug(node: Host): void {
+    if (node.processes.size === 0 || this.#powerRng.fraction() >= darkChance) return;
+    this.#dark.add(node);
+    this.#darken(node);
+  }
+
+  /** A node starts. If it was dark, it has forgotten its connections, and resets them when their peers send. */
+  plugIn(node: Host): void {
+    if (!this.#dark.delete(node)) return;
+    for (const end of this.#open.keys()) if (end.host === node && end.peer.host.isNode) end.vanish();
+    this.#darken(node);
+  }
+
+  watch(end: ConnectionEnd, half: number, isWatched: boolean): void {
+    const { view, address } = this.#change;
+    view.setUint32(0, POLL.IN, true);
+    view.setUint32(4, end.id, true);
+    syscall(CALL.epoll_ctl, this.#pollers[end.host.index], isWatched ? EPOLL.ADD : EPOLL.DELETE, half, address);
+    if (isWatched) this.#watched.set(end.id, end);
+    else this.#watched.delete(end.id);
+    end.host.hasNews = true;
+  }
+
+  noteHanded(end: ConnectionEnd): void {
+    this.#withHanded[end.host.index]?.push(end);
+  }
+
+  /** Sends what the programs of a host have written, in an order that does not depend on the kernel. */
+  collect({ index }: Host): void {
+    for (const end of this.#withHanded[index]?.splice(0) ?? []) end.flush();
+    const { address, view } = this.#events;
+    const count = syscall(CALL.epoll_wait, this.#pollers[index], address, EPOLL.eventsMax, 0);
+    if (count <= 0) return;
+    const ids = Array.from({ length: count }, (_, at) => view.getUint32(EPOLL.eventBytes * at + 4, true));
+    for (const id of ids.sort((one, other) => one - other)) this.#watched.get(id)?.collect();
+  }
+
+  #darken(node: Host): void {
+    for (const other of node.world.nodes) {
+      const isDark = this.#dark.has(node) || this.#dark.has(other);
+      [this.route(node, other).isDark, this.route(other, node).isDark] = [isDark, isDark];
+    }
+  }
+
+  #forgetClosed(): void {
+    const lines = readFileSync('/proc/net/unix', 'latin1').split('\n');
+    const open = new Set(lines.map((line) => Number(line.split(/ +/)[6])));
+    for (const [inode, { isDatagram }] of this.#sockets)
+      if (!isDatagram && !open.has(inode)) this.#sockets.delete(inode);
+    this.#sweepAt = 2 * this.#sockets.size + 1024;
+  }
+}

@@ -1,0 +1,40 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { moduleUrl, packageRoot } from '#foundation';
+
+export const supervisorProgram: URL = moduleUrl('simulator/main.ts');
+
+const root = '/run/ballotproof';
+
+/** The paths inside a simulation. They are the same in every run, because programs see them. */
+export const places: Readonly<Record<'root' | 'run' | 'home' | 'packages' | 'staged', string>> = {
+  root,
+  /** The directory of the run. */
+  run: `${root}/run`,
+  /** A link to the home directory of the user. */
+  home: `${root}/home`,
+  /** Shows `packagesFolder`. */
+  packages: `${root}/node_modules`,
+  /** Files that replace those of the machine, under their own paths. */
+  staged: `${root}/staged`,
+};
+
+/** The packages of a checkout of Ballotproof; null: it has none. Its Node is often on the PATH, and behaves differently at another path. */
+export function packagesFolder(): string | null {
+  const folder = new URL('node_modules', packageRoot);
+  return existsSync(folder) ? realpathSync(folder) : null;
+}
+
+export type NodePlaces = Readonly<Record<'directory' | 'data' | 'log' | 'own' | 'temporary' | 'diskProbe', string>>;
+
+/** `own` is in memory, and has what the supervisor keeps for the node. `diskProbe` is on its disk, but outside its data. */
+export function nodePlaces(node: string): NodePlaces {
+  const [directory, own] = [`${places.run}/nodes/${node}`, `${root}/hosts/${node}`];
+  return {
+    directory,
+    data: `${directory}/data`,
+    log: `${directory}/node.log`,
+    own,
+    temporary: `${own}/tmp`,
+    diskProbe: `${own}/disk/probe`,
+  };
+}

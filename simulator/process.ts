@@ -1,0 +1,72 @@
+import { check, syscall } from '#simulator/tracer';
+import type { Host } from './host.ts';
+import { CALL } from './linux.ts';
+import type { Thread } from './thread.ts';
+
+/** What belongs to the memory of a process. After `vfork`, parent and child share it. */
+export type AddressSpace = {
+  /** Where the clock page of the host is mapped. */
+  readonly clockPage: number;
+  /** The threads that wait at each address. */
+  readonly futexes: Map<number | string, FutexWaiter[]>;
+};
+
+export type FutexWaiter = {
+  readonly thread: Thread;
+  readonly value: number;
+  /** Only a wake with one of these bits ends the wait. */
+  readonly bits: number;
+  key: number | string;
+  isWoken: boolean;
+};
+
+/** A process of a simulated host. Its id is real, and repeats because the simulation has a namespace of process ids. */
+export class Process {
+  readonly pid: number;
+  readonly pidfd: number;
+  readonly host: Host;
+  /** Null: the supervisor started it. */
+  readonly parent: Process | null;
+  /** The first one is the main thread. */
+  readonly threads: Set<Thread> = new Set();
+  /** What to do when it ends, such as clearing its timers. */
+  readonly cleanUps: Set<() => void> = new Set();
+  /** The threads that wait for a child. */
+  readonly waitingForChild: Set<Thread> = new Set();
+  /** The name of its program. */
+  name: string;
+  space: AddressSpace;
+  /** Whether its parent waits for it to exec or exit. */
+  holdsParent = false;
+  isPaused = false;
+  hasEnded = false;
+  /** The number of its calls, which stands for the processor time that it has used. */
+  calls = 0;
+
+  constructor(pid: number, host: Host, parent: Process | null) {
+    this.pid = pid;
+    this.pidfd = check(syscall(CALL.pidfd_open, pid, 0), 'pidfd_open');
+    this.host = host;
+    this.parent = parent;
+    this.name = parent?.name ?? 'sh';
+    this.space = { clockPage: parent?.space.clockPage ?? 0, futexes: new Map() };
+    host.processes.set(pid, this);
+  }
+
+  /** For example `etcd on n1`. */
+  get title(): string {
+    if (this.host.isNode) return `${this.name} on ${this.host.name}`;
+    return this.parent === null ? 'a client of the definition' : `the client program ${this.name}`;
+  }
+
+  get isController(): boolean {
+    return !this.host.isNode && this.parent === null;
+  }
+
+  /** Call it when the process has ended or runs another program. */
+  wakeParent(): void {
+    this.holdsParent = false;
+    for (const thread of this.parent?.waitingForChild ?? []) thread.wake();
+    this.parent?.waitingForChild.clear();
+  }
+}

@@ -1,0 +1,93 @@
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { callNumbers, type Filter } from '#simulator/tracer';
+import type { Host } from './host.ts';
+import { lengthOf, spansOf } from './system-calls/buffers.ts';
+import type { Handlers } from './system-calls/handlers.ts';
+import type { Thread } from './thread.ts';
+
+type Watched = Readonly<{ device: number; inode: number; at: number }>;
+
+const pageBytes = 4096;
+/** The calls that stop only the programs of a node with a watched byte. */
+const extraCalls = 'pread64 preadv munmap';
+
+/** `ReadWatch.note` has seen these calls, and the kernel runs them. */
+export const watchedCalls: Handlers = { [extraCalls]: () => undefined };
+
+/** Notes whether a node reads certain bytes of its files, with a system call or through a mapping. Each byte has a number. */
+export class ReadWatch {
+  readonly #host: Host;
+  readonly #unread = new Map<number, Watched>();
+  #count = 0;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /** Call it while the node is down. Returns the number of the byte. */
+  watch(path: string, at: number): number {
+    const { dev: device, ino: inode } = statSync(path);
+    this.#unread.set(this.#count, { device, inode, at });
+    return this.#count++;
+  }
+
+  wasRead(number: number): boolean {
+    for (const { threads } of this.#host.processes.values())
+      for (const { tid } of [...threads].slice(0, 1)) this.#noteMappings(tid);
+    return !this.#unread.has(number);
+  }
+
+  /** The filter for the next start of the node. */
+  filter(usual: Filter): Filter {
+    if (this.#unread.size === 0 || !('untraced' in usual)) return usual;
+    return { ...usual, untraced: usual.untraced.filter((call) => !callNumbers(extraCalls).includes(call)) };
+  }
+
+  /** Call it before each system call. */
+  note(thread: Thread): void {
+    if (this.#unread.size === 0) return;
+    const { callName } = thread;
+    if (callName === 'munmap' || callName === 'exit_group') return this.#noteMappings(thread.tid);
+    if (!/^p?read(?:v|64)?$/.test(callName)) return;
+    const file = thread.inspect(thread.int(0));
+    if (file?.isFile !== true) return;
+    const from = callName.startsWith('p') ? thread.argument(3) : file.offset;
+    const to = from + lengthOf(spansOf(thread, callName.endsWith('v') ? 'vector' : 'plain'));
+    this.#mark(({ device, inode, at }) => device === file.device && inode === file.inode && from <= at && at < to);
+  }
+
+  /** A mapped page is present once the program has touched it, or one near it. */
+  #noteMappings(tid: number): void {
+    if (this.#unread.size === 0) return;
+    const maps = readFileSync(`/proc/${tid}/maps`, 'latin1');
+    for (const [, ...fields] of maps.matchAll(/^(\w+)-(\w+) \S+ (\w+) (\w+):(\w+) ([1-9]\d*)/gm)) {
+      const [start = 0, end = 0, offset = 0, major = 0, minor = 0] = fields.map((field) => Number.parseInt(field, 16));
+      const mapped = (minor & 0xff) + major * 0x100 + (minor >> 8) * 0x100000;
+      this.#mark(({ device, inode, at }) => {
+        const address = start + at - offset;
+        return (
+          device === mapped &&
+          inode === Number(fields[5]) &&
+          start <= address &&
+          address < end &&
+          isPresent(tid, address)
+        );
+      });
+    }
+  }
+
+  #mark(isRead: (watched: Watched) => boolean): void {
+    for (const [number, watched] of this.#unread) if (isRead(watched)) this.#unread.delete(number);
+  }
+}
+
+/** The highest bit of a page's entry in `pagemap`. */
+function isPresent(tid: number, address: number): boolean {
+  const [file, entry] = [openSync(`/proc/${tid}/pagemap`, 'r'), Buffer.alloc(8)];
+  try {
+    readSync(file, entry, 0, 8, 8 * Math.floor(address / pageBytes));
+    return entry.readInt8(7) < 0;
+  } finally {
+    closeSync(file);
+  }
+}

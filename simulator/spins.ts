@@ -1,0 +1,88 @@
+import { callNumbers } from '#simulator/tracer';
+import { MS, SECOND, US } from './linux.ts';
+import type { Thread } from './thread.ts';
+
+/** `ns`: the time that one round stands for. `usual`: so many rounds in a row are no sign of a loop. */
+type Loop = Readonly<{ deed: string; ns: number; usual: number }>;
+
+const reading: Loop = { deed: 'reads an empty socket or pipe', ns: 100 * US, usual: 5000 };
+const polls: Readonly<Record<string, Loop>> = {
+  // The vDSO makes a call only after 1000 readings.
+  'clock_gettime gettimeofday time times getrusage': { deed: 'reads the clock', ns: 100 * US, usual: 1 },
+  sched_yield: { deed: 'calls sched_yield', ns: 20 * US, usual: 1 },
+  'stat lstat newfstatat open openat': { deed: 'looks for files', ns: 50 * US, usual: 2000 },
+  'read recvfrom recvmsg': reading,
+};
+const pollOf = new Map(
+  Object.entries(polls).flatMap(([names, loop]) => callNumbers(names).map((call) => [call, loop] as const)),
+);
+const ticking: Loop = { deed: 'reads the time stamp counter', ns: 20 * US, usual: 10_000 };
+const forking: Loop = { deed: 'starts processes', ns: 2 * MS, usual: 100 };
+const forks: ReadonlySet<number> = new Set(callNumbers('clone fork vfork'));
+const CLONE_THREAD = 0x10000;
+/** A longer time between two forks is a pause. */
+const forkGapNs = MS;
+const spinNs = SECOND;
+
+/**
+ * Finds threads that spin with system calls. They let time pass, but so slowly that a run seems to hang. One account for all hosts keeps
+ * the wait short if every node spins. The watchdog finds the threads that make no call.
+ */
+export class Spins {
+  /** For each thread, the calls in a row. */
+  readonly #polls = new WeakMap<Thread, number>();
+  readonly #forks = new WeakMap<Thread, Readonly<{ rounds: number; atNs: number }>>();
+  readonly #shares = new Map<Thread, number>();
+  #sinceNs = 0;
+  #spunNs = 0;
+
+  /** Whether the last two calls of the thread only looked whether something has changed. */
+  isPolling(thread: Thread): boolean {
+    return (this.#polls.get(thread) ?? 0) > 1 && pollOf.get(thread.registers.call) !== reading;
+  }
+
+  /** At each stop before a call. @throws Refusal */
+  note(thread: Thread): void {
+    const { call } = thread.registers;
+    const poll = pollOf.get(call);
+    if (poll !== undefined) return this.#poll(thread, poll);
+    this.#polls.delete(thread);
+    if (!forks.has(call) || (thread.callName === 'clone' && (thread.int(0) & CLONE_THREAD) !== 0)) return;
+    const [last, atNs] = [this.#forks.get(thread), thread.world.agenda.nowNs];
+    const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
+    this.#forks.set(thread, { rounds, atNs });
+    this.#add(thread, forking, rounds);
+  }
+
+  /** At each `rdtsc`. @throws Refusal */
+  noteTicks(thread: Thread): void {
+    this.#poll(thread, ticking);
+  }
+
+  #poll(thread: Thread, loop: Loop): void {
+    let rounds = (this.#polls.get(thread) ?? 0) + 1;
+    // Looking at the descriptor costs calls, so only some reads are checked.
+    if (loop === reading && rounds % 1000 === 0) {
+      const source = thread.inspect(thread.int(0));
+      if (source?.isStream !== true || source.blocks || source.unreadBytes > 0) rounds = 0;
+    }
+    this.#polls.set(thread, rounds);
+    this.#add(thread, loop, rounds);
+  }
+
+  /** The account starts again when less than a quarter of the time has gone into loops. */
+  #add(thread: Thread, { deed, ns, usual }: Loop, rounds: number): void {
+    if (rounds <= usual) return;
+    const { nowNs } = thread.world.agenda;
+    if (nowNs - this.#sinceNs > 4 * this.#spunNs + 10 * MS) {
+      [this.#sinceNs, this.#spunNs] = [nowNs, 0];
+      this.#shares.clear();
+    }
+    const share = (this.#shares.get(thread) ?? 0) + ns;
+    this.#shares.set(thread, share);
+    this.#spunNs += ns;
+    const isMainPart = share * this.#shares.size >= this.#spunNs;
+    if (this.#spunNs >= spinNs && isMainPart)
+      throw thread.refusal(`spins: its thread ${thread.tid} ${deed} in a loop, without a pause`);
+  }
+}

@@ -1,0 +1,96 @@
+/** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
+import { constants } from 'node:fs';
+import { AT_FDCWD, pathAt } from '#simulator/tracer';
+import type { Descriptor } from '../descriptor.ts';
+import type { Disk } from '../disk/disk.ts';
+import { sectorBytes } from '../disk/file-content.ts';
+import { statusAt, withoutLinks } from '../disk/name-journal.ts';
+import { CALL, ERROR, FLAG } from '../linux.ts';
+import type { Thread } from '../thread.ts';
+import { lengthOf, spansOf } from './buffers.ts';
+import type { Handlers } from './handlers.ts';
+import { nameCalls } from './names.ts';
+import { diskOf, sync, syncCalls } from './syncs.ts';
+
+const FALLOCATE = { KEEP_SIZE: 1, PUNCH_HOLE: 2 } as const;
+const RWF = { DSYNC: 2, SYNC: 4, APPEND: 0x10, NO_APPEND: 0x20 } as const;
+
+export const fileWriteCalls: Handlers = {
+  ...nameCalls,
+  ...syncCalls,
+  pwritev2: (thread) =>
+    thread.host.rules.apply(thread, () => {
+      const [file, offset] = [thread.inspect(thread.int(0)), thread.argument(3)];
+      if (file?.isStream === true) return thread.answer(-ERROR.ENOSYS); // the C library then uses `writev`
+      if (file?.isFile === true)
+        writeFile(thread, file, offset === -1 ? null : offset, lengthOf(spansOf(thread, 'vector')));
+    }),
+  ftruncate: (thread) => {
+    const [file, size] = [thread.inspect(thread.int(0)), thread.argument(1)];
+    if (file?.isFile === true && size >= 0) diskOf(thread, file)?.truncate(file, size, () => thread.execute());
+  },
+  truncate: (thread) => {
+    const path = withoutLinks(pathAt(thread.tid, AT_FDCWD, thread.argument(0)), true);
+    const [{ disk }, file, size] = [thread.host, statusAt(path), thread.argument(1)];
+    if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
+      disk.truncate({ inode: file.ino, path }, size, () => thread.execute());
+  },
+  fallocate: (thread) => {
+    const file = thread.inspect(thread.int(0));
+    const disk = file?.isFile === true && isWritable(file.flags) ? diskOf(thread, file) : null;
+    if (file !== null && disk !== null) allocate(thread, disk, file);
+  },
+};
+
+/** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
+export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
+  thread.host.log.noteWrite(file);
+  const disk = diskOf(thread, file);
+  if (disk === null) return;
+  const flags = writeFlags(thread, file);
+  if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
+  const from = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : file.size;
+  const isAligned = from % sectorBytes === 0 && length % sectorBytes === 0;
+  if ((flags & constants.O_DIRECT) !== 0 && !isAligned) return thread.answer(-ERROR.EINVAL);
+  const room = disk.trouble === 'full' ? disk.roomIn(file, { from, to: from + length }) : length;
+  const isShort = room > 0 && room < length && ['write', 'pwrite64'].includes(thread.callName);
+  const error = disk.errorOf(room < length && !isShort);
+  if (error !== 0) return thread.answer(-error);
+  const run = (): number => thread.execute(isShort ? { 2: room } : undefined);
+  const written = disk.unsynced(file).write({ from, to: from + length }, run);
+  if (written <= 0) return;
+  disk.touch(file.inode);
+  if ((flags & FLAG.DSYNC) === 0) return;
+  const parts = [{ inode: file.inode, range: { from, to: from + written } }];
+  sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, written);
+}
+
+/** The flags of the descriptor, with those that `pwritev2` gives for one write. */
+function writeFlags(thread: Thread, { flags }: Descriptor): number {
+  const own = thread.callName === 'pwritev2' ? thread.int(5) : 0;
+  const given = (flag: number, meaning: number): number => ((own & flag) === 0 ? 0 : meaning);
+  const added = given(RWF.DSYNC, FLAG.DSYNC) | given(RWF.SYNC, constants.O_SYNC) | given(RWF.APPEND, FLAG.APPEND);
+  return (flags | added) & ~given(RWF.NO_APPEND, FLAG.APPEND);
+}
+
+/** The kernel refuses wrong arguments, and the modes that not every file system has. */
+function allocate(thread: Thread, disk: Disk, file: Descriptor): void {
+  const [mode, from, length] = [thread.int(1), thread.argument(2), thread.argument(3)];
+  const isPunch = mode === (FALLOCATE.PUNCH_HOLE | FALLOCATE.KEEP_SIZE);
+  if (from < 0 || length <= 0 || (!isPunch && (mode & ~FALLOCATE.KEEP_SIZE) !== 0)) return;
+  const range = { from, to: from + length };
+  const error = disk.errorOf(!isPunch && disk.trouble === 'full' && disk.roomIn(file, range) < length);
+  if (error !== 0) return thread.answer(-error);
+  if (isPunch) {
+    if (disk.unsynced(file).punch(range, () => thread.execute()) < 0) return;
+    disk.reserved.remove(file.inode, range);
+    return disk.touch(file.inode);
+  }
+  if (mode === FALLOCATE.KEEP_SIZE || range.to <= file.size) thread.answer(0);
+  else if (disk.truncate(file, range.to, () => thread.execute({ call: CALL.ftruncate, 1: range.to })) < 0) return;
+  disk.reserved.add(file.inode, range);
+}
+
+function isWritable(flags: number): boolean {
+  return (flags & (constants.O_WRONLY | constants.O_RDWR)) !== 0;
+}

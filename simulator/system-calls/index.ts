@@ -1,0 +1,83 @@
+import { callNumbers } from '#simulator/tracer';
+import { ERROR, US } from '../linux.ts';
+import { watchedCalls } from '../read-watch.ts';
+import type { Thread } from '../thread.ts';
+import { countCall } from './count-call.ts';
+import { descriptorCalls } from './descriptors.ts';
+import { fileWriteCalls } from './file-writes.ts';
+import { fileCalls } from './files.ts';
+import { futexCalls } from './futex.ts';
+import { answering, answerMissing, type Handler, type Handlers } from './handlers.ts';
+import { machineCalls } from './machine.ts';
+import { pollCalls } from './polls.ts';
+import { execCalls, processCalls } from './processes.ts';
+import { readCalls } from './reads.ts';
+import { signalCalls } from './signals.ts';
+import { socketCalls } from './sockets.ts';
+import { timeCalls } from './time.ts';
+import { timerCalls } from './timers.ts';
+import { writeCalls } from './writes.ts';
+
+/** Programs have a fallback for these, because older kernels lack them. */
+const missingCalls: Handlers = {
+  // The C library tries these two in every program.
+  'rseq clone3': answering(-ERROR.ENOSYS),
+  [`io_uring_setup io_setup timer_create futex_waitv openat2 statx pidfd_open pidfd_send_signal userfaultfd
+    copy_file_range preadv2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
+    answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
+};
+
+/**
+ * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
+ * or on whether it finds a cache.
+ */
+const quiet = byNumber(fileCalls, descriptorCalls, readCalls, watchedCalls, execCalls, machineCalls, missingCalls);
+const counted = byNumber(
+  timeCalls,
+  timerCalls,
+  futexCalls,
+  processCalls,
+  signalCalls,
+  socketCalls,
+  pollCalls,
+  writeCalls,
+  fileWriteCalls,
+);
+
+const turnEndChance = 1 / 4;
+/** A thread that never waits gets slower and slower, up to `lastNs` for each call. Otherwise time would almost stand still. */
+const busy = { from: 5000, stepNs: US / 10, lastNs: 100 * US, ofQuietCall: 1 / 64 } as const;
+
+/** At the stop before a call. Returns whether the thread keeps its turn. */
+export function beginCall(thread: Thread): boolean {
+  const { registers, host } = thread;
+  const isCounted = counted[registers.load().call] !== undefined;
+  thread.hasNewCall = true;
+  thread.isCallDone = false;
+  thread.busyness += isCounted ? 1 : busy.ofQuietCall;
+  thread.world.spins.note(thread);
+  if (isCounted) countCall(thread);
+  if (thread.busyness > busy.from) {
+    thread.waitUntil({
+      deadline: host.clock.after(Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs))),
+    });
+  }
+  return !isCounted || !host.isNode || host.rng.fraction() >= turnEndChance;
+}
+
+/** @throws Refusal for a call that is not simulated */
+export function handleCall(thread: Thread): void {
+  const { call } = thread.registers;
+  const handler = counted[call] ?? quiet[call];
+  if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
+  thread.host.reads.note(thread);
+  handler(thread);
+}
+
+function byNumber(...families: readonly Handlers[]): readonly (Handler | undefined)[] {
+  const table: (Handler | undefined)[] = Array.from({ length: 512 });
+  for (const [names, handler] of families.flatMap((family) => Object.entries(family))) {
+    for (const call of callNumbers(names)) table[call] = handler;
+  }
+  return table;
+}

@@ -1,0 +1,65 @@
+/** Starting, ending and waiting for processes and threads. `lifecycle.ts` handles the events that follow. */
+import { AT_FDCWD, pathAt } from '#simulator/tracer';
+import { page } from '../clock/clock-code.ts';
+import { canTakeSignal } from '../signal-state.ts';
+import type { Thread } from '../thread.ts';
+import type { Handlers } from './handlers.ts';
+
+const WNOHANG = 1;
+const rusageBytes = 144;
+const siginfo = { pid: 16, times: 32 } as const;
+
+/** Programs try each folder of PATH, so these calls count only when they succeed. */
+export const execCalls: Handlers = {
+  'execve execveat': (thread) => {
+    thread.mayEndOthers = true;
+    // It may be a script, which the new process does not show as its program.
+    if (thread.callName === 'execve') thread.world.files.add(pathAt(thread.tid, AT_FDCWD, thread.argument(0)));
+  },
+};
+
+export const processCalls: Handlers = {
+  'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
+  exit_group: (thread) => {
+    thread.mayEndOthers = true;
+  },
+  // The kernel would not report the end of the main thread before that of the others, so it ends last.
+  exit: (thread) => {
+    const { tid, process } = thread;
+    if (tid === process.pid) thread.waitUntil({ isReady: () => process.threads.size === 1 });
+  },
+  wait4: (thread) => {
+    const options = thread.int(2);
+    waitForChild(thread, options, () => {
+      const pid = thread.execute({ 2: options | WNOHANG });
+      if (pid > 0 && thread.argument(3) !== 0) thread.memory.write(thread.argument(3), Buffer.alloc(rusageBytes));
+      return pid !== 0;
+    });
+  },
+  waitid: (thread) => {
+    const [options, info] = [thread.int(3), thread.argument(2) || thread.process.space.clockPage + page.path];
+    waitForChild(thread, options, () => {
+      if (thread.execute({ 2: info, 3: options | WNOHANG, 4: 0 }) < 0) return true;
+      thread.memory.writeWords(info + siginfo.times, 0, 0);
+      return thread.memory.readInt(info + siginfo.pid) !== 0;
+    });
+  },
+};
+
+/** `tryNow` runs the call without waiting, and returns whether it had a result. */
+function waitForChild(thread: Thread, options: number, tryNow: () => boolean): void {
+  const { waitingForChild } = thread.process;
+  if (waitingForChild.has(thread) && (options & WNOHANG) === 0) {
+    // This is the repeated call, so no child has ended since the try.
+    return thread.waitUntil({
+      isReady: () => !waitingForChild.has(thread),
+      onReady: () => waitForChild(thread, options, tryNow),
+      onSignal: () => waitingForChild.delete(thread),
+    });
+  }
+  // The kernel's own call does not wait then. A repeated call would hide that the signal has interrupted it.
+  if (thread.isSignalled && canTakeSignal(thread, null)) return;
+  if (tryNow() || (options & WNOHANG) !== 0) return;
+  waitingForChild.add(thread);
+  thread.repeatCall();
+}

@@ -1,0 +1,48 @@
+/** The errors of TCP sockets. The kernel has only a unix socket, and would show a reset or a timeout as an orderly end. */
+import { NativeBuffer, syscall } from '#simulator/tracer';
+import type { Descriptor } from '../descriptor.ts';
+import { CALL, ERROR } from '../linux.ts';
+import type { Socket } from '../network/network.ts';
+import { SOL_SOCKET } from '../network/unix-sockets.ts';
+import type { Thread } from '../thread.ts';
+
+const SO_ERROR = 4;
+const ignored = new NativeBuffer(8);
+
+/** Whether `answerError` may have something to say. */
+export function mayFail(socket: Socket | null): boolean {
+  return socket !== null && !socket.isDatagram && (isUnconnected(socket) || socket.end?.error !== 0);
+}
+
+/** Lets a read or write of a stream fail if it would on Linux. Returns whether it has. Data that has arrived is read first. */
+export function answerError(thread: Thread, stream: Descriptor, direction: 'in' | 'out'): boolean {
+  const socket = thread.world.network.socketOf(stream);
+  if (socket === null || !mayFail(socket) || (direction === 'in' && stream.unreadBytes > 0)) return false;
+  // After a FIN and a reset, reads end in order. A write gets its EPIPE from the kernel, with the signal.
+  if (socket.end?.error === ERROR.EPIPE) {
+    if (direction === 'out') takeError(socket, stream);
+    else clearKernelError(stream);
+    return false;
+  }
+  thread.answer(-(takeError(socket, stream) || (direction === 'in' ? ERROR.ENOTCONN : ERROR.EPIPE)));
+  return true;
+}
+
+/** A program gets each error once; 0: there is none. */
+export function takeError({ end }: Socket, stream: Descriptor): number {
+  if (end === null || end.error === 0) return 0;
+  const { error } = end;
+  end.error = 0;
+  clearKernelError(stream);
+  return error;
+}
+
+/** The unix socket has an error of its own if its other half was closed with unread data. */
+function clearKernelError({ copy }: Descriptor): void {
+  ignored.view.setInt32(4, 4, true);
+  syscall(CALL.getsockopt, copy, SOL_SOCKET, SO_ERROR, ignored.address, ignored.address + 4);
+}
+
+function isUnconnected({ end, hasResult }: Socket): boolean {
+  return end === null || (hasResult && !end.isEstablished);
+}

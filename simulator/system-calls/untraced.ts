@@ -1,0 +1,27 @@
+import { callNumber, callNumbers, type Filter } from '#simulator/tracer';
+import { MAP_SHARED, PROT_WRITE } from './shared-memory.ts';
+
+/** The calls that run without a stop. They never wait for another thread, and tell nothing that differs between equal runs. */
+const untraced = callNumbers(`
+  rt_sigprocmask rt_sigaction rt_sigreturn rt_sigpending sigaltstack getpid gettid getppid
+  munmap madvise mremap brk mincore mlock mlock2 munlock mlockall munlockall membarrier
+  mbind get_mempolicy set_mempolicy memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmctl shmdt
+  dup pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl
+  lseek pread64 preadv getdents getdents64 readlink readlinkat access faccessat faccessat2 getcwd chdir fchdir statfs fstatfs
+  fadvise64 readahead umask chmod fchmod fchmodat fchmodat2 utime utimes utimensat futimesat
+  getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr
+  arch_prctl prctl set_tid_address set_robust_list get_robust_list seccomp clock_getres capget
+  setpgid getpgid getpgrp setsid getsid sched_getparam sched_getscheduler sched_get_priority_max sched_get_priority_min
+  inotify_init inotify_init1 inotify_add_watch inotify_rm_watch
+`);
+
+/** Event loops often look for events without a timeout. A loop of nothing else would also read the clock, which ends its turn. */
+const looks = callNumbers('epoll_wait epoll_pwait').map((call) => ({ call, argument: 3 }));
+
+/** Only these can let a program write to a file without a call. */
+const mappings = [
+  { call: callNumber('mmap'), argument: 3, bits: MAP_SHARED },
+  { call: callNumber('mprotect'), argument: 2, bits: PROT_WRITE },
+];
+
+export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings] };

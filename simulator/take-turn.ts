@@ -1,0 +1,97 @@
+import { EVENT, REGISTER, type Report, resume } from '#simulator/tracer';
+import { addThread, adoptChild, type Ended, endProcess } from './lifecycle.ts';
+import { CALL, SIGNAL } from './linux.ts';
+import { prepareProgram } from './new-program.ts';
+import { countCall } from './system-calls/count-call.ts';
+import { wakeChangedFutexes } from './system-calls/futex.ts';
+import { beginCall, handleCall } from './system-calls/index.ts';
+import type { Thread } from './thread.ts';
+
+/** Runs a thread until it waits, ends, or loses its turn. No other thread runs meanwhile. */
+export function takeTurn(thread: Thread): void {
+  const { host, process, world } = thread;
+  if (thread.wait !== null) thread.waitUntil(thread.wait);
+  while (!thread.hasEnded) {
+    if (thread.wait !== null) return thread.park();
+    if (thread.hasNewCall) {
+      thread.hasNewCall = false;
+      handleCall(thread);
+      if (thread.wait !== null) thread.busyness = 0;
+    } else if (thread.afterCall !== null) {
+      const { afterCall } = thread;
+      thread.afterCall = null;
+      if (!thread.isCallDone) thread.execute();
+      afterCall();
+    } else if (host.isHalted || process.isPaused || world.end !== null || !step(thread)) {
+      return world.turns.add(thread);
+    }
+  }
+}
+
+/** Lets the thread run to its next stop. Returns whether it keeps its turn. */
+function step(thread: Thread): boolean {
+  const { host, process } = thread;
+  thread.closeCopies();
+  host.clock.publish();
+  host.hasNews = true;
+  const isExit = !thread.isCallDone && thread.registers.call === CALL.exit;
+  const report = nextReport(thread);
+  host.clock.collect(process.name);
+  if (report.kind === 'ended') end(thread, report, isExit);
+  else if (report.event === EVENT.SECCOMP) return beginCall(thread);
+  else if (report.event === EVENT.EXEC) replaceProgram(thread);
+  else if (report.event === EVENT.NONE) takeSignal(thread, report.signal);
+  else if (report.event !== EVENT.STOP) adoptChild(thread);
+  return true;
+}
+
+function nextReport(thread: Thread): Report {
+  const { tid, signal, world } = thread;
+  // The main thread of a dying process is not reported while the others have not been waited for.
+  const target = thread.mayEndOthers || signal !== 0 ? -1 : tid;
+  thread.mayEndOthers = false;
+  thread.signal = 0;
+  resume(tid, signal);
+  for (;;) {
+    const report = world.watchdog.waitFor(thread, target);
+    if (report === undefined) throw thread.refusal('was killed from outside');
+    if (report.tid === tid || (report.kind === 'stopped' && report.event === EVENT.EXEC)) return report;
+  }
+}
+
+function end(thread: Thread, report: Ended, isExit: boolean): void {
+  const { process } = thread;
+  thread.end();
+  if (!isExit || process.threads.size === 0) return endProcess(process, report);
+  wakeChangedFutexes(process);
+  // The main thread may wait for the end of all others.
+  if (process.threads.size === 1) for (const last of process.threads) last.wake();
+}
+
+/** Whichever thread has called `execve`, it is now the main thread and the only one. */
+function replaceProgram(caller: Thread): void {
+  const { process } = caller;
+  countCall(caller);
+  for (const thread of process.threads) thread.end();
+  prepareProgram(addThread(process.pid, process));
+}
+
+/** The instructions that read the time stamp counter are trapped. All other signals are the program's own. */
+function takeSignal(thread: Thread, signal: number): void {
+  const { registers, memory, host } = thread;
+  thread.isCallDone = true;
+  const code = signal === SIGNAL.SIGSEGV ? memory.read(registers.load().word(REGISTER.rip), 3).toString('hex') : '';
+  const length = code.startsWith('0f31') ? 2 : code === '0f01f9' ? 3 : 0;
+  if (length === 0) {
+    thread.signal = signal;
+    return;
+  }
+  host.world.spins.noteTicks(thread);
+  if (host.isNode) host.world.agenda.nowNs += 100;
+  const ticks = host.clock.monotonicNs;
+  registers.setWord(REGISTER.rax, ticks % 2 ** 32);
+  registers.setWord(REGISTER.rdx, Math.floor(ticks / 2 ** 32));
+  if (length === 3) registers.setWord(REGISTER.rcx, 0);
+  registers.setWord(REGISTER.rip, registers.word(REGISTER.rip) + length);
+  registers.store();
+}

@@ -1,0 +1,202 @@
+import {
+  type ArgumentIndex,
+  callName,
+  REGISTER,
+  RETURN_TRAP,
+  Registers,
+  RemoteMemory,
+  resumeUntilReturn,
+  syscall,
+} from '#simulator/tracer';
+import { Timer } from './agenda.ts';
+import type { Deadline } from './clock/host-clock.ts';
+import { Descriptor } from './descriptor.ts';
+import type { Host } from './host.ts';
+import { CALL, type Watched } from './linux.ts';
+import type { Process } from './process.ts';
+import { Refusal } from './refusal.ts';
+import { canTakeSignal } from './signal-state.ts';
+import type { World } from './world.ts';
+
+/** What a thread waits for in a system call. Each `on…` completes the call; if it does nothing, the kernel runs the call. */
+export type Wait = Readonly<{
+  /** Asked again just before the thread goes on, because another thread may have been faster. */
+  isReady?: () => boolean;
+  onReady?: () => void;
+  /** Descriptors whose events may make it ready. Otherwise somebody has to call `wake`. */
+  watched?: readonly Watched[];
+  deadline?: Deadline | null;
+  onTimeout?: () => void;
+  /** Absent: signals do not end the wait. */
+  onSignal?: () => void;
+  /** The signals that are blocked during the wait, if the call names them. */
+  mask?: bigint | null;
+  /** Signals that it waits for, also if they are ignored. */
+  awaited?: bigint;
+  /** Called when the thread dies during the wait. */
+  onEnd?: () => void;
+}>;
+
+/** Registers that a call runs with, instead of those of the program. */
+export type Changes = Readonly<Partial<Record<ArgumentIndex | 'call', number>>>;
+
+/** A thread of a simulated program. Unless it has the turn, it stands at a ptrace stop, mostly at the entry of a system call. */
+export class Thread {
+  readonly tid: number;
+  readonly process: Process;
+  readonly host: Host;
+  readonly world: World;
+  readonly registers: Registers;
+  readonly memory: RemoteMemory;
+  /** Null: it can go on. */
+  wait: Wait | null = null;
+  /** Whether it waits for a turn or has one. */
+  isAwake = false;
+  hasEnded = false;
+  /** Whether its call has not been looked at yet. */
+  hasNewCall = false;
+  /** Whether its call is complete, so that the kernel will not run it. */
+  isCallDone = false;
+  /** Whether its next step may end or replace the other threads of its process. */
+  mayEndOthers = false;
+  /** Whether a signal may be pending for it. */
+  isSignalled = false;
+  /** The signal that it takes when it goes on. */
+  signal = 0;
+  /** How much it has done since it last waited. */
+  busyness = 0;
+  /** Runs when its call is complete, before it goes on. */
+  afterCall: (() => void) | null = null;
+  /** For `execute`, which leaves `registers` as they were at the entry of the call. */
+  readonly #scratch: Registers;
+  readonly #timer = new Timer(() => this.wake());
+  /** A copy that was kept longer than the call would hide the program's `close`. */
+  #copies: number[] = [];
+
+  constructor(tid: number, process: Process) {
+    this.tid = tid;
+    this.process = process;
+    this.host = process.host;
+    this.world = process.host.world;
+    this.registers = new Registers(tid);
+    this.#scratch = new Registers(tid);
+    this.memory = new RemoteMemory(tid);
+  }
+
+  get callName(): string {
+    return callName(this.registers.call);
+  }
+
+  /** An argument that is a pointer or a size. */
+  argument(index: ArgumentIndex): number {
+    return this.registers.argument(index);
+  }
+
+  int(index: ArgumentIndex): number {
+    return this.registers.intArgument(index);
+  }
+
+  /** Completes the call with this result, or negated error number. */
+  answer(result: number): void {
+    const { registers } = this;
+    const { call } = registers;
+    registers.setWord(REGISTER.call, -1);
+    registers.setWord(REGISTER.rax, result);
+    registers.store();
+    registers.setWord(REGISTER.call, call);
+    this.isCallDone = true;
+  }
+
+  /** Lets the kernel run the call now, which must not block. The program gets its result, unless `answer` follows. */
+  execute(changes?: Changes): number {
+    const own = this.#scratch;
+    if (changes !== undefined) {
+      own.bytes.set(this.registers.bytes);
+      for (const [key, value] of Object.entries(changes)) {
+        if (key === 'call') own.setWord(REGISTER.call, value);
+        else own.setArgument(Number(key) as ArgumentIndex, value);
+      }
+      own.store();
+    }
+    resumeUntilReturn(this.tid);
+    const report = this.world.watchdog.waitFor(this, this.tid);
+    if (report?.kind !== 'stopped' || report.signal !== RETURN_TRAP) throw this.refusal('was killed from outside');
+    const result = own.load().word(REGISTER.rax);
+    if (changes !== undefined) this.answer(result); // and gives the program its own arguments back
+    this.isCallDone = true;
+    return result;
+  }
+
+  /** After `execute`: makes the program issue the same call again. */
+  repeatCall(): void {
+    this.registers.setWord(REGISTER.rip, this.registers.word(REGISTER.rip) - 2);
+    this.answer(this.registers.call);
+  }
+
+  /** A copy of one of its descriptors, until the call ends; negative: it is not open. */
+  copyOf(descriptor: number): number {
+    const copy = syscall(CALL.pidfd_getfd, this.process.pidfd, descriptor, 0);
+    if (copy >= 0) this.#copies.push(copy);
+    return copy;
+  }
+
+  inspect(descriptor: number): Descriptor | null {
+    const copy = this.copyOf(descriptor);
+    return copy < 0 ? null : new Descriptor(copy);
+  }
+
+  closeCopies(): void {
+    if (this.#copies.length === 0) return;
+    for (const copy of this.#copies) syscall(CALL.close, copy);
+    this.#copies = [];
+  }
+
+  /** Completes the call now if it can, and otherwise leaves the thread waiting. */
+  waitUntil(wait: Wait): void {
+    const { isReady, deadline = null, onSignal, mask = null } = wait;
+    this.wait = null;
+    if (isReady?.() === true) return wait.onReady?.();
+    if (deadline !== null && this.host.clock.leftNs(deadline) === 0) return wait.onTimeout?.();
+    if (onSignal !== undefined && (this.isSignalled || mask !== null) && canTakeSignal(this, mask)) return onSignal();
+    this.wait = wait;
+  }
+
+  /** Ends the turn of a thread that waits. */
+  park(): void {
+    this.isAwake = false;
+    this.setTimer();
+    if (this.wait?.watched !== undefined) this.host.watching.add(this);
+  }
+
+  setTimer(): void {
+    const deadline = this.wait?.deadline ?? null;
+    if (deadline !== null && !this.isAwake) this.world.agenda.set(this.#timer, this.host.clock.trueNs(deadline));
+  }
+
+  /** Gives it a turn soon, in which it looks at its wait again. */
+  wake(): void {
+    if (this.isAwake || this.hasEnded) return;
+    this.#unpark();
+    this.isAwake = true;
+    this.world.turns.add(this);
+  }
+
+  end(): void {
+    this.hasEnded = true;
+    this.wait?.onEnd?.();
+    this.wait = null;
+    this.#unpark();
+    this.closeCopies();
+    this.process.threads.delete(this);
+  }
+
+  /** `what` continues a sentence that begins with the program and its node. */
+  refusal(what: string): Refusal {
+    return new Refusal(`${this.process.title} ${what}`);
+  }
+
+  #unpark(): void {
+    this.world.agenda.clear(this.#timer);
+    this.host.watching.delete(this);
+  }
+}

@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { clientsSender } from '#nemesis';
+import { callName } from '#simulator/tracer/call-numbers';
+import { noReceiver, packetKinds, record } from './trace-record.ts';
+
+/** The first records that differ, in words; null: that trace has ended. `number` counts from 1. */
+export type TraceDifference = Readonly<{ number: number; one: string | null; other: string | null }>;
+
+/** Compares two trace files of runs with these nodes. Null: they are equal. @throws if a file cannot be read */
+export function firstDifference(onePath: string, otherPath: string, nodes: readonly string[]): TraceDifference | null {
+  const [one, other] = [gunzipSync(readFileSync(onePath)), gunzipSync(readFileSync(otherPath))];
+  if (one.equals(other)) return null;
+  let at = 0;
+  while (one[at] === other[at]) at += 1;
+  const index = Math.floor(at / record.size);
+  const textIn = (trace: Buffer): string | null =>
+    trace.length < (index + 1) * record.size ? null : recordText(trace.subarray(index * record.size), nodes);
+  return { number: index + 1, one: textIn(one), other: textIn(other) };
+}
+
+function recordText(bytes: Buffer, nodes: readonly string[]): string {
+  const name = (offset: number): string => nodes[bytes.readUInt8(offset)] ?? clientsSender;
+  const time = `at ${(bytes.readDoubleLE(record.timeNs) / 1e9).toFixed(7)} s`;
+  const [kind, subject] = [bytes.readUInt16LE(record.kind), bytes.readUInt32LE(record.subject)];
+  if (bytes.readUInt8(record.receiver) === noReceiver) {
+    return `${time}, thread ${subject} of ${name(record.host)} calls ${callName(kind)}`;
+  }
+  const checksum = bytes.readUInt32LE(record.checksum).toString(16);
+  const what = subject === 0 ? packetKinds[kind] : `${subject} bytes (checksum ${checksum})`;
+  return `${time}, ${what} from ${name(record.host)} to ${name(record.receiver)}`;
+}

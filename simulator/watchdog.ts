@@ -1,0 +1,77 @@
+import { readFileSync } from 'node:fs';
+import { callName, letSignalInterrupt, NativeBuffer, type Report, syscall, waitFor } from '#simulator/tracer';
+import { CALL, SECOND, SIGNAL } from './linux.ts';
+import type { Thread } from './thread.ts';
+
+const tickMs = 250;
+/** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */
+const spinMs = 5000;
+/** The processor time of one thread in one simulated second. A program may need much for its start. */
+const crawlMs = 20_000;
+const blockedMs = 5000;
+const stuckMs = 120_000;
+const msPerJiffy = 10;
+
+/** The only part that knows real time. It waits for threads, and ends the run if one does not come back. */
+export class Watchdog {
+  readonly #onTick: () => void;
+  #thread: Thread | null = null;
+  #ticks = 0;
+  #sleepingTicks = 0;
+  #firstCpuMs = 0;
+  /** The current simulated second, with the processor times of threads at their first and last ticks in it. */
+  #second = { untilNs: 0, pollingMs: 0, cpuMs: new Map<Thread, Readonly<{ first: number; last: number }>>() };
+
+  /** `onTick` is called a few times a second during a long wait, and may throw. */
+  constructor(onTick: () => void) {
+    this.#onTick = onTick;
+    process.on('SIGALRM', () => undefined);
+    letSignalInterrupt(SIGNAL.SIGALRM);
+    const interval = new NativeBuffer(32);
+    for (const at of [8, 24]) interval.setWord(at, tickMs * 1000);
+    syscall(CALL.setitimer, 0, interval.address, 0);
+  }
+
+  /** Waits for the next report about `target`, while `thread` runs. @throws Refusal */
+  waitFor(thread: Thread, target: number): Report | undefined {
+    this.#thread = thread;
+    this.#ticks = 0;
+    return waitFor(target, this.#tick);
+  }
+
+  readonly #tick = (): void => {
+    const thread = this.#thread;
+    this.#onTick();
+    if (thread === null) return;
+    const stat = readFileSync(`/proc/${thread.process.pid}/task/${thread.tid}/stat`, 'latin1');
+    const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    const cpuMs = (Number(fields[10]) + Number(fields[11])) * msPerJiffy;
+    if (this.#ticks++ === 0) [this.#firstCpuMs, this.#sleepingTicks] = [cpuMs, 0];
+    this.#sleepingTicks = state === 'S' || state === 'Z' ? this.#sleepingTicks + 1 : 0;
+    if (cpuMs - this.#firstCpuMs >= spinMs) {
+      throw thread.refusal(
+        `spins: its thread ${thread.tid} has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one`,
+      );
+    }
+    this.#checkPace(thread, cpuMs);
+    if (this.#sleepingTicks * tickMs < blockedMs && this.#ticks * tickMs < stuckMs) return;
+    if (state === 'Z') throw thread.refusal('was killed from outside');
+    const call = Number.parseInt(readFileSync(`/proc/${thread.tid}/syscall`, 'latin1'), 10);
+    throw thread.refusal(`waits in the system call ${callName(call)} for something that is not simulated`);
+  };
+
+  /** Computing takes no simulated time. So a thread that computes for ever stops the time, also if it makes a call now and then. */
+  #checkPace(thread: Thread, cpuMs: number): void {
+    const { agenda, spins } = thread.world;
+    if (agenda.nowNs >= this.#second.untilNs)
+      this.#second = { untilNs: agenda.nowNs + SECOND, pollingMs: 0, cpuMs: new Map() };
+    const second = this.#second;
+    const { first, last } = second.cpuMs.get(thread) ?? { first: cpuMs, last: cpuMs };
+    second.cpuMs.set(thread, { first, last: cpuMs });
+    if (spins.isPolling(thread)) second.pollingMs += cpuMs - last;
+    if (second.pollingMs >= spinMs || cpuMs - first >= crawlMs)
+      throw thread.refusal(
+        `spins: its thread ${thread.tid} computes without a pause, so that simulated time stands still`,
+      );
+  }
+}
