@@ -16,7 +16,7 @@ const computing = [
   'harness/report/page/instance-drawing',
   'harness/run/data-bugs',
   'cluster-node/specification/{play-behaviour,search}',
-  'systems/paxos/replay/play/shrink-for-nodes',
+  'cluster-node/system/replay/play/shrink-for-nodes',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Tests that take minutes: `npm run test:long`. */

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import type { ListeningLine } from '#cluster-node/system';
 import { SystemClock } from '#foundation';
-import type { ListeningLine } from '#systems';
 import { isShort, observe, test } from './testing/acceptance-test.ts';
 import { expectResults } from './testing/ballotproof.ts';
 import { JunkSenders } from './testing/junk-senders.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { convictedRuns } from '../systems/paxos/testing/convicted-runs.ts';
-import { expectOneExplanation } from '../systems/paxos/testing/expect-one-explanation.ts';
+import { convictedRuns } from '../cluster-node/system/testing/convicted-runs.ts';
+import { expectOneExplanation } from '../cluster-node/system/testing/expect-one-explanation.ts';
 import { longTest as test } from './testing/acceptance-test.ts';
 
 const runsMin = 200;

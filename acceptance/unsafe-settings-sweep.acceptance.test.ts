@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Sweep } from '../systems/paxos/replay/break/sweep.ts';
+import type { Sweep } from '../cluster-node/system/replay/break/sweep.ts';
 import { isShort, test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';

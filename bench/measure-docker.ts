@@ -1,10 +1,10 @@
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { paxosSystem, preparePaxosRun } from '#cluster-node/system';
 import { OperatingError } from '#foundation';
 import { DockerEnvironment } from '#harness/environments';
 import type { Cluster } from '#ports';
-import { paxosSystem, preparePaxosRun } from '#systems';
 
 // `npm run bench -- environment`: measures the time to start, partition and remove a cluster of containers, with the image
 // already built. Prints each of three measurements, in milliseconds.

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { strongestVerdict } from '#checker';
+import { checkClaims, quorumsArgument } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { examineQuorums, type QuorumSystem } from '#quorums';
-import { checkClaims, checkRunClaims, quorumsArgument } from '#systems';
+import { checkRunClaims } from '#systems';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { askedSystem } from './quorum/asked-system.ts';
 

@@ -81,7 +81,7 @@ test.each(fragments.filter(({ format }) => format === 'module'))(
   async ({ text, place }) => {
     const [, name, kind] = /const (\w+) = define(Fault|Workload)\(/.exec(text) ?? [];
     const own = kind === 'Fault' ? `customFaults: { own: ${name} }` : `customWorkloads: { own: ${name} }`;
-    const sources = join(import.meta.dirname, '../systems/definition/index.ts'); // the bundles may be stale
+    const sources = join(import.meta.dirname, '../definitions/index.ts'); // the bundles may be stale
     const module = `${text.replace('ballotproof/system', sources)}
       const client = () => ({ perform: async () => null });
       const workloads = { ${kind === 'Fault' ? 'register' : 'own'}: client };

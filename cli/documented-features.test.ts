@@ -2,12 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import type { TestedSystem } from '#harness/plan';
 import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
-import { loadSystem, type SystemDefinition } from '#systems';
+import { loadSystem } from '#systems';
+import { testedDefinition } from '../definitions/tested-definition.ts';
 import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
-import { testedDefinition } from '../systems/definition/tested-definition.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 // Derives each cell of the table in docs/features.md. Nothing is started.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PaxosFacts } from '#systems';
+import type { PaxosFacts } from '#cluster-node/system';
 import { objections, simulatedRun } from './testing/simulated-run.ts';
 
 test('quorum changes during other faults lose no data, and each change is confirmed', async () => {

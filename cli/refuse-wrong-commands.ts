@@ -1,10 +1,10 @@
 import { type Command, CommanderError } from 'commander';
+import { type HuntOptions, planHunt } from '#cluster-node/system';
 import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import type { Suite, SuiteTest } from '#harness/nightly';
 import { commandWords } from '#harness/nightly';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
-import { type HuntOptions, planHunt } from '#systems';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';

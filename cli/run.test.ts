@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type PaxosRunPlan, paxosTest } from '#systems';
+import { type PaxosRunPlan, paxosTest } from '#cluster-node/system';
 import { expectedMs } from '../harness/nightly/choose-test.ts';
 import { commandWords } from '../harness/nightly/commands/command-words.ts';
 import type { RunPlan } from '../harness/plan/run-plan.ts';

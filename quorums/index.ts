@@ -30,6 +30,7 @@ export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-
 export { looksLikeSetting, parseSetting } from './parse-setting.ts';
 export { quorumObjection } from './quorum-objection.ts';
 export { type CrashesSurvived, checkSetting, type QuorumReport, type QuorumRequirement } from './requirement.ts';
+export { asListed } from './safety/as-listed.ts';
 export { closestQuorums } from './safety/closest-quorums.ts';
 export {
   disjointFastQuorums,
@@ -40,6 +41,7 @@ export {
 } from './safety/examine-quorums.ts';
 export { examineRounds, type RoundPair, type RoundsExamination } from './safety/examine-rounds.ts';
 export { minimalSets } from './safety/minimal-sets.ts';
+export { passThrough, safetySideBySide } from './safety/pass-through.ts';
 export type { QuorumPhase, QuorumSide } from './safety/quorum-side.ts';
 export type { ExaminationLimits } from './safety/smallest-meeting.ts';
 export { usesFastRounds, withoutFast } from './systems/fast-rounds.ts';

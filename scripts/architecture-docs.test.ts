@@ -39,7 +39,7 @@ const faces: Readonly<Record<string, string>> = { harness: 'harness/plan', libra
 
 function mayImport(folder: string, statement: string): boolean {
   // Some imports are allowed only in one subfolder. The page lists them below the table.
-  const inside: Readonly<Record<string, string>> = { checker: 'claims', systems: 'paxos' };
+  const inside: Readonly<Record<string, string>> = { checker: 'claims' };
   const file = [folder, inside[folder], 'a.ts'].filter((part) => part !== undefined).join('/');
   return forbiddenImports(file, `${statement}\n`).length === 0;
 }

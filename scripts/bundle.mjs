@@ -17,7 +17,7 @@ const library = [
   'library/run/index.ts',
   'library/vitest/index.ts',
   'quorums/index.ts',
-  'systems/definition/index.ts',
+  'definitions/index.ts',
 ];
 
 /**

@@ -36,18 +36,18 @@ test.each([
   ['nemesis/target.ts', `export * from '#workloads';`],
   ['nemesis/target.ts', `import '#workloads';`],
   ['nemesis/target.ts', `const workloads = await import('#workloads');`],
-  ['nemesis/target.test.ts', `import { SimCluster } from '../systems/paxos/simulated/sim-links.ts';`],
+  ['nemesis/target.test.ts', `import { SimCluster } from '../cluster-node/system/simulated/sim-links.ts';`],
   ['harness/judge/judge-run.ts', `import { pairOps } from '../../checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { pairOps } from '#checker/history/pair-ops.ts';`],
   ['harness/judge/judge-run.ts', `import { generateRegisters } from '#checker/testing';`],
-  ['harness/run/a.ts', `export { paxos } from '../../systems/paxos/paxos.ts';`],
+  ['harness/run/a.ts', `export { paxos } from '../../cluster-node/system/paxos.ts';`],
   ['harness/run/a.ts', `import { judgeRun } from '../judge/judge-run.ts';`],
   ['harness/run/a.ts', `import { judgeRun } from '#harness/judge';`],
   ['harness/new/a.ts', `import { presets } from '../plan/presets.ts';`],
   ['ports/a.ts', `export type { SystemDefinition } from '#systems';`],
   ['workloads/a.ts', `export { paxosTest } from '#systems';`],
   ...harnessLayers.flatMap((part) =>
-    ['#cluster-node', '#cluster-node/simulator', '#systems', '#systems/definition', '#cli', '#library/run'].map(
+    ['#cluster-node', '#cluster-node/simulator', '#systems', '#definitions', '#cli', '#library/run'].map(
       (face): [string, string] => [`harness/${part}/a.ts`, `import type { A } from '${face}';`],
     ),
   ),

@@ -1,10 +1,10 @@
+import type { PaxosRunPlan } from '#cluster-node/system';
+import type { DefinedRunPlan } from '#definitions';
+import { auditDefinedClaims, claimQuorums } from '#definitions';
 import { UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/run';
 import type { NamedVerdict } from '#ports';
 import { nodeNames, type QuorumSystem, systemJson, systemText } from '#quorums';
-import { auditDefinedClaims, claimQuorums } from './definition/audit-defined.ts';
-import type { DefinedRunPlan } from './definition/tested-definition.ts';
-import type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';
 import { readRun } from './read-run.ts';
 
 /** Verdicts on claims, and the quorums that they were checked against. */

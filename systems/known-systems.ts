@@ -1,4 +1,4 @@
-import type { SystemDefinition } from './definition/definition.ts';
+import type { SystemDefinition } from '#definitions';
 
 /** The bundled systems, by the name that `--system` takes. Each is loaded when it is used. */
 export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinition>>> = {

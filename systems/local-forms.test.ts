@@ -5,8 +5,8 @@ import { execaSync } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { planTests } from '#harness/runner';
 import type { LocalNode } from '#ports';
-import type { Settings } from './definition/definition.ts';
-import { loadDefinition } from './definition/load-definition.ts';
+import type { Settings } from '../definitions/definition.ts';
+import { loadDefinition } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
 
 let programs = '';

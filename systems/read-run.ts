@@ -1,11 +1,9 @@
+import { paxosProfile, withCurrentFields } from '#cluster-node/system';
+import type { DefinedRunPlan } from '#definitions';
+import { customWorkloadsOf, definedProfile } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
 import { type RunFiles, readPlan } from '#harness/run';
-import { definedProfile } from './definition/defined-profile.ts';
-import { loadDefinition } from './definition/load-definition.ts';
-import type { DefinedRunPlan } from './definition/tested-definition.ts';
-import { customWorkloadsOf } from './definition/workload-definition.ts';
-import { paxosProfile } from './paxos/paxos-profile.ts';
-import { withCurrentFields } from './paxos/plan/with-current-fields.ts';
+import { controller, loadDefinition } from './load-definition.ts';
 
 /** A stored run with its system. A plan that names no system is one of the default system. @throws OperatingError RUN_UNREADABLE */
 export function readRun(files: RunFiles): JudgedRun {
@@ -16,5 +14,5 @@ export function readRun(files: RunFiles): JudgedRun {
   }
   const plan = stored as DefinedRunPlan;
   const custom = async () => customWorkloadsOf((await loadDefinition(plan.system.source)).definition);
-  return { files, plan, profile: definedProfile(plan, custom) };
+  return { files, plan, profile: definedProfile(plan, custom, controller) };
 }

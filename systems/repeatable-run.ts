@@ -1,14 +1,12 @@
 import { realpathSync } from 'node:fs';
+import type { PaxosRunPlan } from '#cluster-node/system';
+import { paxosTest, planPaxos, scenarioWorkloads } from '#cluster-node/system';
+import type { DefinedRunPlan } from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import { runFiles } from '#harness/run';
 import type { RepeatableRun } from '#harness/search';
-import type { DefinedRunPlan } from './definition/tested-definition.ts';
 import { loadSystem } from './load-system.ts';
-import { paxosTest } from './paxos/paxos.ts';
-import type { PaxosRunPlan } from './paxos/plan/paxos-run-plan.ts';
-import { planPaxos } from './paxos/plan/plan-paxos.ts';
-import { scenarioWorkloads } from './paxos/replay/near-run/scenario-near-run.ts';
 import { readRun } from './read-run.ts';
 
 /**

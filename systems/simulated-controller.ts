@@ -1,9 +1,10 @@
 /** The controller of a simulated run of a definition. The supervisor starts it. */
+
+import type { DefinedRunPlan } from '#definitions';
+import { testedDefinition } from '#definitions';
 import { controlSimulation } from '#harness/runner';
-import { loadDefinition } from './definition/load-definition.ts';
-import type { DefinedRunPlan } from './definition/tested-definition.ts';
-import { testedDefinition } from './definition/tested-definition.ts';
-import { observeCluster } from './rollout/measure/observe-cluster.ts';
+import { observeCluster } from '#rollout';
+import { loadDefinition } from './load-definition.ts';
 
 await controlSimulation(
   async (stored) => {

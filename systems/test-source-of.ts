@@ -1,11 +1,9 @@
+import { builtInTests, paxos } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import type { QuorumSystem } from '#quorums';
-import { loadDefinition } from './definition/load-definition.ts';
-import { builtInTests } from './paxos/certify/built-in-tests.ts';
-import { paxos } from './paxos/paxos.ts';
-import type { CertifyOptions } from './rollout/certify/certify.ts';
-import { definitionTests } from './rollout/certify/definition-tests.ts';
-import type { TestSource } from './rollout/certify/test-source.ts';
+import type { CertifyOptions, TestSource } from '#rollout';
+import { definitionTests } from '#rollout';
+import { loadDefinition } from './load-definition.ts';
 
 /** The tests of `quorum certify` for the system that `--system` names. Starts nothing. @throws UsageError */
 export async function testSourceOf(candidate: QuorumSystem, options: CertifyOptions): Promise<TestSource> {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { MeasureResults } from '#systems';
+import type { MeasureResults } from '#rollout';
 import { isShort, observe } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { BreakResult } from '../../systems/paxos/replay/break/break-result.ts';
+import type { BreakResult } from '../../cluster-node/system/replay/break/break-result.ts';
 import { isShort } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';

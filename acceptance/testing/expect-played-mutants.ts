@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { PlayedReport } from '../../systems/paxos/replay/play/played-report.ts';
+import type { PlayedReport } from '../../cluster-node/system/replay/play/played-report.ts';
 import { isShort, observe } from './acceptance-test.ts';
 import { ballotproof, expectJson } from './ballotproof.ts';
 import type { Shell } from './shell.ts';

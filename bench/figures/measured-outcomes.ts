@@ -1,7 +1,7 @@
+import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#cluster-node/system';
 import { waitOnClock } from '#harness/environments';
 import { environmentNamed } from '#harness/runner';
 import type { Cluster, Endpoint } from '#ports';
-import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#systems';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import {
   commandsPerTurn,

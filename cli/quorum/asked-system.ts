@@ -1,6 +1,6 @@
+import { readQuorums } from '#definitions';
 import { shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { assertMeaningfulSystem, fromLamport, QuorumSettingError, type QuorumSystem } from '#quorums';
-import { readQuorums } from '#systems';
 
 /**
  * The options that select a quorum system: the sizes N, L, R and F; or N, eF and eC from Lamport's Fast Paxos; or a file, as in

@@ -1,8 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { scenarioText } from '#cluster-node/simulator';
-import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
-import { exitStatus } from '#harness/judge';
-import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
 import {
   type BreakTarget,
   breakResultText,
@@ -17,7 +14,10 @@ import {
   targetSvg,
   targetsOf,
   targetsText,
-} from '#systems';
+} from '#cluster-node/system';
+import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';

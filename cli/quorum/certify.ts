@@ -1,5 +1,6 @@
 import { exitStatus } from '#harness/judge';
-import { type CertifyOptions, certifiedText, certify, testSourceOf } from '#systems';
+import { type CertifyOptions, certifiedText, certify } from '#rollout';
+import { testSourceOf } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';

@@ -1,5 +1,5 @@
+import { changeQuorums } from '#cluster-node/system';
 import { exitStatus } from '#harness/judge';
-import { changeQuorums } from '#systems';
 import { printResult, say } from '../print.ts';
 import { askedSystem } from './asked-system.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { MeasureResults } from '#systems';
+import type { MeasureResults } from '#rollout';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store = '';

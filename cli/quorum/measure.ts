@@ -1,16 +1,11 @@
+import { measureQuorums, paxosSimulation } from '#cluster-node/system';
 import { askedSeed, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { defaultEnvironment, environmentNamed, removeAllLeftOvers, timeStamp } from '#harness/runner';
 import { systemText } from '#quorums';
 import { zonesKept } from '#quorums/report';
-import {
-  type MeasureResults,
-  measuredText,
-  measureNodes,
-  measureQuorums,
-  paxosSimulation,
-  planMeasurement,
-} from '#systems';
+import { type MeasureResults, measuredText, measureNodes, planMeasurement } from '#rollout';
+import { loadDefinition } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
@@ -62,7 +57,8 @@ async function ofDefinition(
   const { environment, seed, set, image, store } = options;
   const quorums = askedAgain(file, options) === '' ? null : askedSystem(file, options);
   const given = Object.entries({ environment, seed, set, image }).filter(([, value]) => value !== undefined);
-  const planned = await planMeasurement({ ...Object.fromEntries(given), source, quorums, store, say });
+  const loaded = await loadDefinition(source);
+  const planned = await planMeasurement({ ...Object.fromEntries(given), loaded, quorums, store, say });
   const zones = zonesKept(planned.system, askedCircumstances(options, [planned.system]));
   const { plan, profile } = planned.test;
   say(`availability of ${systemText(planned.system)} with ${profile.name}, on ${plan.environment}, seed ${plan.seed}`);

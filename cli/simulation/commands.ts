@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
+import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { findRun, huntDefaults, type ReplayOptions, repeatableRun, replay, rowsDefault, scenarioFlags } from '#systems';
+import { repeatableRun } from '#systems';
 import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';

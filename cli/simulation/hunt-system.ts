@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { definitionOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
@@ -6,7 +7,7 @@ import { runOptions } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
-import { definitionOptions, knownSystems, loadSystem } from '#systems';
+import { knownSystems, loadSystem } from '#systems';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 

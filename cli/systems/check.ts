@@ -1,13 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { canRunInContainers } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
 import type { PlannedTest, RunRequest } from '#harness/plan';
 import { workloadOfRun } from '#harness/run';
 import { environmentNamed } from '#harness/runner';
 import type { CheckFinding } from '#harness/trial';
 import { checkSimulation, checkSystem, simulationCheckOptions } from '#harness/trial';
-import { canRunInContainers, loadDefinition } from '#systems';
+import { loadDefinition } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { say } from '../print.ts';
 import { planRuns } from '../run.ts';

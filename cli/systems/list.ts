@@ -1,5 +1,6 @@
+import { type SystemDefinition } from '#definitions';
 import { textTable, UsageError } from '#foundation';
-import { knownSystems, type SystemDefinition } from '#systems';
+import { knownSystems } from '#systems';
 
 /** Prints the bundled systems. */
 export async function listSystems(): Promise<number> {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
+import { type PaxosFacts } from '#cluster-node/system';
 import type { QuorumSystem } from '#quorums';
-import { type PaxosFacts } from '#systems';
 import { objections, simulatedRun } from './simulated-run.ts';
 
 /** Checks that a simulated run under quorum faults is valid, with tight events in classic and in fast rounds. */

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { paxosTest } from '#systems';
+import { paxosTest } from '#cluster-node/system';
+import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import type { Judgement } from '../../harness/judge/judge-run.ts';
 import type { RuleResult } from '../../harness/judge/verdict-table.ts';
 import type { RunFiles } from '../../harness/run/run-store.ts';
 import { executeRun } from '../../harness/runner/execute-run.ts';
-import { type AskedPaxosRun, preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
 
 const never = new AbortController().signal;
 /** Findings about the machine that runs the simulator, not about the simulated system. */

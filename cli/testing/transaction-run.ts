@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { AskedPaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import type { AskedPaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { objections, simulatedRun } from './simulated-run.ts';
 
 /** A short simulated run of transactions over lists. */

@@ -7,11 +7,12 @@ import {
   wholeJournal,
   wholeTrace,
 } from '#cluster-node';
+import { type PaxosRunPlan } from '#cluster-node/system';
 import { isObject, jsonOrNull, OperatingError, UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/run';
 import type { CollectedNode } from '#ports';
 import type { CardinalitySetting } from '#quorums';
-import { type PaxosRunPlan, readRun } from '#systems';
+import { readRun } from '#systems';
 import type { NodeRecords, RecordedStep } from './instance-steps.ts';
 
 /** The most nodes for which Quint can list all sets of reports in reasonable time. */

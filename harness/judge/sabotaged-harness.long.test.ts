@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AskedPaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import type { AskedPaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import * as clients from './testing/broken-clients.ts';
 import { oneDirection } from './testing/one-direction.ts';
 import { type Sabotage, sabotagedRun } from './testing/sabotaged-run.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OperationSummary } from '#checker';
-import { paxosTest } from '#systems';
-import { type AskedPaxosRun, preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { paxosTest } from '#cluster-node/system';
+import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { evidenceOf } from '../judge/evidence.ts';
 import { factsOfAGoodRun, goodWindow } from '../judge/facts-of-a-good-run.ts';
 import type { RunFacts } from '../judge/run-facts.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Completion, PlannedOp } from '#ports';
-import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
+import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { Clients } from './clients.ts';
 import { workloadOf } from './workloads.ts';
 

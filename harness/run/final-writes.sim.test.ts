@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
+import { paxosTest } from '#cluster-node/system';
 import { prepareRun } from '#harness/plan';
-import { paxosTest } from '#systems';
-import { testedDefinition } from '../../systems/definition/tested-definition.ts';
-import { loadYamlDefinition } from '../../systems/file/load-yaml-definition.ts';
-import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { testedDefinition } from '../../definitions/tested-definition.ts';
+import { loadYamlDefinition } from '../../definitions/yaml/load-yaml-definition.ts';
 import { sabotagedRun } from '../judge/testing/sabotaged-run.ts';
 import { executeRun } from '../runner/execute-run.ts';
 

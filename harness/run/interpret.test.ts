@@ -3,7 +3,7 @@ import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Completion, Generator, PlannedOp } from '#ports';
 import { type Intent, until, untilOk } from '#workloads';
-import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
+import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { interpret } from './interpret.ts';
 
 const each = (intents: readonly Intent[]): Generator => untilOk(1, intents);

@@ -2,7 +2,7 @@ import { mkdtempSync, readlinkSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
+import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { openRun, readJson, runFiles } from './run-store.ts';
 
 let storeDirectory: string;

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readRun } from '#systems';
-import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
-import { readPaxosPlan } from '../../systems/paxos/plan/stored-paxos-plan.ts';
+import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { readPaxosPlan } from '../../cluster-node/system/plan/stored-paxos-plan.ts';
 import { runFiles, writeJson } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 

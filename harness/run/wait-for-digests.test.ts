@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
+import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { waitForDigests } from './wait-for-digests.ts';
 
 const signal = new AbortController().signal;

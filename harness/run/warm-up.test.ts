@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { testedDefinition } from '../../systems/definition/tested-definition.ts';
-import { preparePaxosRun } from '../../systems/paxos/plan/prepare-paxos-run.ts';
-import { standaloneClock } from '../../systems/paxos/simulated/virtual-clock.ts';
+import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
+import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import { WarmUp } from './warm-up.ts';
 import { workloadOf } from './workloads.ts';

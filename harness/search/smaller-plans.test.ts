@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { preparePaxosRun } from '#systems';
+import { preparePaxosRun } from '#cluster-node/system';
 import { checkSchedule } from '../judge/witness/check-schedule.ts';
 import { faultText, withHitTargets } from './edit-plan.ts';
 import { smallerPlans } from './smaller-plans.ts';

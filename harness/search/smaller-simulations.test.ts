@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { preparePaxosRun } from '#systems';
+import { preparePaxosRun } from '#cluster-node/system';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type SimulationClues, smallerSimulations } from './smaller-simulations.ts';
 

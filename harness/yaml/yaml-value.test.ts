@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { loadDefinition } from '../../systems/definition/load-definition.ts';
+import { loadDefinition } from '../../systems/load-definition.ts';
 import { YamlValue } from './yaml-value.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'yaml-value-'));

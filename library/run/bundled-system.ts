@@ -1,6 +1,6 @@
+import type { SystemDefinition } from '#definitions';
 import { oneOf } from '#foundation';
 import { knownSystems, loadDefinition } from '#systems';
-import type { SystemDefinition } from '#systems/definition';
 
 /** The names that `bundledSystem` takes. */
 export const bundledSystemNames: readonly string[] = Object.keys(knownSystems);

@@ -1,10 +1,11 @@
+import type { SystemDefinition } from '#definitions';
+import { checkedDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunRequest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunEvent } from '#harness/run';
 import { prepareTests, runAndReport } from '#harness/runner';
-import { checkedDefinition, loadSystem } from '#systems';
-import type { SystemDefinition } from '#systems/definition';
+import { loadSystem } from '#systems';
 
 /** The options of `ballotproof run`, in camel case: `timeLimit: '2m'` or `timeLimit: 120`. Those of a system, such as `reads`, work too. */
 export type TestOptions = Readonly<

@@ -3,7 +3,7 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ClusterNode } from '#ports';
-import { NotConnected } from '../definition/definition.ts';
+import { NotConnected } from '../../definitions/definition.ts';
 import { askEtcd } from './ask-etcd.ts';
 
 async function gateway(answer: RequestListener): Promise<ClusterNode & Readonly<{ close: () => void }>> {

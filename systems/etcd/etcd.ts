@@ -1,4 +1,4 @@
-import { defineSystem, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, type SystemDefinition } from '#definitions';
 import { askEtcd, encoded } from './ask-etcd.ts';
 import { etcdProcess } from './etcd-process.ts';
 import { lockSession } from './lock-session.ts';

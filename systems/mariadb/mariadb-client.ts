@@ -1,8 +1,7 @@
 import type { Connection } from 'mariadb';
+import type { Session } from '#definitions';
+import { loadDriver, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#ports';
-import type { Session } from '../definition/definition.ts';
-import { loadDriver } from '../definition/driver.ts';
-import { sqlTransactions } from '../definition/sql-transactions.ts';
 
 const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb');
 

@@ -1,4 +1,4 @@
-import { defineSystem, type Settings, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, type Settings, type SystemDefinition } from '#definitions';
 import { appendSession, initialStatements, withConnection } from './mariadb-client.ts';
 
 const packages = ['mariadb-server', 'galera-4', 'rsync'];

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DefiniteFailure, NotConnected } from '#definitions';
 import { errorMessage } from '#foundation';
-import { DefiniteFailure, NotConnected } from '../definition/definition.ts';
 import { driver } from './connect.ts';
 
 const noSuchTransaction = 251;

@@ -1,6 +1,6 @@
 import type { Document } from 'mongodb';
 import { describe, expect, test } from 'vitest';
-import { DefiniteFailure, type Settings } from '../definition/definition.ts';
+import { DefiniteFailure, type Settings } from '../../definitions/definition.ts';
 import { mongodb } from './mongodb.ts';
 import { sessions } from './sessions.ts';
 import { type Answer, scriptedRouter } from './testing/scripted-router.ts';

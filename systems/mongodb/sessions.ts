@@ -1,8 +1,8 @@
 import type { ClientSession, Collection, MongoClient, MongoClientOptions, ReadConcernLevel } from 'mongodb';
+import type { Micro } from '#definitions';
+import { DefiniteFailure, type Session, type Settings, type SystemDefinition } from '#definitions';
 import { errorMessage } from '#foundation';
 import type { ClusterNode } from '#ports';
-import { DefiniteFailure, type Session, type Settings, type SystemDefinition } from '../definition/definition.ts';
-import type { Micro } from '../definition/sql-transactions.ts';
 import { clientPort, connect, databaseName } from './connect.ts';
 import { commitUntilKnown, sendOnce } from './outcomes.ts';
 

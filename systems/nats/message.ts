@@ -1,4 +1,4 @@
-import type { Answer } from '../definition/tcp-connection.ts';
+import type { Answer } from '#definitions';
 
 export const newline = '\r\n';
 

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { DefiniteFailure } from '../definition/definition.ts';
-import { TcpConnection } from '../definition/tcp-connection.ts';
+import { DefiniteFailure, TcpConnection } from '#definitions';
 import { messageIn, newline } from './message.ts';
 
 const clientPort = 4222;

@@ -1,12 +1,6 @@
+import type { Micro } from '#definitions';
+import { DefiniteFailure, defineSystem, NotConnected, type Session, type SystemDefinition } from '#definitions';
 import type { ClusterNode } from '#ports';
-import {
-  DefiniteFailure,
-  defineSystem,
-  NotConnected,
-  type Session,
-  type SystemDefinition,
-} from '../definition/definition.ts';
-import type { Micro } from '../definition/sql-transactions.ts';
 import {
   clientRules,
   createData,

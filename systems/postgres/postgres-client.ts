@@ -1,8 +1,7 @@
 import type { Client } from 'pg';
+import type { Session } from '#definitions';
+import { elementsIn, loadDriver, type Micro, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#ports';
-import type { Session } from '../definition/definition.ts';
-import { loadDriver } from '../definition/driver.ts';
-import { elementsIn, type Micro, sqlTransactions } from '../definition/sql-transactions.ts';
 
 const pg = await loadDriver<typeof import('pg')>('pg');
 

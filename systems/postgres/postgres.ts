@@ -1,4 +1,4 @@
-import { defineSystem, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, type SystemDefinition } from '#definitions';
 import { appendSession, createLists, withConnection } from './postgres-client.ts';
 
 /** The isolation levels, each with the consistency model that it is documented to have. */

@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
+import { DefiniteFailure, loadDriver, type Session } from '#definitions';
 import { errorMessage } from '#foundation';
-import { DefiniteFailure, type Session } from '../definition/definition.ts';
-import { loadDriver } from '../definition/driver.ts';
 import { queueName } from './management.ts';
 
 const { connect } = await loadDriver<typeof import('amqplib')>('amqplib');

@@ -1,4 +1,4 @@
-import { defineSystem, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, type SystemDefinition } from '#definitions';
 import { mirrorQueues, queueLeader, seesWholeCluster } from './management.ts';
 import { createQueue, queueSession } from './queue-client.ts';
 

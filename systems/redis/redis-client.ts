@@ -1,5 +1,4 @@
-import { DefiniteFailure } from '../definition/definition.ts';
-import { type Answer, TcpConnection } from '../definition/tcp-connection.ts';
+import { type Answer, DefiniteFailure, TcpConnection } from '#definitions';
 import { Refusal, type Reply, replyIn } from './reply.ts';
 
 /** The server returns these errors before it executes the command. */

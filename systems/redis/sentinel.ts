@@ -1,5 +1,5 @@
+import type { Settings } from '#definitions';
 import type { ClusterNode } from '#ports';
-import type { Settings } from '../definition/definition.ts';
 
 /** The same in each container. */
 export const ports = { server: 6379, sentinel: 26_379 } as const;

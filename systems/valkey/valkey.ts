@@ -1,4 +1,4 @@
-import { defineSystem, type SystemDefinition } from '../definition/definition.ts';
+import { defineSystem, type SystemDefinition } from '#definitions';
 import { withSentinels } from '../redis/redis.ts';
 
 const shared = withSentinels('valkey');

@@ -1,4 +1,4 @@
-import { type Answer, TcpConnection } from '../definition/tcp-connection.ts';
+import { type Answer, TcpConnection } from '#definitions';
 
 /** A node of the tree: its data, and the number of changes so far. */
 export type FoundNode = Readonly<{ data: Buffer; version: number }>;

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
+import type { Settings } from '#definitions';
+import { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#ports';
-import type { Settings } from '../definition/definition.ts';
-import { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from '../definition/local-form.ts';
 import { commonLines, mainClass } from './configuration.ts';
 
 const debianJars = '/usr/share/java';

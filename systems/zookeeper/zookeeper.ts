@@ -1,5 +1,5 @@
+import { DefiniteFailure, defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
-import { DefiniteFailure, defineSystem, type SystemDefinition } from '../definition/definition.ts';
 import { commonLines, mainClass } from './configuration.ts';
 import { askServer, type FoundNode, ZooKeeperClient } from './zookeeper-client.ts';
 import { zookeeperProcess } from './zookeeper-process.ts';

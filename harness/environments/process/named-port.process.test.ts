@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { definedSystem, type SystemDefinition } from '#definitions';
 import { shellQuoted } from '#foundation';
 import type { ClusterNode } from '#ports';
-import { definedSystem, type SystemDefinition } from '#systems';
 import { ProcessEnvironment } from './process-environment.ts';
 
 const never = new AbortController().signal;

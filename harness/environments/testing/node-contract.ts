@@ -2,8 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { definedSystem } from '#definitions';
 import type { Environment } from '#ports';
-import { definedSystem, loadDefinition } from '#systems';
+import { loadDefinition } from '#systems';
 import { LogLines } from '../../report/page/log-lines.ts';
 
 export const contractServer: string = join(import.meta.dirname, 'contract-server.mjs');

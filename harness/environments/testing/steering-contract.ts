@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { paxosSystem } from '#cluster-node/system';
 import type { Cluster, Completion, Endpoint, Environment, HeldMessage, RunPlace, Steering } from '#ports';
-import { paxosSystem } from '#systems';
 
 const never = new AbortController().signal;
 const nodes = ['n1', 'n2', 'n3'];

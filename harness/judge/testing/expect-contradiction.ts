@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { AskedPaxosRun } from '../../../systems/paxos/plan/prepare-paxos-run.ts';
+import type { AskedPaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import * as clients from './broken-clients.ts';
 import { oneDirection } from './one-direction.ts';
 import { type Sabotage, sabotagedRun } from './sabotaged-run.ts';

@@ -1,0 +1,67 @@
+import { simNodesMax } from '#cluster-node/simulator';
+import { readQuorumSystem } from '#definitions';
+import type { PlannedTest, TestedSystem } from '#harness/plan';
+import type { Capability } from '#ports';
+import { quorumFamily } from '#quorums';
+import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
+import { paxosProfile } from './paxos-profile.ts';
+import { paxosSystem } from './paxos-system.ts';
+import type { PaxosPlan } from './plan/paxos-plan.ts';
+import { type PaxosRequest, paxosRunOptions } from './plan/paxos-request.ts';
+import type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
+import { planPaxos } from './plan/plan-paxos.ts';
+
+const can: ReadonlySet<Capability> = new Set([
+  'process',
+  'container',
+  'simulation',
+  'leader',
+  'rounds',
+  'quorums',
+  'known-quorums',
+  'quorum-change',
+  'clock',
+  'clock-rate',
+  'deduplication',
+  'data',
+  'persistence',
+  'disks',
+  'calls',
+  'bad-links',
+  'link-delay',
+]);
+
+/** The built-in node: a system like any other, with more capabilities. */
+export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
+  name: 'paxos',
+  options: paxosRunOptions,
+  presets: [],
+  runsIn: () => true,
+  plan: ({ quorums, ...given }, preset) => {
+    const { nodes, own } = planPaxos({
+      ...given,
+      quorums: typeof quorums === 'string' ? readQuorumSystem(quorums) : quorums,
+    });
+    const isSimulated = given.environment === 'sim';
+    return {
+      name: 'paxos',
+      nodes,
+      can,
+      own: { ...own, ...(preset === 'long' && !isSimulated && { takesSnapshots: true }) },
+      quorums: quorumFamily(own.quorums),
+      changeableQuorums: own.quorums,
+      ...(isSimulated && { nodesMax: simNodesMax }),
+      ...(own.quorums.kind === 'zones' && { zones: own.quorums.zones }),
+      workloads: offeredWorkloads(),
+      workloadAliases,
+      defaults: defaultsFor(given.workload),
+    };
+  },
+  open: paxosTest,
+};
+
+/** The built-in nodes that a plan specifies. If it has a schedule of messages, only the schedule starts rounds. */
+export function paxosTest(plan: PaxosRunPlan): PlannedTest {
+  const system = paxosSystem(plan, { roundsBy: plan.messages === null ? 'timeouts' : 'request' });
+  return { plan, system, profile: paxosProfile(plan) };
+}

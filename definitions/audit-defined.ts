@@ -1,0 +1,119 @@
+import { readFile } from 'node:fs/promises';
+import type { Op } from '#checker';
+import type { RunPlan } from '#harness/plan';
+import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
+import type { CollectedNode, SystemAudit } from '#ports';
+import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
+import { auditLogs } from './audit-logs.ts';
+import { auditClaims, type ClaimsAudit } from './claims/audit-claims.ts';
+import { declaredQuorums, quorumsOfRun } from './declared-quorums.ts';
+import { neededQuorums, neededText } from './needed-nodes.ts';
+import type { PlannedDefinition } from './planned-definition.ts';
+
+/** The part of a run's plan that the audit needs. */
+export type AuditedPlan = Pick<RunPlan, 'nodes' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'> &
+  Readonly<{ system: PlannedDefinition; environment?: string }>;
+
+/** Audits the logs of a defined system, and notes what the system does not report. */
+export async function auditDefined(
+  plan: AuditedPlan,
+  files: readonly CollectedNode[],
+  ops: readonly Op[],
+): Promise<SystemAudit> {
+  const { system, nodes } = plan;
+  const { name, needs, hasLeader } = system;
+  const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
+  const logs = await auditLogs(files, { ...system, faults, ops });
+  const silentAbout = [
+    ...(hasLeader ? [] : ['its leader']),
+    'state digests',
+    ...(system.claims === undefined ? ['protocol claims'] : []),
+  ];
+  const declared = declaredQuorums(system);
+  const claims = await auditDefinedClaims(plan, files, null);
+  return {
+    ...claims,
+    evidence: [...(await versionEvidence(files)), ...claims.evidence],
+    title: definedTitle(system, nodes.length),
+    quorums: declared === null ? neededQuorums(nodes.length, needs ?? undefined) : quorumFamily(declared),
+    quorumText: declared === null ? neededText(nodes.length, needs ?? undefined) : systemText(declared),
+    alarms: logs.alarms,
+    findings: [...logs.findings, ...claims.findings],
+    promisesRecovery: system.promisesRecovery === true,
+    isExitViolation: true,
+    linkUnit: plan.environment === 'sim' ? 'simulated TCP packets' : 'IP packets, in a relay',
+    hasDigests: false,
+    countsLeaseReads: false,
+    witness: null,
+    notJudged: [`Not checked, because ${name} does not report them: ${silentAbout.join(', ')}.`, ...claims.notJudged],
+  };
+}
+
+/** Checks the claims of the nodes, if they report any. `asked` replaces the quorums of the plan. */
+export async function auditDefinedClaims(
+  plan: AuditedPlan,
+  files: readonly CollectedNode[],
+  asked: QuorumSystem | null,
+): Promise<ClaimsAudit> {
+  const { system, nodes, nemesis, schedule, zones = {} } = plan;
+  if (system.claims === undefined) {
+    return unchecked(
+      plan.faultKinds.includes('quorum')
+        ? [
+            'Tight events could not be counted, because the definition has no "claims". The quorums may not have been tested at their bound.',
+          ]
+        : [],
+    );
+  }
+  const { file } = system.claims;
+  if (file !== null && schedule.some((step) => plannedWords(step.plan).some((word) => /^(?:disk|error)/.test(word)))) {
+    return unchecked([
+      `Votes were not checked, because disk faults may have damaged ${file}. Write claims to the log instead.`,
+    ]);
+  }
+  const quorums = asked ?? claimQuorums(plan);
+  const names = { zones: Object.entries(zones).map(([name, members]) => ({ name, nodes: members })) };
+  return auditClaims(files, {
+    quorums,
+    later: asked === null ? quorumsOfRun(system).slice(1) : [],
+    tightKinds: tightKinds(parseFaultSpecs(nemesis, nodes, names), nodes, quorumFamily(quorums)),
+    source: file === null ? 'log' : `file ${file}`,
+    // Only the last lines of an external container's log are read.
+    isLossy: file === null && system.isForeign === true,
+  });
+}
+
+/** The quorums against which claims are checked: the declared ones, or else majorities. */
+export function claimQuorums({ system, nodes }: AuditedPlan): QuorumSystem {
+  const majority = Math.floor(nodes.length / 2) + 1;
+  return (
+    declaredQuorums(system) ?? {
+      kind: 'cardinality',
+      nodes: nodes.length,
+      phase1: majority,
+      classic: majority,
+      fast: null,
+    }
+  );
+}
+
+function unchecked(notJudged: readonly string[]): ClaimsAudit {
+  return { verdicts: [], findings: [], evidence: [], table: null, violation: null, notJudged, facts: {} };
+}
+
+/** For example `etcd, reads=serializable, 3 nodes`. */
+export function definedTitle(system: PlannedDefinition, nodes: number): string {
+  const { name, set } = system;
+  const quorums = quorumsOfRun(system).map(systemText).join(' changing to ');
+  const settings = Object.entries(set).map(([key, value]) => `${key}=${value}`);
+  if (quorums !== '') return [name, ...settings, quorums].join(', ');
+  return [name, ...settings, nodes === 1 ? 'one node' : `${nodes} nodes`].join(', ');
+}
+
+/** Names the version in the nodes' image, if it is known. */
+async function versionEvidence(files: readonly CollectedNode[]): Promise<readonly string[]> {
+  const paths = files.flatMap(({ version }) => version ?? []);
+  const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  const versions = new Set(texts.map((text) => text.trim()).filter((text) => text !== ''));
+  return [...versions].map((version) => `The nodes started with ${version}.`);
+}

@@ -1,0 +1,72 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { UsageError } from '#foundation';
+import { looksLikeSetting, nodeNames, parseQuorumSystem, type QuorumSystem, systemJson } from '#quorums';
+import type { Settings, SystemDefinition } from './definition.ts';
+import type { PlannedDefinition } from './planned-definition.ts';
+import { readQuorumSystem } from './quorums-file.ts';
+
+/** The quorums with which the nodes of a run start; null if its definition declares none. */
+export function declaredQuorums({ quorums }: PlannedDefinition): QuorumSystem | null {
+  return quorums === undefined ? null : parseQuorumSystem(quorums);
+}
+
+/** All quorums that the nodes of a run were given: the first ones, and those of its rolling restarts. */
+export function quorumsOfRun({ quorums, changeTo }: PlannedDefinition): readonly QuorumSystem[] {
+  return [quorums, changeTo].filter((json) => json !== undefined).map((json) => parseQuorumSystem(json));
+}
+
+/** The placeholders, and the settings of a module, through which nodes and clients get the quorums. */
+export const quorumPlaceholders: readonly string[] = ['phase1', 'classic', 'fast', 'quorums'];
+
+/** The values of `quorumPlaceholders`. Only quorums by size have sizes. */
+export function quorumSettings(system: QuorumSystem | null): Settings {
+  if (system === null) return {};
+  const quorums = JSON.stringify(systemJson(system));
+  if (system.kind !== 'cardinality') return { quorums };
+  const { phase1, classic, fast } = system;
+  return { quorums, phase1: String(phase1), classic: String(classic), ...(fast !== null && { fast: String(fast) }) };
+}
+
+/** A value of `--quorums` that needs no file: `5/4/2`, or JSON. */
+export function quorumsArgument(system: QuorumSystem): string {
+  if (system.kind !== 'cardinality') return JSON.stringify(systemJson(system));
+  return [system.nodes, system.phase1, system.classic, ...(system.fast === null ? [] : [system.fast])].join('/');
+}
+
+/**
+ * The key `quorums` of a definition, in a form that needs no file, and its number of nodes. A path begins at `folder`.
+ * @throws UsageError if it is invalid or contradicts another key
+ */
+export function checkedQuorums(
+  text: string,
+  folder: string,
+  { nodes, needs, settings = {}, secrets = [] }: Partial<Record<'nodes' | 'needs', unknown>> & NamesOfValues,
+): Readonly<{ quorums: string; nodes: number }> {
+  const path = resolve(folder, text);
+  const isFile = existsSync(path) || !(looksLikeSetting(text) || text.trimStart().startsWith('{'));
+  const system = readQuorumSystem(isFile ? path : text, 'quorums');
+  const count = nodeNames(system).length;
+  if (nodes !== undefined && nodes !== count) {
+    throw new UsageError(`"quorums" has ${count} nodes, but "nodes" is ${JSON.stringify(nodes)}; remove "nodes".`);
+  }
+  if (needs !== undefined) throw new UsageError('"quorums" says which nodes are needed for progress; remove "needs".');
+  const taken = [...Object.keys(settings), ...secrets].find((name) => quorumPlaceholders.includes(name));
+  if (taken !== undefined) {
+    throw new UsageError(`with "quorums", {${taken}} comes from the quorums of the run; remove or rename "${taken}".`);
+  }
+  return { quorums: quorumsArgument(system), nodes: count };
+}
+
+/** Why `changeQuorums` of a definition cannot be used; null if it can, or is absent. */
+export function changeObjection(
+  keys: Partial<Record<'changeQuorums' | 'quorums' | 'compose' | 'containers', unknown>>,
+): string | null {
+  if (keys.changeQuorums === undefined) return null;
+  if (keys.changeQuorums !== 'rolling-restart') return '"changeQuorums" has to be "rolling-restart".';
+  if (keys.quorums === undefined) return '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".';
+  if (keys.compose === undefined && keys.containers === undefined) return null;
+  return '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.';
+}
+
+type NamesOfValues = Pick<SystemDefinition, 'settings' | 'secrets'>;

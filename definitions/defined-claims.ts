@@ -1,0 +1,78 @@
+import { posix } from 'node:path';
+import { isObject, type Secrets, UsageError } from '#foundation';
+import type { System } from '#ports';
+import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
+import type { SystemDefinition } from './definition.ts';
+
+/** Where the nodes write their promises, votes and choices, and in which words. */
+export type ClaimsDefinition = Readonly<{
+  /** A file in the node's data, or an absolute path in its container (default: the log). */
+  file?: string;
+  /** Reads one line (default: claims are JSON). */
+  parse?: ClaimParser;
+  /** The name of a node among voters, such as `1.2` (default: its name in the run, or in `node` of its own claims). */
+  id?: (node: Readonly<{ name: string; index: number }>) => string | number;
+}>;
+
+/** How a run collects the claims of a definition. */
+export function definedClaims(
+  { claims, data = [] }: SystemDefinition,
+  nodes: readonly string[],
+  secrets: Secrets,
+): Pick<System, 'claims'> {
+  if (claims === undefined) return {};
+  const { file, parse, id }: ClaimsDefinition = claims === 'log' ? {} : claims;
+  const ids = new Map(id === undefined ? [] : nodes.map((name, index) => [name, String(id({ name, index }))]));
+  if (new Set(ids.values()).size < ids.size)
+    throw new UsageError('"id" of "claims" has to be different for each node.');
+  return {
+    claims: {
+      file: file === undefined ? null : { inData: file, inContainer: posix.resolve(data[0] ?? '/', file) },
+      collect: (outputs, directory) => collectClaims(outputs, directory, { parse: parse ?? null, ids, secrets }),
+    },
+  };
+}
+
+/** The claims of a definition in the plan of a run. @throws UsageError if they cannot be collected or checked */
+export function plannedClaims(
+  name: string,
+  { claims, quorums, needs, data = [] }: SystemDefinition,
+  environment: string,
+): Readonly<{ claims?: Readonly<{ file: string | null }> }> {
+  if (claims === undefined) return {};
+  if (quorums === undefined && needs !== 'majority') {
+    throw new UsageError(
+      `${name}: "claims" are checked against quorums; add "quorums", such as 5/3/3, or "needs: majority".`,
+    );
+  }
+  const file = claims === 'log' ? null : (claims.file ?? null);
+  if (file !== null && environment !== 'docker' && posix.isAbsolute(file)) {
+    throw new UsageError(
+      `${name}: on processes, "file" of "claims" has to be a path inside the node's data, such as votes.log, not ${file}.`,
+    );
+  }
+  if (file !== null && environment === 'docker' && !posix.isAbsolute(file) && data.length === 0) {
+    throw new UsageError(
+      `${name}: without "data", "file" of "claims" has to be an absolute path in the container, not ${file}.`,
+    );
+  }
+  return { claims: { file } };
+}
+
+/** Why a value cannot be the key `claims` of a module; null if it can. */
+export function claimsObjection(claims: unknown): string | null {
+  if (claims === 'log') return null;
+  if (!isObject(claims)) return `"claims" has to be 'log', or an object such as { parse: (line) => null }.`;
+  const types: Readonly<Record<string, string>> = { file: 'string', parse: 'function', id: 'function' };
+  for (const [key, value] of Object.entries(claims)) {
+    if (!Object.hasOwn(types, key)) return `"claims" has the unknown key "${key}"; it takes file, parse and id.`;
+    if (value !== undefined && typeof value !== types[key]) return `"${key}" of "claims" has to be a ${types[key]}.`;
+  }
+  return typeof claims['file'] === 'string' ? claimsFileObjection(claims['file']) : null;
+}
+
+/** Why a path cannot be the file with the claims; null if it can. */
+export function claimsFileObjection(file: string): string | null {
+  if (!/^$|\/$|[{}]|(^|\/)\.\.(\/|$)/.test(file)) return null;
+  return `"file" of "claims" has to be a file in the node's data, without placeholders and "..", such as votes.log.`;
+}

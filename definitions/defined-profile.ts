@@ -1,0 +1,42 @@
+import { SupervisedEnvironment } from '#harness/environments';
+import type { GivenOption, SystemProfile } from '#ports';
+import { usualAliases } from '#workloads';
+import { type AuditedPlan, auditDefined, definedTitle } from './audit-defined.ts';
+import { quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
+
+/** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
+export function definedProfile(
+  plan: AuditedPlan,
+  customWorkloads: NonNullable<SystemProfile['customWorkloads']>,
+  controller?: URL,
+): SystemProfile {
+  const { system, nodes } = plan;
+  const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
+  const [quorums = null, changeTo = null] = quorumsOfRun(system);
+  return {
+    name,
+    title: definedTitle(system, nodes.length),
+    source,
+    hidesClocks: true,
+    simulation: async () => new SupervisedEnvironment(),
+    ...(controller !== undefined && { controller }),
+    options: [
+      ['system', source],
+      ['nodes', isForeign || quorums !== null ? null : nodes.length],
+      ['quorums', quorums === null ? null : quorumsArgument(quorums)],
+      ['change-to', changeTo === null ? null : quorumsArgument(changeTo)],
+      ['unsafe-quorums', system.unsafeQuorums === true ? true : null],
+      ...Object.entries(set).map(([key, value]): GivenOption => ['set', `${key}=${value}`]),
+      ['image', image],
+    ],
+    receipts: { failStatuses },
+    workloadAliases: usualAliases,
+    ...(system.hasOwnWorkload === true && { customWorkloads }),
+    promisesRecovery,
+    ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
+    audit: async (files, record) => {
+      const audit = await auditDefined(plan, files, record.ops);
+      return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
+    },
+  };
+}

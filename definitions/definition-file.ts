@@ -1,0 +1,33 @@
+import { statSync } from 'node:fs';
+import { extname } from 'node:path';
+import { UsageError } from '#foundation';
+import type { SystemDefinition } from './definition.ts';
+import { moduleDefinition } from './module-definition.ts';
+
+/** A definition with its name. */
+export type LoadedDefinition = Readonly<{
+  name: string;
+  /** The value of `--system` that loads it again. */
+  source: string;
+  definition: SystemDefinition;
+  isBundled?: boolean;
+  /** The program that runs it in the simulator. */
+  controller?: URL;
+}>;
+
+/** The definition in a YAML file or a module. @throws UsageError */
+export async function definitionIn(path: string): Promise<SystemDefinition> {
+  const expected = 'a definition is a .yaml, .json, .mts or .mjs file';
+  if (statSync(path).isDirectory()) throw new UsageError(`--system ${path} is a folder; ${expected}.`);
+  const extension = extname(path);
+  if (/^\.(ya?ml|json)$/i.test(extension)) {
+    return (await import('./yaml/load-yaml-definition.ts')).loadYamlDefinition(path);
+  }
+  if (!/^(\.[cm]?[jt]s)?$/i.test(extension)) {
+    throw new UsageError(`--system ${path}: the extension ${extension} is unknown; ${expected}.`);
+  }
+  if (extension === extension.toLowerCase()) return moduleDefinition(path);
+  throw new UsageError(
+    `--system ${path}: Node loads a module only if its extension is ${extension.toLowerCase()}; rename the file.`,
+  );
+}

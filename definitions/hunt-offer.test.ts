@@ -1,0 +1,133 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type FixedOptions, likelyCombinations } from '#harness/search';
+import type { SystemDefinition } from './definition.ts';
+import { huntObjection } from './hunt-offer.ts';
+import { testedDefinition } from './tested-definition.ts';
+import { loadYamlDefinition } from './yaml/load-yaml-definition.ts';
+
+const nothing = async (): Promise<null> => null;
+const client = () => ({ perform: nothing });
+const base: SystemDefinition = {
+  image: 'store',
+  nodes: 3,
+  ready: nothing,
+  settings: { batch: '1', sync: 'yes' },
+  workloads: { register: client, bank: client },
+  customFaults: { wipe: { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) } },
+};
+
+/** The plans of drawn combinations, and of two generations of their variations. */
+function drawn(added: Partial<SystemDefinition>, fixed: FixedOptions = {}, seeds = 8, huntMs: number | null = null) {
+  const system = testedDefinition({ name: 'store', source: 'store.mjs', definition: { ...base, ...added } });
+  const combinations = likelyCombinations(system, fixed, huntMs);
+  const all = Array.from({ length: seeds }, (_one, seed) => combinations.draw(seed)).flatMap((one, seed) => {
+    const varied = combinations.vary(one, seed);
+    return [one, varied, combinations.vary(varied, 100 + seed)];
+  });
+  const plans = all.map((one) => combinations.plan(one));
+  const different = (texts: readonly string[]): readonly string[] => [...new Set(texts)].toSorted();
+  const entries = different(plans.flatMap(({ nemesis }) => nemesis.split(',')));
+  return {
+    plans,
+    entries,
+    kinds: different(entries.map((entry) => entry.replace(/[:@].*/, ''))),
+    workloads: different(plans.map(({ workload }) => workload)),
+    set: different(plans.map((plan) => JSON.stringify(Reflect.get(Reflect.get(plan, 'system'), 'set')))),
+  };
+}
+
+test('nodes without data are never killed, and no setting is drawn unless it is offered', () => {
+  const { kinds, entries, workloads, set } = drawn({});
+  expect(kinds).toEqual(['link', 'partition', 'pause', 'starve']);
+  expect(entries.filter((entry) => /^starve|@/.test(entry))).toEqual(['starve:cpu']);
+  expect([workloads, set]).toEqual([['bank', 'register'], ['{}']]);
+});
+
+test('clocks are changed only if the definition offers it, and never their rate', () => {
+  const { plans, kinds } = drawn({ hunt: { faults: ['clock'] } });
+  expect(kinds).toContain('clock');
+  expect(plans.map(({ clock }) => clock)).not.toContain('rate');
+});
+
+test('capabilities add faults and targets, but no damage to data', () => {
+  const { kinds, entries } = drawn({ data: ['/data'], leader: async () => true, needs: 'majority' });
+  expect(kinds).toEqual(['kill', 'link', 'partition', 'pause', 'quorum', 'restart', 'starve']);
+  expect(entries.some((entry) => entry.endsWith('@leader'))).toBe(true);
+});
+
+test('a definition offers settings and faults, and leaves others out', () => {
+  const without = ['bank', 'link', 'restart', 'starve', 'partition:isolate'];
+  const hunt = { settings: { batch: ['8', '64'] }, faults: ['power', 'wipe'], without };
+  const { kinds, entries, workloads, set } = drawn({ data: ['/data'], hunt });
+  expect(kinds).toEqual(['kill', 'partition', 'pause', 'power', 'wipe']);
+  expect(entries.filter((entry) => /^partition(:isolate)?$/.test(entry))).toEqual([]);
+  expect([workloads, set]).toEqual([['register'], ['{"batch":"64"}', '{"batch":"8"}']]);
+});
+
+test('given options stay fixed, and the same seed draws the same plan', () => {
+  const offer = { hunt: { settings: { batch: ['8', '64'] }, without: ['bank'] } };
+  const fixed = { workload: 'bank', set: ['batch=2'], nemesis: 'kill@n1', nemesisInterval: '1m', rate: '7' };
+  const { plans, ...parts } = drawn(offer, fixed);
+  expect(parts).toMatchObject({ entries: ['kill@n1'], workloads: ['bank'], set: ['{"batch":"2"}'] });
+  for (const plan of plans) expect(plan).toMatchObject({ nemesisIntervalMs: 60_000, ratePerSecond: 7 });
+  expect(drawn(offer, {}, 2).plans).toEqual(drawn(offer, {}, 2).plans);
+});
+
+test('a short hunt has short runs', () => {
+  const longestMs = (huntMs: number | null): number =>
+    Math.max(...drawn({}, { nemesis: 'pause' }, 4, huntMs).plans.map(({ timeLimitMs }) => timeLimitMs));
+  expect(longestMs(null)).toBeGreaterThan(20_000);
+  expect(longestMs(60_000)).toBeLessThanOrEqual(15_000);
+});
+
+test.each<[Partial<SystemDefinition>, FixedOptions, string]>([
+  [{ hunt: { faults: ['powr'] } }, {}, '"hunt.faults" of store: "powr" is unknown; did you mean "power"?'],
+  [{ hunt: { without: ['bnak'] } }, {}, '"hunt.without" of store: "bnak" is unknown'],
+  [{ hunt: { without: ['bank', 'register'] } }, {}, 'leaves no workload'],
+  [{}, { nemesis: 'clock:rate' }, '--nemesis clock:rate: store would hang or spin'],
+  [{}, { workload: 'counter' }, 'store has clients only for register, bank'],
+])('%j with %j is refused', (added, fixed, message) => {
+  expect(() => drawn(added, fixed, 0)).toThrow(message);
+});
+
+test.each([
+  [['kill'], 'has to be an object'],
+  [{ fault: [] }, 'unknown key "fault" in "hunt"'],
+  [{ faults: 'power' }, '"hunt.faults" has to be a list'],
+  [{ settings: { other: ['1'] } }, 'unknown setting "other"'],
+  [{ settings: { batch: [] } }, 'a list of strings'],
+  [{ settings: { batch: ['many'] } }, 'batch=many, which "choices" does not allow'],
+])('the offer %j is wrong', (hunt, message) => {
+  expect(huntObjection({ hunt, settings: { batch: '1' }, choices: { batch: 'number' } })).toContain(message);
+});
+
+test('a YAML definition has the same key, and an error names its line', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'hunt-offer-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const load = (hunt: string): SystemDefinition => {
+    const lines = ['process: store {batch}', 'settings: { batch: 1 }', `hunt: ${hunt}`];
+    const register = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
+    writeFileSync(join(folder, 'store.yaml'), [...lines, register].join('\n'));
+    return loadYamlDefinition(join(folder, 'store.yaml'));
+  };
+  expect(load('{ settings: { batch: [1, 64] }, faults: [kill] }').hunt).toEqual({
+    settings: { batch: ['1', '64'] },
+    faults: ['kill'],
+    without: [],
+  });
+  expect(() => load('{ settings: { bach: [1] } }')).toThrow(/store\.yaml:3.*unknown setting "bach"/);
+});
+
+test.each([
+  ['100', {}, [25, 100]],
+  ['3k', {}, [50, 200]],
+  ['max', {}, [50, 200]],
+  ['3000', { rate: '500' }, [500]],
+])('simulations of a definition with the rate %s and the options %j have the rates %j', (rate, fixed, rates) => {
+  const local = { process: () => 'serve', load: { rate } };
+  const { plans } = drawn(local, { environment: 'sim', ...fixed }, 20);
+  expect(new Set(plans.map((plan) => plan.ratePerSecond))).toEqual(new Set(rates));
+});

@@ -1,0 +1,14 @@
+export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#ports';
+export type { Claim } from './claims/claim.ts';
+export {
+  DefiniteFailure,
+  defineFault,
+  defineSystem,
+  type Load,
+  type Session,
+  type Settings,
+  type SystemDefinition,
+} from './definition.ts';
+export type { OwnFault } from './deprecated.ts';
+export { type WatchClient, type WatchEvent, watchSession } from './watch-session.ts';
+export { defineWorkload, type HistoryJudge, type Operation, type WorkloadDefinition } from './workload-definition.ts';

@@ -1,0 +1,14 @@
+import { externalNodeNames } from '#harness/environments';
+import type { TestedSystem } from '#harness/plan';
+import { externalNodes } from './defined-system.ts';
+import type { LoadedDefinition } from './definition-file.ts';
+import { readSecrets } from './secrets.ts';
+import { testedDefinition } from './tested-definition.ts';
+
+/** The system that a definition describes. Looks up the names of nodes that are defined elsewhere, and starts nothing. @throws UsageError */
+export async function systemOf(loaded: LoadedDefinition): Promise<TestedSystem> {
+  const external = externalNodes(loaded.definition);
+  const nodes =
+    external === null ? null : await externalNodeNames(external, readSecrets(loaded.name, loaded.definition));
+  return testedDefinition({ ...loaded, nodes });
+}

@@ -1,0 +1,274 @@
+import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
+import {
+  type AskedRun,
+  type OptionHelp,
+  type RunPlan,
+  type RunRequest,
+  refuseWithLocks,
+  type SystemPlan,
+  startDateFor,
+  type TestedSystem,
+} from '#harness/plan';
+import { clientsSender } from '#nemesis';
+import type { Capability } from '#ports';
+import { nodeNames, type QuorumSystem, quorumFamily, systemJson } from '#quorums';
+import { usualAliases } from '#workloads';
+import { customFaultsOf } from './custom-faults.ts';
+import { declaredQuorums, quorumSettings } from './declared-quorums.ts';
+import { plannedClaims } from './defined-claims.ts';
+import { definedProfile } from './defined-profile.ts';
+import { canRunInContainers, definedSystem, externalNodes } from './defined-system.ts';
+import type { Settings, SystemDefinition } from './definition.ts';
+import type { LoadedDefinition } from './definition-file.ts';
+import { keepsData } from './keeps-data.ts';
+import { logPatternText } from './log-pattern.ts';
+import { namedCertificates } from './named-certificates.ts';
+import { neededQuorums } from './needed-nodes.ts';
+import { inOrderOf, planDeclaredQuorums } from './plan-declared-quorums.ts';
+import { planRollingChange } from './plan-rolling-change.ts';
+import type { PlannedDefinition } from './planned-definition.ts';
+import { quorumRunOptions } from './quorum-options.ts';
+import { defaultSettings, refuseVersion } from './versions.ts';
+import { customWorkloadsOf } from './workload-definition.ts';
+
+/** The options of `run` that only definitions take. `set`: `key=value` each. */
+export type DefinitionOptions = Readonly<{
+  nodes: string;
+  set: readonly string[];
+  image: string;
+  quorums: string;
+  unsafeQuorums: boolean;
+  changeTo: string;
+}>;
+
+/** `nodes`: the names of nodes that are defined elsewhere. */
+export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null }>;
+
+type DefinedFields = Readonly<{ system: PlannedDefinition }>;
+type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
+
+export type DefinedRunPlan = RunPlan & DefinedFields;
+
+export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionHelp>> = {
+  image: { group: 'System', flag: '--image <name>', help: 'image of the nodes, instead of the one in the definition' },
+  set: {
+    group: 'System',
+    flag: '--set <key=value>',
+    help: 'a setting of the system, as its definition names it; can be given several times',
+    isRepeated: true,
+  },
+  nodes: { group: 'Cluster', flag: '--nodes <n>', help: 'number of nodes, 1 to 31' },
+  ...quorumRunOptions,
+  changeTo: {
+    group: 'Faults',
+    flag: '--change-to <N/L/R/F or file>',
+    help: 'quorums to which a rolling restart changes the nodes of a definition; makes quorum-change the default fault (default: random sizes that can run beside the first)',
+  },
+};
+
+const nodesMax = 31;
+
+/** A definition as the harness plans and runs it. */
+export function testedDefinition(loaded: DefinitionToRun): TestedSystem<DefinitionOptions, DefinedFields> {
+  const { name, definition } = loaded;
+  const custom = customWorkloadsOf(definition);
+  return {
+    name,
+    options: definitionOptions,
+    presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
+    // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
+    hunt: { ...definition.hunt, without: [...(definition.hunt?.without ?? []), 'clock'] },
+    runsIn: (environment) =>
+      capabilitiesOf(definition, environment).has(environment === 'docker' ? 'container' : 'process'),
+    plan: (given) => planned(given, loaded),
+    open: (plan) => {
+      const { system, nodes, workload } = plan;
+      const settings = { ...defaultSettings(definition), ...system.set };
+      return {
+        plan,
+        system: definedSystem({
+          name,
+          definition,
+          settings,
+          nodes,
+          workload,
+          image: system.image,
+          quorums: declaredQuorums(system),
+        }),
+        profile: definedProfile(plan, async () => custom, loaded.controller),
+      };
+    },
+  };
+}
+
+/** What a definition offers in an environment. */
+export function capabilitiesOf(
+  definition: SystemDefinition,
+  environment: string,
+  settings: Settings = definition.settings ?? {},
+): ReadonlySet<Capability> {
+  const { process, start, leader, quorums, needs } = definition;
+  const isInContainers = environment === 'docker' && canRunInContainers(definition);
+  const isSimulated = environment === 'sim';
+  const isOwn = isSimulated || externalNodes(definition) === null;
+  const hasProcess = process !== undefined && start !== 'first-alone';
+  const offers: Readonly<Partial<Record<Capability, boolean>>> = {
+    process: hasProcess,
+    simulation: hasProcess,
+    container: canRunInContainers(definition),
+    leader: leader !== undefined,
+    quorums: quorums !== undefined,
+    'known-quorums': quorums !== undefined || needs === 'majority',
+    'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
+    clock: definition.containers === undefined || environment !== 'docker',
+    'clock-rate': isSimulated,
+    deduplication: definition.deduplicates === true,
+    data: keepsData(definition, environment, settings),
+    persistence: keepsData(definition, environment, settings),
+    disks: isOwn,
+    calls: definition.containers === undefined || isSimulated,
+    shell: isInContainers,
+    'bad-links': isSimulated || (isInContainers && isOwn),
+    'link-delay': isOwn,
+  };
+  return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
+}
+
+function planned(
+  given: Given,
+  { name, source, definition, isBundled = false, nodes: external = null }: DefinitionToRun,
+): SystemPlan<DefinedFields> {
+  const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
+  const { lists, ...pace } = load;
+  const set = chosenSettings(given.set ?? [], definition, name);
+  refuseVersion(definition, set, given);
+  // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
+  const ignoresImage = given.environment === 'process' && !isBundled;
+  if (given.image !== undefined && given.environment !== 'docker' && !ignoresImage) {
+    throw new UsageError('--image needs containers; use --environment docker.');
+  }
+  const settings = { ...defaultSettings(definition), ...set };
+  const can = capabilitiesOf(definition, given.environment, settings);
+  const quorums = planDeclaredQuorums(given, { name, can }, definition);
+  const nodes = nodesOfRun(given, definition, quorums, external);
+  const changeTo = planRollingChange(given, quorums, { name, can }, definition);
+  refuseOldData(given.workload, { name, definition });
+  if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
+    refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');
+  }
+  const custom = Object.keys(customWorkloadsOf(definition));
+  const system: PlannedDefinition = {
+    name,
+    source,
+    set,
+    image: given.image ?? null,
+    ...(external !== null && { isForeign: true }),
+    needs: needs ?? null,
+    ...(quorums !== null && { quorums: systemJson(quorums) }),
+    ...(changeTo !== null && { changeTo: systemJson(changeTo) }),
+    ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
+    ...plannedClaims(name, definition, given.environment),
+    alarms: alarms.map(logPatternText),
+    allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
+    hasLeader: leader !== undefined,
+    promisesRecovery: definition.promisesRecovery === true,
+    ...(definition.agreeSeconds !== undefined && { agreeMs: definition.agreeSeconds * 1000 }),
+    hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,
+    ...(failStatuses !== undefined && { failStatuses }),
+  };
+  const faults = Object.entries(customFaultsOf(definition));
+  return {
+    name,
+    nodes,
+    can,
+    quorums: quorums === null ? neededQuorums(nodes.length, needs) : quorumFamily(quorums),
+    ...(quorums !== null && changeTo !== null && { changeableQuorums: quorums, rollingTarget: changeTo }),
+    own: { system },
+    defaults: {
+      ...pace,
+      resend: '0',
+      ...(changeTo !== null && rollingDefaults(given)),
+      ...(given.environment === 'sim' && { startDate: startDateFor(namedCertificates(source, Object.values(set))) }),
+    },
+    ...(lists !== undefined && { append: lists }),
+    ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
+    customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
+    seeksStaleReads: true,
+    triesClients: true,
+    ...(quorums?.kind === 'zones' && external === null && { zones: quorums.zones }),
+    ...(zones !== undefined && { zones }),
+    workloads: Object.keys(workloads),
+    workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
+    without,
+  };
+}
+
+/** A window has two rolling restarts, so it is long. With other faults, the usual number of windows is needed for all of them. */
+function rollingDefaults({ nemesis = '' }: Given): RunRequest {
+  return nemesis.includes(',') ? {} : { nemesis: 'quorum-change', nemesisInterval: '30' };
+}
+
+function nodesOfRun(
+  given: Given,
+  definition: SystemDefinition,
+  quorums: QuorumSystem | null,
+  external: readonly string[] | null,
+): readonly string[] {
+  if (external !== null) return asDefined(quorums === null ? external : inOrderOf(quorums, external), given);
+  return quorums === null ? numberedNodes(given.nodes ?? String(definition.nodes)) : nodeNames(quorums);
+}
+
+function numberedNodes(count: string): readonly string[] {
+  return Array.from({ length: wholeNumber('--nodes', count, 1, nodesMax) }, (_, index) => `n${index + 1}`);
+}
+
+/** Registers get new keys in each run. Other workloads would find data from earlier runs in the same containers. */
+function refuseOldData(
+  workload: string = 'register',
+  { name, definition }: Pick<LoadedDefinition, 'name' | 'definition'>,
+): void {
+  if (definition.containers === undefined || definition.prepare !== undefined || workload === 'register') return;
+  throw new UsageError(
+    `--workload ${workload}: the containers of ${name} may contain data from earlier runs; remove it in "prepare" of the definition.`,
+  );
+}
+
+function asDefined(nodes: readonly string[], given: Given): readonly string[] {
+  for (const option of ['nodes', 'image'] as const) {
+    if (given[option] === undefined) continue;
+    throw new UsageError(
+      `--${option} does not work here: the nodes are ${nodes.join(', ')}, which are defined elsewhere.`,
+    );
+  }
+  if (nodes.length > nodesMax) throw new UsageError(`a cluster has at most ${nodesMax} nodes, not ${nodes.length}.`);
+  if (!nodes.includes(clientsSender)) return nodes;
+  throw new UsageError(
+    `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
+  );
+}
+
+function chosenSettings(
+  given: readonly string[],
+  definition: SystemDefinition,
+  system: string,
+): Readonly<Record<string, string>> {
+  const { choices = {} } = definition;
+  const known = Object.keys(defaultSettings(definition));
+  return Object.fromEntries(
+    given.map((text) => {
+      const [, key = '', value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+      if (key === '') throw new UsageError(`--set takes key=value, not "${text}".`);
+      if (known.includes(key)) return [key, chosenValue(key, value, choices[key])];
+      throw new UsageError(
+        known.length === 0
+          ? `--set ${key}: ${system} has no settings.`
+          : `--set ${key}: ${system} has no such setting; ${suggestion(key, known)}`,
+      );
+    }),
+  );
+}
+
+function chosenValue(key: string, value: string, choices: readonly string[] | 'number' | undefined): string {
+  if (choices === 'number') return String(wholeNumber(`--set ${key}`, value, 0, Number.MAX_SAFE_INTEGER));
+  return choices === undefined ? value : oneOf(`--set ${key}`, value, choices);
+}

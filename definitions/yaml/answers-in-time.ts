@@ -1,0 +1,16 @@
+import type { Session } from '../definition.ts';
+import { within } from '../session-endpoint.ts';
+
+const answerTimeoutMs = 2_500;
+
+/** Sends one request in a new session, and closes it. Rejects on timeout, because a frozen server still accepts connections. */
+export async function answersInTime<Opened extends Session, Answer>(
+  session: Opened,
+  ask: (session: Opened) => Promise<Answer>,
+): Promise<Answer> {
+  try {
+    return await within(ask(session), answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
+  } finally {
+    session.close?.();
+  }
+}

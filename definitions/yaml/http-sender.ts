@@ -1,0 +1,122 @@
+import type { ClusterNode } from '#ports';
+import { DefiniteFailure, NotConnected } from '../definition.ts';
+import type { HttpAnswer } from './answer-part.ts';
+import { clientPort } from './client-port.ts';
+import { type Delivery, HttpConnection, type HttpRequest, NoAnswer } from './http-connection.ts';
+import type { HttpRoutes } from './http-routes.ts';
+import type { ClientTls } from './tls-fields.ts';
+
+/** How the nodes are reached, and what their statuses mean. */
+export type HttpRules = Readonly<{
+  /** Null: the first port that the container of a node publishes. */
+  port: number | null;
+  /** Null: plain HTTP. */
+  tls: ClientTls | null;
+  /** Statuses which mean that a request had no effect. */
+  fail: readonly number[];
+  /** Statuses with which a node says that it is not the leader. */
+  notLeader: readonly number[];
+}>;
+
+/** `read` and `write` are operations of the workload. `ready` may be answered by any node, `own` only by the client's node. */
+export type RequestKind = 'read' | 'write' | 'ready' | 'own';
+
+/** A request that was tried. `isPassedOn`: it did not go to the client's own node, on purpose. */
+export type SentRequest = Readonly<{ kind: RequestKind; isPassedOn: boolean; delivery: Delivery }>;
+
+type Request = Omit<HttpRequest, 'host' | 'port'>;
+type Place = Pick<HttpRequest, 'host' | 'port' | 'target'>;
+
+const redirects: readonly number[] = [301, 302, 303, 307, 308];
+const redirectsMax = 5;
+
+/** Takes the requests of one client to a node that answers them. A write that may have had an effect is never sent again. */
+export class HttpSender {
+  /** The requests since the caller last replaced this list. */
+  sent: SentRequest[] = [];
+  readonly #rules: HttpRules;
+  readonly #home: ClusterNode;
+  readonly #routes: HttpRoutes;
+  readonly #connection: HttpConnection;
+
+  constructor(rules: HttpRules, home: ClusterNode, routes: HttpRoutes) {
+    this.#rules = rules;
+    this.#home = home;
+    this.#routes = routes;
+    this.#connection = new HttpConnection(rules.tls);
+  }
+
+  /** The last answer. @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster */
+  async send(request: Request, kind: RequestKind): Promise<HttpAnswer> {
+    const [home, routes, { fail, notLeader }] = [this.#home, this.#routes, this.#rules];
+    const isWrite = kind === 'write';
+    const order = isWrite || kind === 'read' ? routes.order(home, { isWrite }) : routes.from(home, home.name);
+    let last: HttpAnswer | Error = new NotConnected(`${home.name} has no address`);
+    for (const node of kind === 'own' ? [home] : order) {
+      last = await this.#follow(request, kind, node).catch((error: unknown) => {
+        if (node === home) throw error;
+        if (isWrite) routes.leave(home, node.name);
+        if (error instanceof NotConnected || (error instanceof NoAnswer && !isWrite)) return error;
+        throw error;
+      });
+      if (last instanceof Error) continue;
+      if (!notLeader.includes(last.status)) {
+        if (node !== home && last.status < 300 && (isWrite || order[0] === home)) routes.stay(home, node.name);
+        if (node !== home && last.status >= 500 && isWrite) routes.leave(home, node.name);
+        return last;
+      }
+      if (isWrite) routes.leave(home, node.name);
+      if (isWrite && !fail.includes(last.status)) return last;
+    }
+    if (last instanceof Error) throw last;
+    return last;
+  }
+
+  close(): void {
+    this.#connection.close();
+  }
+
+  /** Sends a request to `node`, and follows the redirects that say that it was not performed. */
+  async #follow(request: Request, kind: RequestKind, node: ClusterNode): Promise<HttpAnswer> {
+    const { port, fail } = this.#rules;
+    let place: Place = { host: node.address, port: clientPort(port, node), target: request.target };
+    for (let redirect = 0; ; redirect += 1) {
+      const delivery: Delivery = { isSent: false, from: null, status: null };
+      this.sent.push({ kind, isPassedOn: node !== this.#home, delivery });
+      const isOwn = place.host === this.#home.address && place.port === clientPort(port, this.#home);
+      const sent = { ...request, ...place };
+      const answer = await this.#routes.patience.visit(
+        { address: `${place.host}:${place.port}`, kind, isOwn: isOwn || kind === 'ready' },
+        (limitMs) => this.#connection.send(sent, delivery, limitMs),
+      );
+      const { status, headers } = answer;
+      const location = headers['location'];
+      if (!redirects.includes(status) || fail.includes(status) || typeof location !== 'string') return answer;
+      const next = this.#placeOf(location, place);
+      const isElsewhere = next !== null && (next.host !== place.host || next.port !== place.port);
+      // Servers also answer 302 and 303 after they have performed a write. Only the same request at another node is a clear redirect.
+      const isToLeader = isElsewhere && pathOf(next) === pathOf(place);
+      const mayBePerformed = kind === 'write' && (status === 303 || (status === 302 && !isToLeader));
+      if (mayBePerformed || redirect === redirectsMax || (kind === 'own' && (isElsewhere || next === null)))
+        return answer;
+      if (next === null) throw new DefiniteFailure(`redirected to "${location}", which is not a node of the cluster`);
+      place = next;
+    }
+  }
+
+  /** The target of a redirect; null: it is outside the cluster, where requests never go. */
+  #placeOf(location: string, from: Place): Place | null {
+    const [protocol, usualPort] = this.#rules.tls === null ? ['http:', 80] : ['https:', 443];
+    const base = `${protocol}//${from.host}:${from.port}${from.target}`;
+    const url = URL.canParse(location, base) ? new URL(location, base) : null;
+    if (url?.protocol !== protocol) return null;
+    const [port, target] = [Number(url.port || usualPort), `${url.pathname}${url.search}`];
+    if (url.hostname === from.host && port === from.port) return { ...from, target };
+    const found = this.#routes.nodes.find(url.hostname, port);
+    return found === null ? null : { host: found.node.address, port: found.port, target };
+  }
+}
+
+function pathOf({ target }: Place): string {
+  return target.replace(/\?.*/s, '');
+}

@@ -1,0 +1,163 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Completion, NodeAddress } from '#ports';
+import { definedSystem } from '../defined-system.ts';
+import { loadYamlDefinition } from './load-yaml-definition.ts';
+import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
+
+type Node = (asked: Asked, data: Map<string, string>) => Answer | null;
+
+const plain = 'register:\n  read: GET /kv/{key}\n  write: PUT /kv/{key} {value}\n';
+
+function store({ method, key, body }: Asked, data: Map<string, string>): Answer {
+  if (method !== 'GET') data.set(key, body);
+  return data.has(key) ? [200, data.get(key)] : [404, ''];
+}
+
+/** Nodes with their own ports, as processes have them. `seen` lists the requests of `perform`, such as `n2 PUT`. */
+async function cluster(yaml: string, ...answers: readonly Node[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-http-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'kv.yaml'), `process: run\n${yaml}`);
+  const definition = loadYamlDefinition(join(folder, 'kv.yaml'));
+  const seen: string[] = [];
+  const addresses: NodeAddress[] = [];
+  for (const [index, answer] of answers.entries()) {
+    const node = `n${index + 1}`;
+    const server = await storeServer((asked, data) => {
+      seen.push(`${node} ${asked.method}`);
+      return answer(asked, data);
+    });
+    onTestFinished(async () => server[Symbol.asyncDispose]());
+    const client = { host: '127.0.0.1', port: server.port };
+    addresses.push({ node, client, hasGivenPort: true, adminPort: null, published: { [7001 + index]: server.port } });
+  }
+  const nodes = addresses.map(({ node }) => node);
+  const system = definedSystem({ name: 'kv', definition, settings: {}, nodes, workload: 'register', image: null });
+  const last = addresses.at(-1) as NodeAddress;
+  for (const address of addresses) await system.isReady(address);
+  return {
+    seen,
+    system,
+    addresses,
+    prepare: async () => system.prepare?.(last),
+    /** Uses a new client of the last node, as a run does after an unknown outcome. */
+    perform: async (f: string, value: unknown = null): Promise<Completion> => {
+      seen.length = 0;
+      await using client = system.connect(last);
+      return await client.attempt(
+        { client: 'c', sequence: 1, acknowledged: 1, f, key: 'r0', value, isReadOnly: f === 'read' },
+        5000,
+      );
+    },
+  };
+}
+
+const unknown = { kind: 'indefinite', sent: true };
+const follower: Node = () => [503, 'not the leader'];
+
+describe('a write that may have had an effect is not sent again', () => {
+  test('after "notLeader"; the next operation goes to the next node', async () => {
+    const { perform, seen } = await cluster(`notLeader: [503]\n${plain}`, store, follower);
+    expect([await perform('write', 1), seen]).toMatchObject([unknown, ['n2 PUT']]);
+    expect([await perform('write', 2), seen]).toMatchObject([{ kind: 'ok' }, ['n1 PUT']]);
+    expect([await perform('read'), seen]).toMatchObject([{ value: 2, answeredBy: 'n1' }, ['n2 GET', 'n1 GET']]);
+  });
+
+  test('unless "fail" lists the status too', async () => {
+    const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, store, follower);
+    const receipt = { node: 'n2', answers: ['503', '200'] };
+    expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok', receipt }, ['n2 PUT', 'n1 PUT']]);
+  });
+
+  test('after another node has stayed silent; the next operation finds the new leader', async () => {
+    const paused: Node = ({ method }) => (method === 'PUT' ? null : [404, '']);
+    const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, paused, store, follower);
+    const silence = { ...unknown, error: expect.stringContaining('did not answer within') };
+    expect([await perform('write', 1), seen]).toMatchObject([silence, ['n3 PUT', 'n1 PUT']]);
+    expect([await perform('write', 2), seen]).toMatchObject([{ kind: 'ok', answeredBy: 'n2' }, ['n2 PUT']]);
+  });
+
+  test.each([302, 303])('after the redirect %i to the written key', async (status) => {
+    const { perform, seen } = await cluster(plain, ({ path }) => [status, '', { location: path }]);
+    expect([await perform('write', 1), seen]).toMatchObject([unknown, ['n1 PUT']]);
+  });
+});
+
+test.each(['localhost:7001', 'n1:7001', '127.0.0.1:7001'])('a redirect finds the leader at %s', async (host) => {
+  const { perform, seen } = await cluster(plain, store, ({ path }) => [307, '', { location: `http://${host}${path}` }]);
+  expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok', answeredBy: 'n1' }, ['n2 PUT', 'n1 PUT']]);
+});
+
+test('a redirect to another port of this machine is not followed', async () => {
+  await using stranger = await storeServer(store);
+  const { perform } = await cluster(plain, () => [307, '', { location: `http://127.0.0.1:${stranger.port}/` }]);
+  expect(await perform('read')).toMatchObject({ error: expect.stringContaining('not a node of the cluster') });
+});
+
+test('202 acknowledges nothing', async () => {
+  const { perform } = await cluster(plain, () => [202, '5']);
+  expect(await perform('write', 1)).toMatchObject(unknown);
+  expect(await perform('read')).toMatchObject({ kind: 'rejected' });
+});
+
+describe.each([
+  ['done', { done: true }, { done: false }],
+  ['state == fine', { state: 'fine' }, { state: 'broken' }],
+  ['code == 0', { code: 0 }, { reason: 'no quorum' }],
+])('with "-> %s" the body says whether a request succeeded', (part, good, bad) => {
+  test('and an error is neither a write, a failed cas nor a missing key', async () => {
+    let isBroken = false;
+    const lines = `read: GET /{key} -> value\n  write: PUT /{key} {value} -> ${part}\n  cas: PUT /{key}?was={from} {to}`;
+    const { perform, prepare } = await cluster(`register:\n  ${lines}\n`, ({ method, key, body, query }, data) => {
+      if (isBroken) return [200, bad];
+      if (query.has('was') && query.get('was') !== data.get(key)) return [409, ''];
+      if (method === 'PUT') data.set(key, body);
+      return [200, { ...good, value: data.get(key) }];
+    });
+    await prepare();
+    expect(await perform('read')).toMatchObject({ kind: 'ok', value: null });
+    expect(await perform('write', 1)).toMatchObject({ kind: 'ok' });
+    isBroken = true;
+    expect(await perform('write', 2)).toMatchObject(unknown);
+    expect(await perform('cas', [1, 3])).toMatchObject(unknown);
+    expect(await perform('read')).toMatchObject({ kind: 'rejected' });
+  });
+});
+
+test('the part of "ready" has to be true', async () => {
+  let isUp = false;
+  const { system, addresses } = await cluster(`ready: GET /health -> up\n${plain}`, () => [200, { up: isUp }]);
+  expect(await Promise.all(addresses.map((at) => system.isReady(at)))).toEqual([false]);
+  isUp = true;
+  expect(await Promise.all(addresses.map((at) => system.isReady(at)))).toEqual([true]);
+});
+
+test('only the node itself says whether it leads', async () => {
+  const yaml = `notLeader: [503]\nleader: GET /status -> id == {number}\n${plain}`;
+  const { system, addresses } = await cluster(
+    yaml,
+    () => [200, { id: 1 }],
+    follower,
+    () => [200, { id: 1 }],
+  );
+  const reports = await Promise.all(addresses.map((at) => system.status(at, 5000)));
+  expect(reports.map((report) => report?.leads)).toEqual([true, false, false]);
+});
+
+test('a system that deduplicates gets the id of the operation with every attempt, and has to ask for it', async () => {
+  const paths: string[] = [];
+  const yaml = `deduplicates: true\n${plain.replace('{key} {value}', '{key|number}?id={requestId} {value}')}`;
+  const { perform } = await cluster(yaml, (asked, data) => {
+    if (asked.method === 'PUT') paths.push(asked.path);
+    return store(asked, data);
+  });
+  await perform('write', 1);
+  await perform('write', 1);
+  expect(paths).toEqual([expect.stringMatching(/^\/kv\/0\?id=\d+$/), paths[0]]);
+  await expect(cluster(`deduplicates: true\n${plain}`, store)).rejects.toThrow(
+    'kv.yaml:2: "deduplicates" needs {requestId}',
+  );
+});

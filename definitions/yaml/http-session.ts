@@ -1,0 +1,220 @@
+import type { Secrets } from '#foundation';
+import { errorMessage } from '#foundation';
+import type { ClusterNode } from '#ports';
+import { DefiniteFailure, type Settings } from '../definition.ts';
+import { newRequestId } from '../request-id.ts';
+import { excerpt } from '../secrets.ts';
+import type { Exchange, WitnessedSession } from '../witnessed-session.ts';
+import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
+import type { HttpRoutes } from './http-routes.ts';
+import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';
+import { contentType, type RequestLine } from './request-line.ts';
+import { filled } from './template.ts';
+
+/** The requests of a register, and how their answers are read. */
+export type HttpRegister = HttpRules &
+  Readonly<{
+    /** A request that succeeds when a node serves clients; null: a read is used. */
+    ready: RequestLine | null;
+    read: RequestLine;
+    write: RequestLine;
+    /** Null: the system has none. */
+    cas: RequestLine | null;
+    /** The location of the version in a read response, if `cas` names the version instead of the old value. */
+    version: AnswerPart | null;
+    /** The request that checks whether a node leads; null if the system does not report it. */
+    leader: RequestLine | null;
+  }>;
+
+/** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
+export type HttpCluster = { readonly routes: HttpRoutes; usualTraits: ReadonlySet<string> | null };
+
+export type HttpSessionParts = Readonly<{
+  register: HttpRegister;
+  at: ClusterNode;
+  settings: Settings;
+  secrets: Secrets;
+  cluster: HttpCluster;
+}>;
+
+/** These statuses mean that the value did not match: not found, conflict, precondition failed. */
+const refusals: readonly number[] = [404, 409, 412];
+/** The server has taken the request, and may or may not perform it. */
+const acceptedOnly = 202;
+
+/** A client of a register behind HTTP. */
+export class HttpSession implements WitnessedSession {
+  readonly isWitnessed = true;
+  /** The beginning of the last answer, for error messages. */
+  lastAnswer = '';
+  /** The fields in the answers to its reads, and their values in the part that confirms a write. */
+  readonly readTraits: Set<string> = new Set();
+  readonly #parts: HttpSessionParts;
+  readonly #sender: HttpSender;
+  #saidFalse = false;
+
+  constructor(parts: HttpSessionParts) {
+    this.#parts = parts;
+    this.#sender = new HttpSender(parts.register, parts.at, parts.cluster.routes);
+  }
+
+  get exchange(): Exchange {
+    const { sent } = this.#sender;
+    const first = sent.find(({ delivery }) => delivery.from !== null);
+    const writes = sent.filter(({ kind, delivery }) => kind === 'write' && delivery.isSent);
+    const answers = writes.map(({ delivery }) => String(delivery.status ?? 'none'));
+    return {
+      reached: first?.delivery.from ?? null,
+      isPassedOn: first?.isPassedOn ?? false,
+      answers: this.#saidFalse ? answers.with(-1, `${answers.at(-1)} false`) : answers,
+    };
+  }
+
+  get answeredBy(): string | undefined {
+    const from = this.#sender.sent.at(-1)?.delivery.from ?? null;
+    return from === null ? undefined : `${from.host}:${from.port}`;
+  }
+
+  async perform(
+    f: string,
+    value: unknown,
+    key = '',
+    { id }: Readonly<{ id: number }> = { id: newRequestId() },
+  ): Promise<unknown> {
+    const requestId = String(id);
+    const { read, write, cas } = this.#parts.register;
+    this.#sender.sent = [];
+    this.#saidFalse = false;
+    if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
+    if (f === 'write') {
+      this.#confirm(await this.#send(write, { key, requestId, value: JSON.stringify(value) }, 'write'), write);
+      return value;
+    }
+    if (f !== 'cas' || cas === null || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
+    const [from, to] = value as readonly unknown[];
+    return this.#compareAndSet(cas, { key, requestId, from, to });
+  }
+
+  /** Rejects unless the node serves clients. */
+  async ready(): Promise<void> {
+    const { ready } = this.#parts.register;
+    if (ready === null) await this.#read({ key: 'ready' }, 'ready');
+    else this.#confirm(await this.#send(ready, {}, 'ready'), ready);
+  }
+
+  /** Whether the node itself answers `true`, its own name or the expected text. */
+  async leads(): Promise<boolean> {
+    const { register, at } = this.#parts;
+    const { leader, notLeader } = register;
+    if (leader === null) return false;
+    const answer = await this.#send(leader, {}, 'own');
+    if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
+    const said = valueOf(this.#accepted(answer, leader), leader);
+    return this.#isYes(said, leader) || (leader.expected === null && said === at.name);
+  }
+
+  close(): void {
+    this.#sender.close();
+  }
+
+  /** Returns an answer without a value if the key does not exist. */
+  async #read(given: Settings, kind: RequestKind): Promise<HttpAnswer> {
+    const { register, cluster } = this.#parts;
+    const { read, fail, notLeader } = register;
+    const answer = await this.#send(read, given, kind);
+    if (answer.status === 404 && ![...fail, ...notLeader].includes(404)) return { ...answer, body: '' };
+    const success = this.#successIn(this.#accepted(answer, read));
+    const traits = [...filledFields(answer), `-> ${JSON.stringify(success)}`];
+    for (const trait of traits) this.readTraits.add(trait);
+    // An error in a body has no value either, so it must not be taken for a key that does not exist.
+    const isOdd = traits.some((trait) => cluster.usualTraits?.has(trait) === false) && answer.body.trim() !== '';
+    if (success !== false && !(isOdd && valueOf(answer, read) === null)) return answer;
+    throw new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`);
+  }
+
+  async #compareAndSet(
+    cas: RequestLine,
+    { key, requestId, from, to }: Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>,
+  ): Promise<unknown> {
+    const { version: versionPart, notLeader, write } = this.#parts.register;
+    const version = versionPart === null ? '' : await this.#versionOf(key, from);
+    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), version };
+    const answer = await this.#send(cas, values, 'write');
+    if (refusals.includes(answer.status) && !notLeader.includes(answer.status)) {
+      throw new DefiniteFailure(`another value (${answer.status})`);
+    }
+    // If the part that confirms a write is false, the cause may be another value, but also an error after the write.
+    const success = this.#successIn(this.#accepted(answer, cas));
+    const mayBeError = success !== null && !this.#isYes(success, write);
+    this.#saidFalse = cas.expected === null && valueOf(answer, cas) === false && !mayBeError;
+    if (this.#saidFalse) throw new DefiniteFailure('another value');
+    this.#confirm(answer, cas.part === null ? { ...cas, part: write.part, expected: write.expected } : cas);
+    return to;
+  }
+
+  /** The version of `expected`. A failure is definite, because nothing was changed yet. */
+  async #versionOf(key: string, expected: unknown): Promise<string> {
+    const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
+      throw new DefiniteFailure(`not read: ${errorMessage(error)}`);
+    });
+    const { read, version } = this.#parts.register;
+    const found = version === null ? null : valueIn(answer, version);
+    if (found === null || valueOf(answer, read) !== expected) throw new DefiniteFailure('another value');
+    return typeof found === 'string' ? found : JSON.stringify(found);
+  }
+
+  async #send(line: RequestLine, given: Settings, kind: RequestKind): Promise<HttpAnswer> {
+    const values = { requestId: String(newRequestId()), ...this.#values, ...given };
+    const isForm = line.body !== null && contentType(line.body).endsWith('urlencoded');
+    const request = {
+      method: line.method,
+      target: filled(line.target, values, encodeURIComponent),
+      headers: {
+        ...(line.body !== null && { 'Content-Type': contentType(line.body) }),
+        ...Object.fromEntries(Object.entries(line.headers).map(([name, text]) => [name, filled(text, values)])),
+      },
+      body: line.body === null ? null : filled(line.body, values, isForm ? encodeURIComponent : undefined),
+    };
+    const answer = await this.#sender.send(request, kind);
+    this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
+    return answer;
+  }
+
+  get #values(): Settings {
+    const { settings, at } = this.#parts;
+    return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name };
+  }
+
+  /** @throws DefiniteFailure for a status of `fail`; Error for any other that does not mean success, whose outcome is unknown */
+  #accepted(answer: HttpAnswer, { method, target }: RequestLine): HttpAnswer {
+    const { status } = answer;
+    if (status >= 200 && status < 300 && status !== acceptedOnly) return answer;
+    const text = `${method} ${target} was answered with ${status}${this.lastAnswer === '' ? '' : `: ${this.lastAnswer}`}`;
+    throw this.#parts.register.fail.includes(status) ? new DefiniteFailure(text) : new Error(text);
+  }
+
+  /** @throws Error unless the status means success, and so does the part that `line` names. Without a part, the body must not be `false`. */
+  #confirm(answer: HttpAnswer, line: RequestLine): void {
+    const said = valueOf(this.#accepted(answer, line), line);
+    if (line.part === null ? said !== false : this.#isYes(said, line)) return;
+    const found = excerpt(JSON.stringify(said), this.#parts.secrets);
+    throw new Error(
+      `${line.method} ${line.target} was answered with ${found} instead of ${line.expected ?? true}: ${this.lastAnswer}`,
+    );
+  }
+
+  /** The field or header that confirms a write, in any answer; null: there is none. */
+  #successIn(answer: HttpAnswer): unknown {
+    const { part } = this.#parts.register.write;
+    return part === null || ('path' in part && part.path.length === 0) ? null : valueIn(answer, part);
+  }
+
+  #isYes(said: unknown, { expected }: RequestLine): boolean {
+    if (expected === null) return said === true;
+    return (typeof said === 'string' ? said.trim() : JSON.stringify(said)) === filled(expected, this.#values);
+  }
+}
+
+function valueOf(answer: HttpAnswer, { part }: RequestLine): unknown {
+  return valueIn(answer, part ?? wholeBody);
+}

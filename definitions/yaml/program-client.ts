@@ -1,0 +1,102 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import type { Fields, YamlValue } from '#harness/yaml';
+import type { ClusterNode } from '#ports';
+import { accessOf, bundledWorkload, bundledWorkloads, type Intent, usualAliases } from '#workloads';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import { secretMarks, secretsAmong, withSecretVariables } from '../secrets.ts';
+import { answersInTime } from './answers-in-time.ts';
+import { clientPort } from './client-port.ts';
+import { namesIn, portIn, quotingQuorums, secretsIn, templateIn } from './node-fields.ts';
+import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
+import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
+import { filled } from './template.ts';
+import { tryRegister } from './try-register.ts';
+
+/** The keys of a definition file that describe clients of any language. */
+export const programKeys = ['client', 'workloads', 'without', 'keys', 'deduplicates'] as const;
+
+type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'deduplicates' | 'workloads'>;
+
+/** Parses the client program fields of a definition file. @throws UsageError */
+export function programClient(file: YamlValue, client: YamlValue, fields: Fields, folder: string): ClientPart {
+  const port = portIn(file, fields);
+  const template = templateIn(client, [
+    'node',
+    'address',
+    'port',
+    'nodes',
+    'peers',
+    ...portPlaceholders(fields),
+    'workload',
+    ...namesIn(fields),
+  ]);
+  if (!/\{(address|nodes)[:}]/.test(template)) {
+    throw client.error(
+      'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
+    );
+  }
+  const known = [...bundledWorkloads.map(({ name }) => name), ...Object.keys(usualAliases)];
+  const names = fields.get('workloads')?.textsAmong(known) ?? ['register'];
+  const without = fields.get('without')?.textsAmong(['cas']) ?? [];
+  const secretsOf = secretsAmong(secretsIn(fields));
+  const hasNumberKeys = fields.get('keys')?.oneOf(['strings', 'numbers']) === 'numbers';
+  const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => {
+    const place = { node: at.name, ...clientPlaceValues(at, (node) => clientPort(port, node)) };
+    const secrets = secretsOf(s);
+    const command = withSecretVariables(
+      quotingQuorums(fields)(filled(template, { workload, ...s, ...secretMarks(secrets), ...place }), s),
+      secrets,
+    );
+    return new ProgramSession({ command, folder, secrets, workload, hasNumberKeys });
+  };
+  let hasWorked = false;
+  return {
+    ready: async (at, s) => {
+      await connected(at.address, clientPort(port, at)); // much cheaper than polling with the program until the node listens
+      const read = names.flatMap(harmlessReads)[0];
+      if (read === undefined) return 'listening';
+      try {
+        await answersInTime(open(read.workload, at, s), (session) => session.perform(read.f, read.value, read.key));
+        hasWorked = true;
+      } catch (error) {
+        // The node listens, so the program may be broken. "prepare" detects that and reports it with its line.
+        const isOfProgram = error instanceof EndedError || error instanceof NonsenseError;
+        if (hasWorked || !isOfProgram) throw error;
+      }
+      return true;
+    },
+    prepare: async (at, s) => {
+      if (!names.includes('register')) return;
+      const failed = await tryRegister({ open: () => open('register', at, s), hasCas: !without.includes('cas') });
+      if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);
+    },
+    without,
+    deduplicates: fields.get('deduplicates')?.oneOf(['true', 'false']) === 'true',
+    workloads: Object.fromEntries(names.map((name) => [name, (at, s) => open(name, at, s)])),
+  };
+}
+
+/** The final reads of a workload that change nothing. */
+function harmlessReads(workload: string): readonly (Intent & Readonly<{ workload: string }>)[] {
+  const { finalReads, operations = {} } = bundledWorkload(workload) ?? {};
+  const reads = finalReads?.(['ready']) ?? [];
+  return reads
+    .filter(({ f, value }) => !accessOf({ rules: operations[f], value }).writes)
+    .map((read) => ({ ...read, workload }));
+}
+
+/** @throws Error when nothing listens there */
+async function connected(host: string, port: number): Promise<void> {
+  const socket = connect({ host, port, timeout: connectTimeoutMs });
+  socket.on('timeout', () =>
+    socket.destroy(new Error(`no connection to ${host}:${port} within ${connectTimeoutMs} ms`)),
+  );
+  try {
+    await once(socket, 'connect');
+  } finally {
+    socket.destroy();
+  }
+}
+
+const connectTimeoutMs = 2_000;

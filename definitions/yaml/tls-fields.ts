@@ -1,0 +1,24 @@
+import { X509Certificate } from 'node:crypto';
+import { createSecureContext } from 'node:tls';
+import type { YamlValue } from '#harness/yaml';
+import { textOf } from '../session-endpoint.ts';
+import { fileText } from './file-text.ts';
+
+/** In PEM: the authority that has signed the certificates of the nodes, and the certificate and key of the clients. */
+export type ClientTls = Readonly<{ ca: string; cert?: string; key?: string }>;
+
+/** The value of `tls` in a definition file. Paths are relative to `folder`. @throws UsageError */
+export function tlsFields(tls: YamlValue, folder: string): ClientTls {
+  const texts = [...tls.fields(['ca', 'cert', 'key'])].map(([name, path]) => [name, fileText(path, folder)] as const);
+  const { ca, ...client } = Object.fromEntries(texts);
+  if (ca === undefined) throw tls.error('"ca" is missing: the certificate that signed the node certificates.');
+  if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" go together; specify both or neither.');
+  try {
+    createSecureContext({ ca: new X509Certificate(ca).toString(), ...client });
+  } catch (error) {
+    throw tls.error(
+      `the files of "tls" must be in PEM format, and the key must match the certificate: ${textOf(error)}`,
+    );
+  }
+  return { ca, ...client };
+}

@@ -1,0 +1,53 @@
+import type { QuorumSystem, ZoneRule } from '../systems/system.ts';
+import { asListed } from './as-listed.ts';
+import { examineQuorums, type QuorumExamination } from './examine-quorums.ts';
+import { examineRounds } from './examine-rounds.ts';
+
+/**
+ * A safe setting that may run beside `today` and beside `candidate`. Its quorums are quorums of both, and it has their kind if
+ * possible. Null if none is found. Pure.
+ */
+export function passThrough(today: QuorumSystem, candidate: QuorumSystem): QuorumSystem | null {
+  const fits = (between: QuorumSystem | null): boolean =>
+    between !== null &&
+    examineQuorums(between).safety === 'safe' &&
+    [today, candidate].every((end) => safetySideBySide(end, between) === 'safe');
+  const larger = largerOfBoth(today, candidate);
+  if (fits(larger)) return larger;
+  const listed = asListed(today, candidate);
+  return fits(listed) ? listed : null;
+}
+
+/** Whether nodes with these two settings may run at the same time, and so lead in any order. */
+export function safetySideBySide(one: QuorumSystem, other: QuorumSystem): QuorumExamination['safety'] {
+  const safeties = [examineRounds([one, other]).safety, examineRounds([other, one]).safety];
+  return safeties.find((safety) => safety === 'unsafe') ?? safeties.find((safety) => safety !== 'safe') ?? 'safe';
+}
+
+/** The larger threshold in each phase; null unless both settings count nodes in the same way. */
+function largerOfBoth(a: QuorumSystem, b: QuorumSystem): QuorumSystem | null {
+  const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+  if (a.kind === 'cardinality' && b.kind === 'cardinality') return { ...a, ...eachPhase<number>(a, b, Math.max) };
+  if (a.kind === 'weighted' && b.kind === 'weighted' && isSame(a.weights, b.weights))
+    return { ...a, ...eachPhase<number>(a, b, Math.max) };
+  if (a.kind === 'zones' && b.kind === 'zones' && isSame(a.zones, b.zones))
+    return { ...a, ...eachPhase(a, b, largerRule) };
+  return null;
+}
+
+type Phases<Side> = Readonly<{ phase1: Side; classic: Side; fast: Side | null }>;
+
+function eachPhase<Side>(a: Phases<Side>, b: Phases<Side>, larger: (one: Side, other: Side) => Side): Phases<Side> {
+  return {
+    phase1: larger(a.phase1, b.phase1),
+    classic: larger(a.classic, b.classic),
+    fast: a.fast === null || b.fast === null ? null : larger(a.fast, b.fast),
+  };
+}
+
+function largerRule(one: ZoneRule, other: ZoneRule): ZoneRule {
+  return {
+    zones: Math.max(one.zones, other.zones),
+    members: one.members.map((count, zone) => Math.max(count, other.members[zone] ?? 0)),
+  };
+}

@@ -1,0 +1,130 @@
+import type { ContestedPicks } from '#definitions';
+import type { QuorumExamination } from '#quorums';
+import type { Comparison, ZonesKept } from '#quorums/report';
+import type { AnswerTime } from './answer-time.ts';
+import { type Change, changeObjection } from './change-over.ts';
+
+/** The result of one test of the candidate. */
+export type Trial = Readonly<{
+  /** A short description of the test. */
+  what: string;
+  command: string;
+  verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
+  sentence: string;
+  /** The number of decisions that a minimal quorum made and the next leader had to recover from a minimal quorum. Absent: not counted. */
+  tight?: Readonly<{ classic: number; fast: number }>;
+  /** The directory of its run. Absent: there is none. */
+  directory?: string;
+}>;
+
+/** A deliberately broken setup under the same tests, and how often they caught it. */
+export type Control = Readonly<{
+  what: string;
+  command: string;
+  /** The number of clusters that were tried. */
+  seeds: number;
+  convicted: number;
+  /** The violation that convicted it, or else how its last run ended. Absent: not recorded. */
+  sentence?: string;
+}>;
+
+/** Whether the nodes made progress on one path exactly as the quorums predict. */
+export type PathResult = Readonly<{
+  path: string;
+  outcome: 'agrees' | 'contradicted' | 'unmeasured';
+  sentence: string;
+}>;
+
+/** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
+export type Certificate = Readonly<{
+  version: 1;
+  startedAt: string;
+  tookMs: number;
+  command: string;
+  candidate: string;
+  today: string;
+  safety: QuorumExamination['safety'];
+  /** Why the candidate is unsafe or undecided; null if it is safe. */
+  objection: string | null;
+  /** The conditions for safety with their margins, as lines. */
+  proof: Readonly<Record<'today' | 'candidate', readonly string[]>>;
+  /** Quorums that share no node, and the command that breaks them, as lines; empty unless the candidate is unsafe. */
+  counterexample: readonly string[];
+  comparison: Comparison;
+  zones: ZonesKept | null;
+  trials: readonly Trial[];
+  controls: readonly Control[];
+  measured: readonly AnswerTime[];
+  /** Empty for the built-in node. */
+  paths: readonly PathResult[];
+  /**
+   * The picks between different votes that the claims of the nodes show. `counts` is null if the definition has no claims. Null: no tests
+   * ran on a definition.
+   */
+  contestedPicks: Readonly<{ counts: ContestedPicks | null; sentence: string }> | null;
+  /** The evidence that is missing, each with its remedy; the most basic first. */
+  missing: readonly string[];
+  /** The file with the delays between the user's nodes; null: they are unknown. */
+  delaysFrom: string | null;
+  /** Where the nodes ran: `sim`, `process` or `docker`. Null: none was needed. */
+  environment: string | null;
+  isInterrupted: boolean;
+  /** Whether the system can be given quorums. Only then its nodes are tested. */
+  takesQuorums: boolean;
+  /** Whether the system is the built-in node. */
+  isBuiltIn: boolean;
+  /** Which nodes were tested, as a sentence. */
+  nodes: string;
+  /** Null: the candidate is not safe. */
+  change: Change | null;
+  /** How to make the change, in sentences. */
+  changeOver: string;
+  notCovered: readonly string[];
+}>;
+
+export type Answer = Readonly<{
+  verdict: 'invalid' | 'unknown' | 'valid';
+  /** For example `DO NOT`. */
+  words: string;
+  reason: string;
+}>;
+
+type Judged = Pick<
+  Certificate,
+  'safety' | 'objection' | 'trials' | 'controls' | 'missing' | 'change' | 'isInterrupted' | 'isBuiltIn'
+>;
+
+/** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
+export function answerOf(certificate: Judged, lostText: string | null): Answer {
+  const { safety, objection, trials, controls, missing, change, isInterrupted, isBuiltIn } = certificate;
+  const ofChange = change === null ? null : changeObjection(change);
+  const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
+  const notEnough = (reason: string): Answer => ({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
+  if (safety === 'unsafe') return doNot(objection ?? 'the quorums are unsafe');
+  if (ofChange?.verdict === 'invalid') return doNot(ofChange.reason);
+  if (lostText !== null) return doNot(lostText);
+  const convicted = trials.find(({ verdict }) => verdict === 'invalid');
+  if (convicted !== undefined)
+    return doNot(`a test failed (${convicted.what}): ${convicted.sentence.replace(/\.$/, '')}`);
+  if (safety === 'undecided') return notEnough(objection ?? 'whether the quorums are safe is undecided');
+  if (isInterrupted) return notEnough('the certification was interrupted');
+  if (missing[0] !== undefined) return notEnough(missing[0]);
+  const proved = new Set(trials.filter(({ verdict }) => verdict === 'valid').map(({ what }) => what));
+  const open = trials.find(({ what }) => !proved.has(what));
+  if (open !== undefined) return notEnough(`${open.what}: ${open.sentence}`);
+  const missed = controls.find((control) => control.convicted === 0);
+  if (missed !== undefined)
+    return notEnough(
+      `the tests did not detect ${missed.what} in ${missed.seeds} random clusters; a longer --time-limit tries more`,
+    );
+  if (trials.length === 0 || controls.length === 0)
+    return notEnough('there was not enough time for all tests; give a longer --time-limit');
+  if (ofChange !== null) return notEnough(ofChange.reason);
+  return {
+    verdict: 'valid',
+    words: 'NO OBJECTION FOUND',
+    reason: isBuiltIn
+      ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
+      : `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what))}`,
+  };
+}

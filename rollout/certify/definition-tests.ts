@@ -1,0 +1,149 @@
+import { availableParallelism } from 'node:os';
+import type { LoadedDefinition, SystemDefinition } from '#definitions';
+import { capabilitiesOf, quorumsArgument, systemOf, unpassable } from '#definitions';
+import { askedSeed, invariant, UsageError } from '#foundation';
+import { defaultEnvironment } from '#harness/runner';
+import { type QuorumSystem, usesFastRounds } from '#quorums';
+import type { CertifyOptions } from './certify.ts';
+import { DefinitionRuns } from './definition-runs.ts';
+import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
+import { changeTest, type FaultTest, faultTests } from './fault-tests.ts';
+import { gatherEvidence } from './gather-evidence.ts';
+import { planOf, type RunTarget } from './run-target.ts';
+import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import { unsafeNeighbours } from './unsafe-neighbours.ts';
+import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
+
+/** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
+export async function definitionTests(
+  loaded: LoadedDefinition,
+  candidate: QuorumSystem,
+  options: CertifyOptions & Readonly<{ system: string }>,
+): Promise<TestSource> {
+  const { definition } = loaded;
+  const takesQuorums = definition.quorums !== undefined;
+  // Without quorums nothing runs, so external nodes need not be reachable.
+  const system = takesQuorums ? await systemOf(loaded) : null;
+  const workloads = Object.keys(definition.workloads);
+  const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
+  const firstSeed = askedSeed(options.seed);
+  const target: RunTarget | null = system && { ...options, tested: system, workload, firstSeed };
+  if (target !== null) planOf(target, candidate, { nemesis: 'none' });
+  return {
+    isBuiltIn: false,
+    takesQuorums,
+    changeMethod: definition.changeQuorums ?? 'unknown',
+    obstacle: obstacleOf(definition, options),
+    defaultTimeLimit: '10m',
+    drawn: { seed: String(firstSeed) },
+    defaultEnvironment: async () => {
+      if (system?.runsIn('docker') !== true) return 'process';
+      const { name, reason } = await defaultEnvironment();
+      if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+      return name;
+    },
+    perform: (request) => {
+      invariant(target !== null, 'only definitions with quorums are tested');
+      return perform({ ...target, environment: request.environment }, definition, request);
+    },
+  };
+}
+
+function obstacleOf(
+  { quorums, leader, claims }: SystemDefinition,
+  { requireContestedPick }: CertifyOptions,
+): string | null {
+  if (quorums === undefined)
+    return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If its quorums are fixed majorities, it cannot take others. Without --system, the built-in node is tested';
+  if (leader === undefined) return 'the tests have to find the leader. Add "leader" to the definition';
+  if (claims !== undefined || requireContestedPick !== true) return null;
+  return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
+}
+
+const places: Readonly<Record<string, string>> = {
+  docker: 'in containers',
+  process: 'as processes',
+  sim: 'in the simulator',
+};
+
+async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
+  const { candidate, today, environment } = request;
+  const can = capabilitiesOf(definition, environment);
+  const ofToday = request.testsChange ? unpassable(today, target.tested.name, definition) : null;
+  const testsChange =
+    request.testsChange &&
+    ofToday === null &&
+    can.has('quorum-change') &&
+    can.has('persistence') &&
+    quorumsArgument(today) !== quorumsArgument(candidate);
+  if (testsChange) planOf(target, today, { nemesis: 'none' });
+  const runs = await DefinitionRuns.open(target, request);
+  const hasClaims = definition.claims !== undefined;
+  const all = faultTests(candidate, can, { hasClaims });
+  const tests: FaultTest[] = [];
+  for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
+  const rules = { hasClaims, picks: wantedPicks(candidate) };
+  const evidence = await gatherEvidence({
+    ...rules,
+    tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : [])],
+    lanes: runs.isSimulated ? availableParallelism() : 1,
+    neighbours: unsafeNeighbours(candidate),
+    usesAllTime: request.hasTimeLimit,
+    run: (test, neighbour) => runs.run(test, neighbour),
+    measure: () => runs.measure(),
+    say: request.say,
+  });
+  const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
+  return {
+    contestedPicks: { counts, sentence: picksSentence(counts) },
+    trials: trialsOf(evidence),
+    controls: evidence.controls.map(controlOf),
+    measured: [],
+    paths: evidence.paths,
+    missing: missingEvidence(evidence, rules),
+    nodes: `The tests ran on the nodes of ${target.tested.name}, ${places[environment] ?? environment}.`,
+    notCovered: [
+      ...all
+        .filter((test) => !tests.includes(test))
+        .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),
+      ...(counts === null ? [] : missingOrders(rules.picks, counts)).map(
+        (vote) => `A contested pick whose leader has ${vote} itself: such a node was never elected.`,
+      ),
+      ...(runs.isSimulated ? ['Real nodes: the simulator cannot see races between two system calls.'] : []),
+      ...(hasClaims
+        ? []
+        : ['The votes of the nodes: only the answers to clients were checked. Add "claims" to the definition.']),
+      ...(can.has('persistence')
+        ? []
+        : ['Crashes and restarts: the definition keeps no data, so no node was restarted.']),
+      ...(can.has('persistence') && !runs.hasFailedPower
+        ? ['Power failures, which find writes that were not synced: they need root, and do not work with Compose.']
+        : []),
+      ...(testsChange
+        ? []
+        : [
+            ofToday === null
+              ? 'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.'
+              : `The change itself: the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}.`,
+          ]),
+      ...(usesFastRounds(candidate)
+        ? ['The recovery of collisions with nodes down: it was computed, not measured.']
+        : []),
+      'Answer times: they were computed, not measured.',
+      'The load of your clients, and faults that last longer than the tests.',
+    ],
+  };
+}
+
+function trialsOf({ tests }: Evidence): Tested['trials'] {
+  return tests.flatMap(({ test: { what }, runs }) =>
+    runs.map(({ command, verdict, sentence, tight, directory }) => ({
+      what,
+      command,
+      verdict,
+      sentence,
+      ...(tight !== undefined && { tight }),
+      ...(directory !== undefined && { directory }),
+    })),
+  );
+}

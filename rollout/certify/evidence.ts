@@ -1,0 +1,114 @@
+import { quorumsArgument } from '#definitions';
+import type { Control, PathResult } from './certificate.ts';
+import type { FaultTest } from './fault-tests.ts';
+import type { RunOutcome } from './run-outcome.ts';
+import type { Neighbour } from './unsafe-neighbours.ts';
+import { missingPicks, type PickKind } from './wanted-picks.ts';
+
+/** What the tests on a definition have shown so far. */
+export type Evidence = Readonly<{
+  tests: readonly Readonly<{ test: FaultTest; runs: readonly RunOutcome[] }>[];
+  controls: readonly Readonly<{ neighbour: Neighbour; runs: readonly RunOutcome[] }>[];
+  /** Empty: not measured yet. */
+  paths: readonly PathResult[];
+}>;
+
+/** `picks`: the kinds of contested picks that the claims have to show. */
+export type EvidenceRules = Readonly<{ hasClaims: boolean; picks: readonly PickKind[] }>;
+
+/**
+ * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
+ * choose a second value. So there the nodes themselves have to disagree.
+ */
+export function convictionOf({ phase }: Neighbour, { conflict, twoChosen }: RunOutcome): string | null {
+  return conflict ?? (phase === 'phase1' ? twoChosen : null);
+}
+
+export function controlOf({ neighbour, runs }: Evidence['controls'][number]): Control {
+  const convicting = runs.filter((run) => convictionOf(neighbour, run) !== null);
+  const shown = convicting[0] ?? runs.at(-1);
+  return {
+    what: nameOf(neighbour),
+    command: shown?.command ?? '',
+    seeds: runs.length,
+    convicted: convicting.length,
+    ...(shown !== undefined && { sentence: convictionOf(neighbour, shown) ?? `${shown.verdict}: ${shown.sentence}` }),
+  };
+}
+
+/** `the unsafe 5/3/2`. */
+export function nameOf({ system, phase }: Neighbour): string {
+  if (system.kind === 'cardinality') return `the unsafe ${quorumsArgument(system)}`;
+  return `the unsafe setting with smaller ${phase === 'phase1' ? 'phase-1' : phase} quorums`;
+}
+
+const moreTime = 'give a longer --time-limit';
+
+/** Everything that `NO OBJECTION FOUND` needs and the evidence lacks, each with its remedy; the most basic first. Pure. */
+export function missingEvidence(evidence: Evidence, { hasClaims, picks }: EvidenceRules): readonly string[] {
+  const { tests, controls, paths } = evidence;
+  const withOutcome = (wanted: PathResult['outcome']): readonly PathResult[] =>
+    paths.filter(({ outcome }) => outcome === wanted);
+  const runs = tests.flatMap((one) => one.runs);
+  const [firstRun] = runs;
+  if (firstRun === undefined) return [`there was no time to run a test; ${moreTime}`];
+  if (runs.some(({ verdict }) => verdict === 'invalid')) return ['the tests ended at the first violation'];
+  if (!runs.some(({ hasServed }) => hasServed))
+    return [
+      `the nodes served no client with these quorums (${bare(firstRun.sentence)}); try the definition with "ballotproof systems check"`,
+    ];
+  const hasLeaderChange = runs.some((run) => run.hasLeaderChange);
+  // Later steps are left out on purpose then, and more time would not bring them.
+  const isCutShort = !hasLeaderChange || withOutcome('contradicted').length > 0;
+  const tried = isCutShort ? controls.filter((control) => control.runs.length > 0) : controls;
+  const withoutPicks = hasClaims && !isCutShort ? missingPicks(picks, runs) : null;
+  return [
+    ...(hasLeaderChange
+      ? []
+      : [
+          'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader"',
+        ]),
+    ...withOutcome('contradicted').map(
+      ({ path, sentence }) =>
+        `the nodes do not behave like these quorums (${path}: ${bare(sentence)}); check that the definition passes the quorums on, and that the nodes use them`,
+    ),
+    ...tests.flatMap(({ test, runs: own }) => {
+      const last = own.at(-1);
+      if (last === undefined && withOutcome('contradicted').length > 0) return [];
+      if (last === undefined) return [`there was no time to test ${test.what}; ${moreTime}`];
+      if (own.some(({ verdict }) => verdict === 'valid')) return [];
+      return [
+        `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`,
+      ];
+    }),
+    ...(withoutPicks === null ? [] : [withoutPicks]),
+    ...(paths.length === 0 && !isCutShort
+      ? [`there was no time to measure whether the nodes use these quorums; ${moreTime}`]
+      : []),
+    ...withOutcome('unmeasured').map(
+      ({ path, sentence }) => `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`,
+    ),
+    ...(controls.length === 0
+      ? ['no unsafe setting is near these quorums, so nothing shows that the tests can find a bug']
+      : []),
+    ...tried.flatMap((control) => (controlOf(control).convicted > 0 ? [] : [whyNotConvicted(control, hasClaims)])),
+    ...(tried.length < controls.length ? ['the tests are tried on unsafe settings only after that is resolved'] : []),
+  ];
+}
+
+function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasClaims: boolean): string {
+  const name = nameOf(neighbour);
+  const last = runs.at(-1);
+  if (last === undefined) return `there was no time to try the tests on ${name}; ${moreTime}`;
+  if (!runs.some(({ hasServed }) => hasServed))
+    return `the nodes did not work with ${name} (${bare(last.sentence)}); if they refuse unsafe quorums, add a setting that allows them, and give it with --set`;
+  const remedies = [
+    'check that the nodes use every quorum that they are given',
+    ...(hasClaims ? [] : ['add "claims" to the definition, so that votes are checked']),
+  ];
+  return `the tests did not convict ${name} in ${runs.length === 1 ? '1 run' : `${runs.length} runs`}, so they may miss a bug; ${remedies.join(', ')}, or ${moreTime}`;
+}
+
+function bare(sentence: string): string {
+  return sentence.replace(/\.$/, '');
+}

@@ -1,0 +1,191 @@
+import { expect, test } from 'vitest';
+import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
+import { answerOf, type PathResult } from './certificate.ts';
+import { controlOf, missingEvidence } from './evidence.ts';
+import { type FaultTest, faultTests } from './fault-tests.ts';
+import { gatherEvidence } from './gather-evidence.ts';
+import type { RunOutcome } from './run-outcome.ts';
+import { sizes } from './testing/sizes.ts';
+import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
+import { wantedPicks } from './wanted-picks.ts';
+
+const valid: RunOutcome = {
+  command: '',
+  verdict: 'valid',
+  sentence: 'fine',
+  hasServed: true,
+  hasLeaderChange: true,
+  conflict: null,
+  twoChosen: null,
+};
+const convicted = { verdict: 'invalid', conflict: 'a lost write' } as const;
+
+/** How the nodes differ from correct ones. `runsMax`: the number of runs for which there is time. */
+type Nodes = Readonly<{
+  candidate?: (test: FaultTest) => Partial<RunOutcome>;
+  control?: (neighbour: Neighbour, run: number) => Partial<RunOutcome>;
+  path?: PathResult['outcome'];
+  runsMax?: number;
+  usesAllTime?: boolean;
+  hasClaims?: boolean;
+  lanes?: number;
+  setting?: string;
+}>;
+
+async function certified({
+  candidate = () => ({}),
+  control = () => convicted,
+  path = 'agrees',
+  runsMax = 100,
+  usesAllTime = false,
+  hasClaims = false,
+  lanes = 1,
+  setting = '5/4/2',
+}: Nodes) {
+  let runs = 0;
+  const tests = faultTests(sizes(setting), new Set(['persistence']), { hasClaims });
+  const rules = { hasClaims, picks: wantedPicks(sizes(setting)) };
+  const evidence = await gatherEvidence({
+    ...rules,
+    tests,
+    neighbours: unsafeNeighbours(sizes(setting)),
+    lanes,
+    usesAllTime,
+    run: async (one, neighbour) => {
+      if (runs === runsMax) return null;
+      runs += 1;
+      return { ...valid, ...(neighbour === null ? candidate(one) : control(neighbour, runs)) };
+    },
+    measure: async () => [{ path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }],
+    say: () => {},
+  });
+  const judged = {
+    safety: 'safe',
+    objection: null,
+    change: null,
+    isInterrupted: false,
+    isBuiltIn: false,
+    trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
+    controls: evidence.controls.map(controlOf),
+    missing: missingEvidence(evidence, rules),
+  } as const;
+  return { ...answerOf(judged, null), runs, evidence, missing: judged.missing };
+}
+
+test('correct nodes take each test once', async () => {
+  expect(await certified({})).toMatchObject({
+    verdict: 'valid',
+    reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
+    runs: 8,
+  });
+});
+
+test('a time limit from the user is used up', async () => {
+  expect(await certified({ usesAllTime: true, runsMax: 15 })).toMatchObject({ verdict: 'valid', runs: 15 });
+});
+
+test.each([
+  ['agrees', 'invalid', 'a test failed'],
+  ['unmeasured', 'invalid', 'a test failed'],
+  ['contradicted', 'unknown', 'the nodes do not behave like these quorums'],
+] as const)('two chosen values that no node saw, and a measurement that is "%s"', async (path, verdict, reason) => {
+  const candidate = () => ({ verdict: 'invalid', twoChosen: 'two values are chosen' }) as const;
+  expect(await certified({ candidate, path })).toMatchObject({
+    verdict,
+    reason: expect.stringContaining(reason),
+    runs: 1,
+  });
+});
+
+test('a violation on the candidate ends the tests', async () => {
+  const candidate = ({ faults }: FaultTest) => (faults.includes('pause@leader') ? convicted : {});
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 5 });
+  expect(await certified({ candidate, lanes: 2 })).toMatchObject({ words: 'DO NOT', runs: 6 });
+});
+
+const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1, olderFirst: 1, chosenFirst: 1, dissentFirst: 1 };
+
+test.each([
+  ['ofRounds', /no contested pick between votes of different rounds, /],
+  ['olderInMajority', /with the older value in the majority/],
+  ['splitVotes', /the split votes of a fast round/],
+] as const)('claims without a pick of the kind %s are not enough, and its test is repeated', async (kind, reason) => {
+  const candidate = () => ({ picks: { ...allPicks, [kind]: 0 } });
+  const { evidence, ...answer } = await certified({ candidate, hasClaims: true, setting: '5/3/3/4' });
+  expect(answer).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
+  const repeated = evidence.tests.filter(({ runs }) => runs.length > 1).map(({ test: { faults } }) => faults.join());
+  expect(repeated).toEqual([kind === 'splitVotes' ? 'quorum:contested-fast' : 'quorum:contested-classic']);
+});
+
+test('claims with every kind of pick that the quorums allow are enough', async () => {
+  const candidate = () => ({ picks: { ...noContestedPicks, ofRounds: 1 } });
+  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 8 });
+});
+
+test('an order of the votes that was not seen is sought in every round, but is not required', async () => {
+  const candidate = () => ({ picks: { ...allPicks, olderFirst: 0 } });
+  const { verdict, evidence } = await certified({ candidate, hasClaims: true });
+  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1]]);
+});
+
+test('quorums that allow no contested pick get no certificate from claims', async () => {
+  const { reason } = await certified({ hasClaims: true, setting: '5/1/5' });
+  expect(reason).toContain('no contested pick can be staged');
+});
+
+test.each<[string, Nodes, RegExp]>([
+  ['ignore both flags', { control: () => ({}) }, /did not convict the unsafe 5\/3\/2 in 4 runs.*add "claims"/],
+  [
+    'ignore the flag of phase 1',
+    { control: ({ phase }) => (phase === 'phase1' ? {} : convicted) },
+    /did not convict the unsafe 5\/3\/2/,
+  ],
+  [
+    'ignore the flag of phase 2',
+    { control: () => ({ verdict: 'invalid', twoChosen: 'by one vote each' }) },
+    /did not convict the unsafe 5\/4\/1/,
+  ],
+  ['crash with unsafe quorums', { control: () => ({ verdict: 'invalid' }) }, /did not convict/],
+  [
+    'refuse unsafe quorums',
+    { control: () => ({ verdict: 'failed', hasServed: false }) },
+    /did not work with the unsafe 5\/3\/2.*--set/,
+  ],
+  ['use other quorums', { path: 'contradicted' }, /do not behave like these quorums \(classic path: progress/],
+  ['cannot be measured', { path: 'unmeasured' }, /unknown whether the nodes use these quorums/],
+  ['keep their leader', { candidate: () => ({ hasLeaderChange: false }) }, /^no leader change was ever seen/],
+  ['never start', { candidate: () => ({ verdict: 'failed', hasServed: false }) }, /served no client/],
+  ['stall in every run', { candidate: () => ({ verdict: 'unknown' }) }, /proved too little/],
+  ['have no time at all', { runsMax: 0 }, /no time to run a test/],
+  ['have no time for a control', { runsMax: 7 }, /no time to try the tests on the unsafe 5\/4\/1/],
+])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
+  expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
+});
+
+test.each<[string, Nodes]>([
+  ['a violation', { candidate: () => convicted }],
+  ['a leader that never changes', { candidate: () => ({ hasLeaderChange: false }) }],
+  ['other quorums', { path: 'contradicted' }],
+])('after %s, nothing is blamed on the time limit', async (_, nodes) => {
+  const { missing } = await certified(nodes);
+  expect(missing.join()).not.toContain('--time-limit');
+});
+
+test('the candidate takes the test of the controls as often as they need it', async () => {
+  const { verdict, evidence } = await certified({ control: (_, run) => (run < 12 ? {} : convicted) });
+  const counts = [...evidence.tests, ...evidence.controls].map(({ runs }) => runs.length);
+  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 3, 3]]);
+});
+
+test('slow elections get longer windows', async () => {
+  const candidate = ({ windowSeconds }: FaultTest) => (windowSeconds < 11 ? ({ verdict: 'unknown' } as const) : {});
+  expect((await certified({ candidate })).verdict).toBe('valid');
+});
+
+test('nodes without data are not killed', () => {
+  expect(
+    faultTests(sizes('5/4/2'), new Set(), { hasClaims: true }).filter(({ faults }) =>
+      /kill|power|restart/.test(faults.join()),
+    ),
+  ).toEqual([]);
+});

@@ -1,0 +1,54 @@
+import type { ContestedPicks } from '#definitions';
+import { type CommandResult, verdictOfResult } from '#harness/nightly';
+import type { NamedVerdict } from '#ports';
+import type { Trial } from './certificate.ts';
+
+/** What one run on a definition has shown. */
+export type RunOutcome = Omit<Trial, 'what'> &
+  Readonly<{
+    /** Whether the nodes served clients. */
+    hasServed: boolean;
+    hasLeaderChange: boolean;
+    /** Absent: the run has no claims. */
+    picks?: ContestedPicks;
+    /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */
+    conflict: string | null;
+    /** Two values that have the votes of a declared phase-2 quorum. */
+    twoChosen: string | null;
+  }>;
+
+/** `leaders`: the leaders of the run in their order. Pure. */
+export function runOutcome(result: CommandResult, command: string, leaders: readonly string[]): RunOutcome {
+  const ended = { command, ...verdictOfResult(result), hasLeaderChange: new Set(leaders).size > 1 };
+  if (result.kind !== 'run') return { ...ended, hasServed: false, conflict: null, twoChosen: null };
+  const { facts, directory } = result.results;
+  const { tight, contestedPicks: picks } = facts as Partial<Pick<Trial, 'tight'> & { contestedPicks: ContestedPicks }>;
+  return {
+    ...ended,
+    directory,
+    ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
+    ...(picks !== undefined && { picks }),
+    hasServed: facts.ops.ok > 0,
+    ...safetyViolations(facts.verdicts),
+  };
+}
+
+/**
+ * The first verdict is that on the history. Other complaints about votes show no harm: a quorum may be miscounted, and a rule broken,
+ * without a second value.
+ */
+export function safetyViolations([history, ...ofVotes]: readonly NamedVerdict[]): Pick<
+  RunOutcome,
+  'conflict' | 'twoChosen'
+> {
+  const votes = ofVotes.flatMap(violationsIn);
+  const [ofHistory] = history === undefined ? [] : violationsIn(history);
+  return {
+    conflict: ofHistory ?? votes.find((sentence) => /to be chosen, \S+ knows |, \S+ executed /.test(sentence)) ?? null,
+    twoChosen: votes.find((sentence) => sentence.includes(': two values are chosen: ')) ?? null,
+  };
+}
+
+function violationsIn({ checker, verdict }: NamedVerdict): readonly string[] {
+  return verdict.kind === 'invalid' ? verdict.evidence.map((sentence) => `${checker}: ${sentence}`) : [];
+}

@@ -1,0 +1,53 @@
+import { quorumsArgument } from '#definitions';
+import { invariant } from '#foundation';
+import type { PlannedTest, RunRequest, TestedSystem } from '#harness/plan';
+import { planTests } from '#harness/runner';
+import { examineQuorums, type QuorumSystem } from '#quorums';
+import type { CertifyOptions } from './certify.ts';
+
+/** What all runs of one certification have in common. `system`: the definition as the user named it. */
+export type RunTarget = Pick<CertifyOptions, 'set' | 'image' | 'environment'> &
+  Readonly<{ system: string; tested: TestedSystem; workload: string; firstSeed: number }>;
+
+/** Plans a run with these quorums, safe or not. Starts nothing. @throws UsageError */
+export function planOf(
+  { tested, workload, set, image, environment }: RunTarget,
+  quorums: QuorumSystem,
+  more: RunRequest,
+): PlannedTest {
+  const request = {
+    ...more,
+    workload,
+    quorums: quorumsArgument(quorums),
+    unsafeQuorums: !isSafe(quorums),
+    ...(set !== undefined && { set }),
+    ...(image !== undefined && { image }),
+    ...(environment !== undefined && { environment }),
+  };
+  const [test] = planTests(tested, request);
+  invariant(test !== undefined, 'one run is planned');
+  return test;
+}
+
+/** The command line of the same run, without its faults. */
+export function runArguments(
+  { system, workload, set = [], image, environment }: RunTarget,
+  quorums: QuorumSystem,
+): readonly string[] {
+  return [
+    'run',
+    workload,
+    '--system',
+    system,
+    ...(environment === undefined ? [] : ['--environment', environment]),
+    ...(image === undefined ? [] : ['--image', image]),
+    ...set.flatMap((setting) => ['--set', setting]),
+    '--quorums',
+    quorumsArgument(quorums),
+    ...(isSafe(quorums) ? [] : ['--unsafe-quorums']),
+  ];
+}
+
+function isSafe(quorums: QuorumSystem): boolean {
+  return examineQuorums(quorums).safety === 'safe';
+}

@@ -1,0 +1,16 @@
+export { type AnswerTime, answerTime } from './certify/answer-time.ts';
+export { type Certificate, type Control, type Trial } from './certify/certificate.ts';
+export { type CertifyOptions, certifiedText, certify } from './certify/certify.ts';
+export { commandText } from './certify/command-text.ts';
+export { definitionTests } from './certify/definition-tests.ts';
+export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
+export { measureNodes } from './measure/measure-nodes.ts';
+export {
+  type AvailabilityRow,
+  type MeasureResults,
+  measuredText,
+  namesInWords,
+  outcomeOf,
+} from './measure/measure-results.ts';
+export { observeCluster } from './measure/observe-cluster.ts';
+export { planMeasurement } from './measure/plan-measurement.ts';
