@@ -14,7 +14,7 @@ const never = ['**/node_modules/**', 'store/**', 'dist/**', ...ownCommands];
 
 const config: ViteUserConfig = {
   test: {
-    reporters: ['default', './scripts/closing-line-reporter.ts'],
+    reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
     // Threads start no faster here, and only a process may take signals.
     pool: 'forks',
     // Worker threads load TypeScript with Node's type stripper, which is WebAssembly. V8 13.6 sometimes aborts the process when

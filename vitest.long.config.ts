@@ -22,7 +22,7 @@ const computing = [
 /** Tests that take minutes: `npm run test:long`. */
 const config: ViteUserConfig = {
   test: {
-    reporters: ['default', './scripts/closing-line-reporter.ts'],
+    reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
     pool: 'forks',
     // Avoids a crash of V8; see vitest.config.ts.
     execArgv: ['--no-wasm-code-gc'],

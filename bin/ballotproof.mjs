@@ -28,7 +28,7 @@ void run();
 
 async function run() {
   // A package has its bundles and no scripts. A checkout makes the bundles anew when a source was changed.
-  const checkout = new URL('../scripts/ready-checkout.mjs', import.meta.url);
+  const checkout = new URL('../dev/scripts/ready-checkout.mjs', import.meta.url);
   // The controller's container runs the bundles of the command that started it, whose bundler may be for another system.
   if (existsSync(checkout) && !process.env.BALLOTPROOF_CONTROLLER) await (await import(checkout.href)).readyCheckout();
   // Compiled code is kept, also for the nodes that a run starts: a second start is several times faster.

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { projectRoot } from '../scripts/run-program.mjs';
+import { projectRoot } from '../dev/scripts/run-program.mjs';
 
 // The command of a package, with a stand-in for the bundle of the real main.
 const standIn = `
@@ -48,7 +48,7 @@ test('a main that cannot be read is a failure of the harness', async () => {
 });
 
 test('a checkout without packages says in one line what to do', async () => {
-  cpSync(join(projectRoot, 'scripts'), join(root, 'scripts'), { recursive: true });
+  cpSync(join(projectRoot, 'dev/scripts'), join(root, 'dev/scripts'), { recursive: true });
   expect(await ballotproof('0')).toEqual({
     status: 255,
     errors: `Ballotproof's packages are not installed. Run "npm ci" in ${root}.\n`,

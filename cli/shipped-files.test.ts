@@ -9,7 +9,7 @@ const root = join(fileURLToPath(packageRoot), '.');
 test('example paths are relative to the working directory', () => {
   const help = 'Example: ballotproof check examples/histories/stale-read.jsonl, such as testdata/directed.';
   expect(withShippedFiles(help, root)).toBe(help);
-  expect(withShippedFiles(help, join(root, 'bench'))).toBe(
+  expect(withShippedFiles(help, join(root, 'dev'))).toBe(
     'Example: ballotproof check ../examples/histories/stale-read.jsonl, such as ../testdata/directed.',
   );
   expect(withShippedFiles('my/examples/a.json', dirname(root))).toBe('my/examples/a.json');

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Op } from '#checker';
 import type { RunPlan } from '#harness/plan';
+import type { CollectedNode, SystemAudit } from '#interfaces';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
-import type { CollectedNode, SystemAudit } from '#ports';
 import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
 import { auditLogs } from './audit-logs.ts';
 import { auditClaims, type ClaimsAudit } from './claims/audit-claims.ts';

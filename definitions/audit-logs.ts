@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { runInNewContext } from 'node:vm';
 import type { Op } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
-import type { AuditFinding, CollectedNode, SystemAudit } from '#ports';
+import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
 import { busError, crashReader } from './crash-reports.ts';
 import { logPattern } from './log-pattern.ts';
 import { processEndAlarm } from './named-processes.ts';

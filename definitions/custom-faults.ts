@@ -1,5 +1,5 @@
 import { hiddenSecrets, type Secrets } from '#foundation';
-import type { CustomFault } from '#ports';
+import type { CustomFault } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 import { processFaults } from './named-processes.ts';
 import { textOf } from './session-endpoint.ts';

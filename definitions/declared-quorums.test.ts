@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
-import type { ProcessStart } from '#ports';
+import type { ProcessStart } from '#interfaces';
 import { loadDefinition } from '../systems/load-definition.ts';
 import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
 import { capabilitiesOf, testedDefinition } from './tested-definition.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { isObject, type Secrets, UsageError } from '#foundation';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
 import type { SystemDefinition } from './definition.ts';
 

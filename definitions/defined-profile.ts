@@ -1,5 +1,5 @@
 import { SupervisedEnvironment } from '#harness/environments';
-import type { GivenOption, SystemProfile } from '#ports';
+import type { GivenOption, SystemProfile } from '#interfaces';
 import { usualAliases } from '#workloads';
 import { type AuditedPlan, auditDefined, definedTitle } from './audit-defined.ts';
 import { quorumsArgument, quorumsOfRun } from './declared-quorums.ts';

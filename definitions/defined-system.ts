@@ -8,7 +8,7 @@ import type {
   ProcessSetup,
   Receipt,
   System,
-} from '#ports';
+} from '#interfaces';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { usualAliases } from '#workloads';
 import { customFaultsOf, withoutSecrets } from './custom-faults.ts';

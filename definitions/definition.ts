@@ -1,4 +1,4 @@
-import type { AppendOptions, ClusterNode, CustomFault, HuntOffer, LocalNode, StartOccasion } from '#ports';
+import type { AppendOptions, ClusterNode, CustomFault, HuntOffer, LocalNode, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 

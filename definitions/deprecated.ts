@@ -1,4 +1,4 @@
-import type { CustomFault } from '#ports';
+import type { CustomFault } from '#interfaces';
 
 /** @deprecated The earlier name of `CustomFault`. */
 export type OwnFault = CustomFault;

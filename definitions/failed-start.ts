@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { FailedStart } from '#ports';
+import type { FailedStart } from '#interfaces';
 
 /** `refusal`: why the node did not count as ready when it was last asked; null: unknown. */
 export type FailedDefinedStart = FailedStart & Readonly<{ system: string; refusal: string | null }>;

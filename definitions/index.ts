@@ -1,4 +1,4 @@
-export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#ports';
+export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#interfaces';
 export type { Claim } from './claims/claim.ts';
 export {
   DefiniteFailure,

@@ -1,4 +1,4 @@
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
 
 const data = '/data-directory-of-the-node';

@@ -1,5 +1,5 @@
 import { invariant, scriptQuoted } from '#foundation';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 
 /** A shell line that ends a start if `program` is missing. `source`: where it comes from, such as `the Debian package etcd-server`. */
 export function requireProgram(program: string, source: string): string {

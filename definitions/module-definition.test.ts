@@ -41,7 +41,7 @@ beforeAll(() => {
     writeFileSync(join(folder, name), text);
     return join(folder, name);
   });
-  const file = join(import.meta.dirname, 'definition-file.ts');
+  const file = join(import.meta.dirname, '../systems/load-definition.ts');
   const args = ['--input-type=module', '-e', loader, file, ...paths];
   outcomes = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8', stdio: 'pipe' })) as string[];
 });

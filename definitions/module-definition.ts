@@ -17,7 +17,7 @@ import { versionsObjection } from './versions.ts';
 /** A definition may import these, even if the package is not installed beside it. */
 const ownModules: ReadonlyMap<string, `${string}.ts`> = new Map([
   ['ballotproof/system', 'definitions/index.ts'],
-  ['ballotproof/run', 'library/run/index.ts'],
+  ['ballotproof/run', 'api/run/index.ts'],
 ] as const);
 
 /**

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 /** Why `ports` of a definition cannot be used; null if it can. */
 export function portsObjection(ports: unknown): string | null {

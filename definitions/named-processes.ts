@@ -1,5 +1,5 @@
 import { scriptQuoted, waitUntil } from '#foundation';
-import type { ClusterNode, CustomFault, NodeControl } from '#ports';
+import type { ClusterNode, CustomFault, NodeControl } from '#interfaces';
 
 /** In a node's log when a named process has ended without a fault. It omits the word before it, which may be hidden as part of a secret. */
 export const processEndAlarm = 'a process ended by itself';

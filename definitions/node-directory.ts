@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 const thisMachine = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|host\.docker\.internal)$/;
 

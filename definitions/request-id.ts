@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import type { Attempt } from '#ports';
+import type { Attempt } from '#interfaces';
 
 const operationsPerClient = 2 ** 28;
 /** The numbers of clients begin at random, because running containers may remember the ids of earlier runs. */

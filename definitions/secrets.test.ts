@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { StartInContainer } from '#ports';
+import type { StartInContainer } from '#interfaces';
 import { definedSystem } from './defined-system.ts';
 import type { Session, SystemDefinition } from './definition.ts';
 

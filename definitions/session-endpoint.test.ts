@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Attempt } from '#ports';
+import type { Attempt } from '#interfaces';
 import { DefiniteFailure, NotConnected, type Session } from './definition.ts';
 import { SessionEndpoint, within } from './session-endpoint.ts';
 

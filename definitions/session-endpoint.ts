@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { hiddenSecrets, type Secrets } from '#foundation';
-import type { Attempt, Completion, Endpoint, Receipt } from '#ports';
+import type { Attempt, Completion, Endpoint, Receipt } from '#interfaces';
 import type { Session } from './definition.ts';
 import { requestIdOf } from './request-id.ts';
 import { hiddenInValue } from './secrets.ts';

@@ -9,8 +9,8 @@ import {
   startDateFor,
   type TestedSystem,
 } from '#harness/plan';
+import type { Capability } from '#interfaces';
 import { clientsSender } from '#nemesis';
-import type { Capability } from '#ports';
 import { nodeNames, type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { usualAliases } from '#workloads';
 import { customFaultsOf } from './custom-faults.ts';

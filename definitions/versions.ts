@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { ImageSource } from '#ports';
+import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
 
 /** The keys of `versions`. */

@@ -1,7 +1,7 @@
-import type { WorkloadDefinition } from '#ports';
+import type { WorkloadDefinition } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 
-export type { HistoryJudge, Operation, WorkloadDefinition } from '#ports';
+export type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
 
 /** Returns the definition unchanged, so that TypeScript checks it and infers its types. */
 export function defineWorkload(definition: WorkloadDefinition): WorkloadDefinition {

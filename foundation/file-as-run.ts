@@ -10,7 +10,7 @@ export const packageRoot: URL = isCompiled ? new URL('..', programRoot) : progra
 
 /** Whether this is a checkout, where `npm run` knows the project's scripts. An installed package has none. */
 export function isCheckout(): boolean {
-  return existsSync(new URL('scripts', packageRoot));
+  return existsSync(new URL('dev/scripts', packageRoot));
 }
 
 /**
@@ -25,7 +25,7 @@ export function fileAsRun(source: `${string}.ts`): string {
   return isCompiled ? source.replace(/\.ts$/, '.js') : source;
 }
 
-/** The file to run for `source`, a path relative to the project root. `source` must be an entry in `scripts/bundle.mjs`. */
+/** The file to run for `source`, a path relative to the project root. `source` must be an entry in `dev/scripts/bundle.mjs`. */
 export function moduleUrl(source: `${string}.ts`): URL {
   return new URL(fileAsRun(source), programRoot);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { LinkTrouble } from '#ports';
+import type { LinkTrouble } from '#interfaces';
 import { BadLinks } from './bad-links.ts';
 
 const link = { from: 'n1', to: 'n2' };

@@ -1,4 +1,4 @@
-import type { LinkTrouble, Rng } from '#ports';
+import type { LinkTrouble, Rng } from '#interfaces';
 import type { Link } from './grudge.ts';
 
 /** The messages that were sent over some links, and those that were lost, late, repeated or overtaken. */

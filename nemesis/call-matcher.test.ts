@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CallRule, SystemCall } from '#ports';
+import type { CallRule, SystemCall } from '#interfaces';
 import { CallMatcher } from './call-matcher.ts';
 
 const rule: CallRule = { call: 'write', files: null, nth: 1, delayMs: 0, outcome: 'EIO' };

@@ -1,4 +1,4 @@
-import type { CallRule, RuleHits, SystemCall, TornFiles } from '#ports';
+import type { CallRule, RuleHits, SystemCall, TornFiles } from '#interfaces';
 
 type Counted = { readonly rule: CallRule; readonly files: RegExp | null; seen: number; hits: RuleHits };
 

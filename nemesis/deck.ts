@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 
 /**
  * Deals the cards of a shuffled deck one by one, and shuffles again after the last. Every card is dealt once before any

@@ -1,4 +1,4 @@
-import type { Fault, WindowFault } from '#ports';
+import type { Fault, WindowFault } from '#interfaces';
 import { faultType } from './fault-kinds.ts';
 import type { FaultDescription } from './faults/fault-type.ts';
 

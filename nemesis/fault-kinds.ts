@@ -1,4 +1,4 @@
-import type { FaultKind } from '#ports';
+import type { FaultKind } from '#interfaces';
 import { type FaultList, faultList } from './faults/fault-list.ts';
 import type { FaultSource, FaultType } from './faults/fault-type.ts';
 import { type QuorumPlan, quorum } from './faults/quorum.ts';

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Capability, Fault, FaultKind, OverlapFault, QuorumFault } from '#ports';
+import type { Capability, Fault, FaultKind, OverlapFault, QuorumFault } from '#interfaces';
 import { faultSource, faultType, type LeaderPlan, type SingleKind } from './fault-kinds.ts';
 import type { FaultEnding, OnNodes } from './faults/fault-type.ts';
 import type { QuorumPlan } from './faults/quorum.ts';

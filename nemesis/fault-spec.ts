@@ -1,5 +1,5 @@
 import { nearestWord } from '#foundation';
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 import type { Zone } from '#quorums';
 import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-kinds.ts';
 import { FaultPlanError } from './fault-plan-error.ts';

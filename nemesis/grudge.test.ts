@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { Grudge } from '#ports';
+import type { Grudge } from '#interfaces';
 import {
   bridge,
   cutClients,

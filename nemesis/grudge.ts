@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Grudge, Rng } from '#ports';
+import type { Grudge, Rng } from '#interfaces';
 
 /** The sender name that stands for all workload clients in a `Grudge`. */
 export const clientsSender = 'clients';

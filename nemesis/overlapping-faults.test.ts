@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Fault } from '#ports';
+import type { Fault } from '#interfaces';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { SimClock, SimInjector } from './testing/sim-cluster.ts';
 

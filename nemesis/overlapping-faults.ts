@@ -1,4 +1,4 @@
-import type { ActiveFault, Clock, Fault, FaultInjector, OverlapFault, ProbeResult } from '#ports';
+import type { ActiveFault, Clock, Fault, FaultInjector, OverlapFault, ProbeResult } from '#interfaces';
 import { faultType } from './fault-kinds.ts';
 import { probeAll, together } from './probe-all.ts';
 

@@ -1,4 +1,4 @@
-import type { Grudge } from '#ports';
+import type { Grudge } from '#interfaces';
 import { grudgeEnds, grudgeLinks, without } from './grudge.ts';
 
 const byName = new Intl.Collator('en', { numeric: true }).compare;

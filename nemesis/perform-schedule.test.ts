@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { Recorder } from '#ports';
+import type { Recorder } from '#interfaces';
 import { type QuorumFamily, quorumFamily } from '#quorums';
 import type { NemesisEvent } from './nemesis-event.ts';
 import { performSchedule } from './perform-schedule.ts';

@@ -1,5 +1,5 @@
 import { errorMessage, InvariantViolation, invariant } from '#foundation';
-import type { ActiveFault, Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#ports';
+import type { ActiveFault, Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
 import { findLeader } from './find-leader.ts';

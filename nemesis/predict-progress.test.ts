@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Fault, Grudge } from '#ports';
+import type { Fault, Grudge } from '#interfaces';
 import { cardinalityFamily, quorumFamily } from '#quorums';
 import { predictProgress } from './predict-progress.ts';
 

@@ -1,4 +1,4 @@
-import type { Fault } from '#ports';
+import type { Fault } from '#interfaces';
 import type { NodeSet, QuorumFamily } from '#quorums';
 import { faultType } from './fault-kinds.ts';
 import type { FaultEffect } from './faults/fault-type.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Fault, FaultStage } from '#ports';
+import type { Fault, FaultStage } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { predictWindow } from './predict-window.ts';
 

@@ -1,4 +1,4 @@
-import type { WindowFault } from '#ports';
+import type { WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
 import { type ProgressPrediction, predictProgress } from './predict-progress.ts';
 

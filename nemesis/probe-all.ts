@@ -1,4 +1,4 @@
-import type { ActiveFault, ProbeResult } from '#ports';
+import type { ActiveFault, ProbeResult } from '#interfaces';
 
 /** Probes the faults sequentially, because simultaneous probes of the same links would disturb each other. */
 export async function probeAll(faults: readonly ActiveFault[], signal: AbortSignal): Promise<readonly ProbeResult[]> {

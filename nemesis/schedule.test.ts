@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { ClockMode } from '#ports';
+import type { ClockMode } from '#interfaces';
 import { type FaultPlan, faultOnLeader, kindsIn, plannedWords } from './fault-plan.ts';
 import { parseFaultSpecs } from './fault-spec.ts';
 import { type FaultStep, planSchedule } from './schedule.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Fault, FaultInjector, QuorumFault } from '#ports';
+import type { Fault, FaultInjector, QuorumFault } from '#interfaces';
 import { StagedFault } from './staged-fault.ts';
 import { SimClock, SimInjector } from './testing/sim-cluster.ts';
 

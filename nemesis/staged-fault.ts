@@ -1,4 +1,4 @@
-import type { ActiveFault, Clock, Fault, FaultInjector, FaultStage, ProbeResult } from '#ports';
+import type { ActiveFault, Clock, Fault, FaultInjector, FaultStage, ProbeResult } from '#interfaces';
 import { without } from './grudge.ts';
 import { probeAll, together } from './probe-all.ts';
 

@@ -1,4 +1,4 @@
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 import { faultSource, namedFaults } from './fault-kinds.ts';
 
 /** The entries of `--nemesis` for one kind of fault. `whole`: the entry for all its variants; null: some must not be drawn. */

@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import type { Zone } from '#quorums';
 import { majoritySize } from './grudge.ts';
 

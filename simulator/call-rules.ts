@@ -1,5 +1,5 @@
+import type { CallRule, RuleHits, SystemCall } from '#interfaces';
 import { CallMatcher } from '#nemesis';
-import type { CallRule, RuleHits, SystemCall } from '#ports';
 import { stoppedCall } from '#simulator/tracer';
 import type { Host } from './host.ts';
 import { ERROR, MS } from './linux.ts';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
+import type { Exit } from '#interfaces';
 import type { Link } from '#nemesis';
-import type { Exit } from '#ports';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
 import type { Disk } from './disk/disk.ts';
 import type { Host } from './host.ts';

@@ -1,7 +1,7 @@
 /** How processes and threads begin and end. */
 import { openSync } from 'node:fs';
 import { constants } from 'node:os';
-import type { Command } from '#ports';
+import type { Command } from '#interfaces';
 import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
 import type { Host } from './host.ts';
 import { CALL, SIGNAL } from './linux.ts';

@@ -3,8 +3,8 @@
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
  */
 import type { Secrets } from '#foundation';
+import type { CallRule, Command, Exit, LinkTrouble, RuleHits } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
-import type { CallRule, Command, Exit, LinkTrouble, RuleHits } from '#ports';
 
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{

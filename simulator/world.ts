@@ -1,6 +1,6 @@
 import { invariant, type Rng, seededRng } from '#foundation';
+import type { Exit } from '#interfaces';
 import { clientsSender } from '#nemesis';
-import type { Exit } from '#ports';
 import { Agenda } from './agenda.ts';
 import { Gaps } from './gaps.ts';
 import { Host } from './host.ts';

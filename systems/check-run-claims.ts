@@ -3,7 +3,7 @@ import type { DefinedRunPlan } from '#definitions';
 import { auditDefinedClaims, claimQuorums } from '#definitions';
 import { UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/run';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { nodeNames, type QuorumSystem, systemJson, systemText } from '#quorums';
 import { readRun } from './read-run.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { planTests } from '#harness/runner';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 import type { Settings } from '../definitions/definition.ts';
 import { loadDefinition } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { AppendOptions, PlannedOp } from '#ports';
+import type { AppendOptions, PlannedOp } from '#interfaces';
 import { append, appendOps, keysOfTransaction } from './append.ts';
 import { finalReadsOf } from './final-reads.ts';
 import { drive } from './generator/drive.ts';

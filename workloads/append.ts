@@ -1,5 +1,5 @@
 import { type Op, plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
-import type { AppendOptions, Generator, Rng } from '#ports';
+import type { AppendOptions, Generator, Rng } from '#interfaces';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { retiredPlace } from './generator/retirement.ts';

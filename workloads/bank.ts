@@ -1,6 +1,6 @@
 import { type Operation, plantWrongTotal } from '#checker';
 import { isObject } from '#foundation';
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import { onObjects } from './generator/on-objects.ts';
 import { skewed } from './generator/skewed.ts';
 import type { EarlierWrites } from './kept-state.ts';

@@ -1,6 +1,6 @@
 import type { Choice, HistoryVerdict, Op, Planting } from '#checker';
 import { seededRng } from '#foundation';
-import type { HistoryJudge, Operation, WorkloadDefinition } from '#ports';
+import type { HistoryJudge, Operation, WorkloadDefinition } from '#interfaces';
 import { bundledWorkloads } from './bundled-workloads.ts';
 import { numbered } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';

@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import type { Intent } from './generator/intent.ts';
 import { untilOk } from './generator/until-ok.ts';
 import type { Workload } from './workload.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { PlannedOp } from '#ports';
+import type { PlannedOp } from '#interfaces';
 import { drive, usualOptions } from './generator/drive.ts';
 import { keyedLock } from './keyed-lock.ts';
 

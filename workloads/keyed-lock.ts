@@ -1,5 +1,5 @@
 import { type Op, plantOldToken, plantRepeatedAnswer } from '#checker';
-import type { Generator, GeneratorContext, PlannedOp } from '#ports';
+import type { Generator, GeneratorContext, PlannedOp } from '#interfaces';
 import { update, updateAndReturn, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 

@@ -1,5 +1,5 @@
 import { readsAndWrites } from '#checker';
-import type { OperationRules } from '#ports';
+import type { OperationRules } from '#interfaces';
 
 /** Returns the state of an object. */
 export const read: OperationRules = { access: 'read', records: 'response', refusedBy: 'node' };

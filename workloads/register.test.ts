@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { PlannedOp } from '#ports';
+import type { PlannedOp } from '#interfaces';
 import { finalReadsOf } from './final-reads.ts';
 import { drive } from './generator/drive.ts';
 import { type RegisterOptions, registerOps, registers } from './register.ts';

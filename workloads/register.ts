@@ -1,5 +1,5 @@
 import { type Op, plantLostWrite, plantStaleRead } from '#checker';
-import type { Generator, Rng } from '#ports';
+import type { Generator, Rng } from '#interfaces';
 import { readEach } from './final-reads.ts';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';

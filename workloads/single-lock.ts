@@ -1,5 +1,5 @@
 import { plantSecondHolder } from '#checker';
-import type { Generator, GeneratorContext, PlannedOp } from '#ports';
+import type { Generator, GeneratorContext, PlannedOp } from '#interfaces';
 import { update, updateAndReturn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 

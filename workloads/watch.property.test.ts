@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkHistory, type Op } from '#checker';
 import { seededRng } from '#foundation';
-import type { Generator, PlannedOp } from '#ports';
+import type { Generator, PlannedOp } from '#interfaces';
 import { usualOptions } from './generator/drive.ts';
 import { watch } from './watch.ts';
 

@@ -1,5 +1,5 @@
 import type { Choice, HistoryQuestion, HistoryVerdict, Op, Planting } from '#checker';
-import type { AppendOptions, Generator, OperationRules } from '#ports';
+import type { AppendOptions, Generator, OperationRules } from '#interfaces';
 import type { Intent } from './generator/intent.ts';
 import type { KeptState } from './kept-state.ts';
 import type { RegisterOptions } from './register.ts';

@@ -21,7 +21,7 @@ let tarball = '';
 export function usePackage(): void {
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'ballotproof-package-'));
-    const packed = await execa('node', ['scripts/pack.mjs', '--out', directory], { cwd: projectRoot });
+    const packed = await execa('node', ['dev/scripts/pack.mjs', '--out', directory], { cwd: projectRoot });
     tarball = packed.stdout.trim().split('\n').at(-1) ?? '';
   }, installMs);
   afterAll(() => rmSync(directory, { recursive: true, force: true }));

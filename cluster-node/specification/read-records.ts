@@ -10,7 +10,7 @@ import {
 import { type PaxosRunPlan } from '#cluster-node/system';
 import { isObject, jsonOrNull, OperatingError, UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/run';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import type { CardinalitySetting } from '#quorums';
 import { readRun } from '#systems';
 import type { NodeRecords, RecordedStep } from './instance-steps.ts';

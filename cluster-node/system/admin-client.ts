@@ -1,6 +1,6 @@
 import { request } from 'node:http';
 import { jsonOrNull } from '#foundation';
-import type { Address } from '#ports';
+import type { Address } from '#interfaces';
 
 export type AdminAnswer = Readonly<{ status: number; body: string }>;
 

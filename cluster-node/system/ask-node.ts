@@ -1,6 +1,6 @@
 import { roundWords } from '#cluster-node';
 import { isObject } from '#foundation';
-import type { Address, StateDigest, StatusReport } from '#ports';
+import type { Address, StateDigest, StatusReport } from '#interfaces';
 import { askAdmin, askAdminJson } from './admin-client.ts';
 
 /** The status of a built-in node. It has more fields. */

@@ -1,6 +1,6 @@
 import type { Answer, ClientOutcome } from '#cluster-node';
 import { assertNever } from '#foundation';
-import type { Attempt, Completion } from '#ports';
+import type { Attempt, Completion } from '#interfaces';
 import { asTransaction } from './data-types.ts';
 
 /** The completion of `attempt` with this response. Only a logged rejection is a definite failure. */

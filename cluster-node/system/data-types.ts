@@ -1,6 +1,6 @@
 import type { Held, MicroOperation } from '#cluster-node';
 import { invariant, isObject } from '#foundation';
-import type { Attempt } from '#ports';
+import type { Attempt } from '#interfaces';
 import { openingBalance } from '#workloads';
 
 /** An operation of a workload as one transaction. `answer`: what the client returns, from the results (default: nothing). */

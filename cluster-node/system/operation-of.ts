@@ -1,6 +1,6 @@
 import { type KeyValueOperation, parseAnyTransaction, type Scalar } from '#cluster-node';
 import { invariant } from '#foundation';
-import type { Attempt } from '#ports';
+import type { Attempt } from '#interfaces';
 import { isScalar } from './client-outcome.ts';
 import { asTransaction } from './data-types.ts';
 

@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type ClientRequest, clientProtocolVersion, encodeFrame, FrameReader, type NodeToClient } from '#cluster-node';
 import { waitUntil } from '#foundation';
-import type { Address, Attempt, Completion } from '#ports';
+import type { Address, Attempt, Completion } from '#interfaces';
 import { PaxosEndpoint } from './paxos-client.ts';
 
 /** A node that sends a welcome (by default) and passes each request to the test. */

@@ -8,7 +8,7 @@ import {
   FrameReader,
 } from '#cluster-node';
 import { isObject } from '#foundation';
-import type { Address, Attempt, Completion, Endpoint } from '#ports';
+import type { Address, Attempt, Completion, Endpoint } from '#interfaces';
 import { isClientOutcome } from './client-outcome.ts';
 import { completionOf } from './completion-of.ts';
 import { operationOf } from './operation-of.ts';

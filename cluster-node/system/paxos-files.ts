@@ -12,7 +12,7 @@ import {
   wholeTrace,
 } from '#cluster-node';
 import { invariant, isObject, jsonOrNull } from '#foundation';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import { parseQuorumSystem, type QuorumSystem } from '#quorums';
 import { ProtocolCounter, type ProtocolCounts } from './protocol-counts.ts';
 

@@ -1,5 +1,5 @@
 import { jsonOrNull } from '#foundation';
-import type { Command, NodePorts, NodeStart, System } from '#ports';
+import type { Command, NodePorts, NodeStart, System } from '#interfaces';
 
 /** One start of a node. Port 0: the node chooses a port. */
 export type PaxosStart = Omit<NodeStart, 'logFile'> & Readonly<{ host: string; ports: NodePorts }>;

@@ -1,4 +1,4 @@
-import type { SystemProfile } from '#ports';
+import type { SystemProfile } from '#interfaces';
 import { systemJson } from '#quorums';
 import { auditPaxos, paxosTitle } from './audit/audit-paxos.ts';
 import { workloadAliases } from './data-types.ts';

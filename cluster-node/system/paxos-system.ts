@@ -8,7 +8,7 @@ import {
   type RulesVersion,
 } from '#cluster-node';
 import { fileAsRun } from '#foundation';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 import { type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { askDigest, askHealth, askStatus } from './ask-node.ts';
 import { PaxosEndpoint } from './paxos-client.ts';

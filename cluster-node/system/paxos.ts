@@ -1,7 +1,7 @@
 import { simNodesMax } from '#cluster-node/simulator';
 import { readQuorumSystem } from '#definitions';
 import type { PlannedTest, TestedSystem } from '#harness/plan';
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
 import { paxosProfile } from './paxos-profile.ts';

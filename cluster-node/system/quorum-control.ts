@@ -1,5 +1,5 @@
 import { isObject, jsonOrNull } from '#foundation';
-import type { Address, KnownQuorums, QuorumChange, QuorumControl } from '#ports';
+import type { Address, KnownQuorums, QuorumChange, QuorumControl } from '#interfaces';
 import { type QuorumSystem, systemJson } from '#quorums';
 import { askAdminJson, postAdmin } from './admin-client.ts';
 

@@ -11,7 +11,7 @@ import {
   type ReplayedBatch,
   replayLife,
 } from '#cluster-node';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 import { type PaxosSettings, paxosSystem } from './paxos-system.ts';
 
 /** The journal of a real node, from which each of its incarnations is replayed. */

@@ -1,6 +1,6 @@
 import { listed } from '#checker';
+import type { CollectedNode, SystemAudit } from '#interfaces';
 import type { TightKinds } from '#nemesis';
-import type { CollectedNode, SystemAudit } from '#ports';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type ClaimFacts, claimFacts } from './claim-facts.ts';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';

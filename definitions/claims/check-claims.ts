@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { claimedRun, type NodeClaims } from './claimed-run.ts';
 import { loggedVerdicts } from './logged-verdicts.ts';

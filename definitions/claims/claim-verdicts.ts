@@ -6,7 +6,7 @@ import {
   checkCountedVotes,
   type TraceClaims,
 } from '#checker';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { testJudges } from './test-judges.ts';
 
 /** The checkers' mistakes in their self-test; null: not tested yet. */

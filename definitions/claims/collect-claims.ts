@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { errorMessage, hiddenSecrets, type Secrets } from '#foundation';
-import type { NodeOutput } from '#ports';
+import type { NodeOutput } from '#interfaces';
 import { type CheckedClaim, type Claim, checkedClaim, MalformedClaim } from './claim.ts';
 import { jsonClaims } from './json-claims.ts';
 

@@ -1,5 +1,5 @@
 import type { ClaimedRun, VoteClaim } from '#checker';
-import type { BrokenInstance, NamedVerdict, SystemTable } from '#ports';
+import type { BrokenInstance, NamedVerdict, SystemTable } from '#interfaces';
 import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
 
 /** The maximum number of values listed below the table. */

@@ -1,5 +1,5 @@
 import { Findings, listed, NodeBits } from '#checker';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { claimVerdicts } from './claim-verdicts.ts';
 import type { LoggedRun, NodeClaims } from './claimed-run.ts';
 

@@ -1,5 +1,5 @@
 import type { ClaimedRun, JournalClaim, TraceClaim } from '#checker';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { cardinalityFamily } from '#quorums';
 
 type Judges = (run: ClaimedRun) => readonly NamedVerdict[];

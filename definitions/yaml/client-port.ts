@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure } from '../definition.ts';
 
 /**

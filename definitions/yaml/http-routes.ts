@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { NodeDirectory } from '../node-directory.ts';
 import { HttpPatience } from './http-patience.ts';
 

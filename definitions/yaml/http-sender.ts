@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure, NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { clientPort } from './client-port.ts';

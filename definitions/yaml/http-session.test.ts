@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Completion, NodeAddress } from '#ports';
+import type { Completion, NodeAddress } from '#interfaces';
 import { definedSystem } from '../defined-system.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';

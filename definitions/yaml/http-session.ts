@@ -1,6 +1,6 @@
 import type { Secrets } from '#foundation';
 import { errorMessage } from '#foundation';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure, type Settings } from '../definition.ts';
 import { newRequestId } from '../request-id.ts';
 import { excerpt } from '../secrets.ts';

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import type { Fields, YamlValue } from '#harness/yaml';
-import type { ClusterNode, LocalNode, StartOccasion } from '#ports';
+import type { ClusterNode, LocalNode, StartOccasion } from '#interfaces';
 import { changeObjection, checkedQuorums, quorumPlaceholders } from '../declared-quorums.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { huntKeys, huntObjection } from '../hunt-offer.ts';

@@ -1,5 +1,5 @@
 import type { Fields } from '#harness/yaml';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { portsObjection } from '../named-ports.ts';
 import { eachName, listed, type PlaceholderValue } from './template.ts';
 

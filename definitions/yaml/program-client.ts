@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Fields, YamlValue } from '#harness/yaml';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { accessOf, bundledWorkload, bundledWorkloads, type Intent, usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../secrets.ts';

@@ -1,5 +1,5 @@
 import type { Fields, YamlValue } from '#harness/yaml';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretsAmong } from '../secrets.ts';
 import { parseAnswerPart } from './answer-part.ts';

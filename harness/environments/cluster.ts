@@ -11,7 +11,7 @@ import type {
   Steering,
   System,
   UnexpectedExit,
-} from '#ports';
+} from '#interfaces';
 import { AdminPorts } from './admin-ports.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './faults/node-fault-injector.ts';

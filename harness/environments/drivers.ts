@@ -1,4 +1,4 @@
-import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartOccasion } from '#ports';
+import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
 import type { NodeClocks, ServerClocks } from './clock/index.ts';
 import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';

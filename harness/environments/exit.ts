@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { Exit } from '#ports';
+import type { Exit } from '#interfaces';
 
 /** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';

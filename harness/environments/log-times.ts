@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 import type { NodeDriver } from './drivers.ts';
 
 /** The log had this size at this time. Sizes rise from one mark to the next. A null time is not known. */

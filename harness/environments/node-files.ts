@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CollectedNode, NodeStart, System } from '#ports';
+import type { CollectedNode, NodeStart, System } from '#interfaces';
 
 /** The paths of the files of a process or container, all below the node's directory. */
 export class NodeFiles {

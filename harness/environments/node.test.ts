@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Exit, Fault } from '#ports';
+import type { Exit, Fault } from '#interfaces';
 import { Node, type NodeParts } from './node.ts';
 
 test('a node is not started on a mount point that has lost its disk', async () => {

@@ -12,7 +12,7 @@ import type {
   StatusReport,
   System,
   UnexpectedExit,
-} from '#ports';
+} from '#interfaces';
 import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';

@@ -1,4 +1,4 @@
-import type { NodeOutput } from '#ports';
+import type { NodeOutput } from '#interfaces';
 
 type Life = Readonly<{ bytes: Buffer; firstLine: number; repeated: string; isReplacement: boolean }>;
 

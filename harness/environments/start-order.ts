@@ -1,5 +1,5 @@
 import { waitUntil } from '#foundation';
-import type { StartOccasion } from '#ports';
+import type { StartOccasion } from '#interfaces';
 import type { Node } from './node.ts';
 import { Revival } from './revival.ts';
 

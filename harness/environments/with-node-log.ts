@@ -1,5 +1,5 @@
 import { hiddenSecrets, UsageError } from '#foundation';
-import type { Cluster, System } from '#ports';
+import type { Cluster, System } from '#interfaces';
 import { logTail } from './log-file.ts';
 
 const linesMax = 3;

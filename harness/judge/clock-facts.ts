@@ -1,4 +1,4 @@
-import type { ClockObservation } from '#ports';
+import type { ClockObservation } from '#interfaces';
 import type { FaultWindow } from './fault-windows.ts';
 import type { ClockFacts } from './run-facts.ts';
 

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { WindowFault } from '#ports';
+import type { WindowFault } from '#interfaces';
 import { type FaultWindow, nemesisEvent } from './fault-windows.ts';
 import type { WindowFacts } from './run-facts.ts';
 

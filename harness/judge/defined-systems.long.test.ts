@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import type { Endpoint, System } from '#ports';
+import type { Endpoint, System } from '#interfaces';
 import { planRuns } from '../../cli/run.ts';
 import { environmentNamed } from '../runner/environment-named.ts';
 import { executeRun } from '../runner/execute-run.ts';

@@ -1,4 +1,4 @@
-import type { NamedVerdict, SystemAudit } from '#ports';
+import type { NamedVerdict, SystemAudit } from '#interfaces';
 
 /** The checkers' verdicts, and the contradictions in the run's record. */
 export type Testimony = Readonly<{

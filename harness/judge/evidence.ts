@@ -1,5 +1,5 @@
 import type { OperationSummary } from '#checker';
-import type { FaultKind } from '#ports';
+import type { FaultKind } from '#interfaces';
 import { faultKindText } from './fault-kind-text.ts';
 import type { RunFacts } from './run-facts.ts';
 

@@ -1,4 +1,4 @@
-import type { UnexpectedExit } from '#ports';
+import type { UnexpectedExit } from '#interfaces';
 
 /** Earlier releases stored an exit only as the sentence `status`. Adds `exit` from it. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {

@@ -1,5 +1,5 @@
+import type { FaultKind } from '#interfaces';
 import { type FaultPlan, faultSource, namedFaults, parseFaultSpecs, partsOf, targetWords } from '#nemesis';
-import type { FaultKind } from '#ports';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { WindowFacts } from './run-facts.ts';
 

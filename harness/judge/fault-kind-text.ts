@@ -1,4 +1,4 @@
-import type { FaultKind } from '#ports';
+import type { FaultKind } from '#interfaces';
 import type { WindowFacts } from './run-facts.ts';
 
 /** Formats a kind of fault for a sentence. Custom faults use their own names. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import type { Fault, WindowFault } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
 import { describeFault } from '#nemesis';
-import type { Fault, WindowFault } from '#ports';
 import { faultWindows, healingProblems } from './fault-windows.ts';
 
 const kill: Fault = { kind: 'kill', nodes: ['n2', 'n4'] };

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
 import { describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
-import type { ClockObservation, FaultKind, WindowFault } from '#ports';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{

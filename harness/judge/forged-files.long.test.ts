@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { Grudge } from '#ports';
+import type { Grudge } from '#interfaces';
 import type { AskedPaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { half } from './testing/one-direction.ts';
 import { type Forgery, judgeForged, sabotagedRun } from './testing/sabotaged-run.ts';

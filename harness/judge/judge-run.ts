@@ -1,6 +1,6 @@
 import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
-import type { SystemProfile } from '#ports';
+import type { SystemProfile } from '#interfaces';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';

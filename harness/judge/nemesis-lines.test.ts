@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WindowFault } from '#ports';
+import type { WindowFault } from '#interfaces';
 import { nemesisLines } from './nemesis-lines.ts';
 
 const all = ['n1', 'n2', 'n3'];

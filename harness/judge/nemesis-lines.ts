@@ -1,6 +1,6 @@
 import { assertNever } from '#foundation';
+import type { QuorumFault } from '#interfaces';
 import { describeFault, type NemesisEvent, type NodeLine } from '#nemesis';
-import type { QuorumFault } from '#ports';
 
 /**
  * The faults that begin or end with an event of the nemesis. Probes and kills have no text, because the diagram shows the

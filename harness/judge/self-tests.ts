@@ -1,5 +1,5 @@
 import type { Op, Planting } from '#checker';
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { judgeHistory } from '../run/judge-history.ts';
 import type { RunWorkload } from '../run/workloads.ts';
 import type { SelfTestFacts } from './run-facts.ts';

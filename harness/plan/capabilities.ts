@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 
 /** What a system lacks without each capability, and how its definition supplies it. Null: no key of a definition does. */
 const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: string | null]>> = {

@@ -1,4 +1,5 @@
 import { seededRng, UsageError } from '#foundation';
+import type { ClockMode } from '#interfaces';
 import {
   clockModeFor,
   type FaultNames,
@@ -8,7 +9,6 @@ import {
   partsOf,
   planSchedule,
 } from '#nemesis';
-import type { ClockMode } from '#ports';
 import { requireCapabilities } from './capabilities.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';

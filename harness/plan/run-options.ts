@@ -1,6 +1,6 @@
 import { decimalNumber, durationMs, oneOf, paddedBytesMin, sizeBytes, UsageError, wholeNumber } from '#foundation';
+import type { AppendOptions, ClockMode, FaultKind, GivenOption } from '#interfaces';
 import { type FaultStep, zonesOfRun } from '#nemesis';
-import type { AppendOptions, ClockMode, FaultKind, GivenOption } from '#ports';
 import { delaysBetween } from '#quorums/report';
 import type { RegisterOptions } from '#workloads';
 import { environmentNeeds, requireCapabilities } from './capabilities.ts';

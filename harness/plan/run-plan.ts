@@ -1,4 +1,4 @@
-import type { AppendOptions } from '#ports';
+import type { AppendOptions } from '#interfaces';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
 

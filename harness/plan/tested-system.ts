@@ -1,5 +1,13 @@
+import type {
+  AppendOptions,
+  Capability,
+  HuntOffer,
+  QuorumFamily,
+  QuorumSystem,
+  System,
+  SystemProfile,
+} from '#interfaces';
 import type { FaultNames } from '#nemesis';
-import type { AppendOptions, Capability, HuntOffer, QuorumFamily, QuorumSystem, System, SystemProfile } from '#ports';
 import type { Preset } from './presets.ts';
 import type { RunRequest } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';

@@ -1,5 +1,5 @@
+import type { SystemTable } from '#interfaces';
 import { namedFaults } from '#nemesis';
-import type { SystemTable } from '#ports';
 import type { FaultCoverage } from '../judge/fault-coverage.ts';
 
 /** The planned faults, with the gaps as notes. */

@@ -1,5 +1,5 @@
 import { shellQuoted } from '#foundation';
-import type { GivenOption, SystemProfile } from '#ports';
+import type { GivenOption, SystemProfile } from '#interfaces';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 

@@ -7,7 +7,7 @@ import {
   type Operation,
   readHistory,
 } from '#checker';
-import type { SystemDrawing } from '#ports';
+import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { Completion, PlannedOp } from '#ports';
+import type { Completion, PlannedOp } from '#interfaces';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { Clients } from './clients.ts';
 import { workloadOf } from './workloads.ts';

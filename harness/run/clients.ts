@@ -1,4 +1,4 @@
-import type { Clock, Cluster, Completion, PlannedOp, Rng } from '#ports';
+import type { Clock, Cluster, Completion, PlannedOp, Rng } from '#interfaces';
 import { planAttempts } from '#workloads';
 import { withoutPadding, withPadding } from './padded-values.ts';
 import { ProcessClient } from './process-client.ts';

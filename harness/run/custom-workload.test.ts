@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op, OpType } from '#checker';
 import { seededRng } from '#foundation';
-import type { WorkloadDefinition } from '#ports';
+import type { WorkloadDefinition } from '#interfaces';
 import { runSelfTests } from '../judge/self-tests.ts';
 import { judgeHistory } from './judge-history.ts';
 import { workloadOf } from './workloads.ts';

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { Generator, GeneratorContext, Next, PlannedOp } from '#ports';
+import type { Generator, GeneratorContext, Next, PlannedOp } from '#interfaces';
 
 /** The generator of a workload with its current state, so that a later phase of the run can go on with it. */
 export class DrawnOps implements Generator {

@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import { stagger, until } from '#workloads';
 import { interpret } from './interpret.ts';
 import { keysWritten } from './object-access.ts';

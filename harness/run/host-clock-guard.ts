@@ -1,4 +1,4 @@
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 /**
  * Compares the host's wall clock with its monotonic clock. If the wall clock is set during a run, clock skew of the nodes cannot

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
-import type { Completion, Generator, PlannedOp } from '#ports';
+import type { Completion, Generator, PlannedOp } from '#interfaces';
 import { type Intent, until, untilOk } from '#workloads';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { interpret } from './interpret.ts';

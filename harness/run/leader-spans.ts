@@ -1,4 +1,4 @@
-import type { StatusReport } from '#ports';
+import type { StatusReport } from '#interfaces';
 
 /** The first and the last time at which a leader was seen, in milliseconds since the run began. */
 export type LeaderSpan = Readonly<{ text: string; startMs: number; endMs: number }>;

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { SystemProfile } from '#ports';
+import type { SystemProfile } from '#interfaces';
 import type { Workload } from '#workloads';
 import { keysWritten } from './object-access.ts';
 import type { RunWorkload } from './workloads.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { paddedNumber } from '#foundation';
-import type { PlannedOp } from '#ports';
+import type { PlannedOp } from '#interfaces';
 import { withoutPadding, withPadding } from './padded-values.ts';
 
 const op: PlannedOp = { process: 0, f: 'write', key: 'r0', value: 7, atNs: 0 };

@@ -1,5 +1,5 @@
 import { numberOfPadded, paddedNumber } from '#foundation';
-import type { Completion, PlannedOp } from '#ports';
+import type { Completion, PlannedOp } from '#interfaces';
 
 /** The operation as sent to the system: its numbers become strings of `bytes` bytes. */
 export function withPadding(op: PlannedOp, bytes: number): PlannedOp {

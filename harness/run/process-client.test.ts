@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Attempt, Completion, PlannedOp } from '#ports';
+import type { Attempt, Completion, PlannedOp } from '#interfaces';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
 import { ProcessClient } from './process-client.ts';
 

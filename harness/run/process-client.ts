@@ -1,4 +1,4 @@
-import type { Attempt, Clock, Completion, Endpoint, PlannedOp } from '#ports';
+import type { Attempt, Clock, Completion, Endpoint, PlannedOp } from '#interfaces';
 import { accessOf, type PlannedAttempt } from '#workloads';
 
 export type ProcessClientOptions = Readonly<{

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { Cluster, Generator, GeneratorContext, PlannedOp, Rng, SystemProfile, WindowFault } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
-import type { Cluster, Generator, GeneratorContext, PlannedOp, Rng, SystemProfile, WindowFault } from '#ports';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { DrawnOps } from './drawn-ops.ts';

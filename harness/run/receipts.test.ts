@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { Receipt } from '#ports';
+import type { Receipt } from '#interfaces';
 import { Receipts } from './receipts.ts';
 
 test('operations are counted together only if their nodes, outcomes and receipts are the same', () => {

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { PlannedOp, Receipt } from '#ports';
+import type { PlannedOp, Receipt } from '#interfaces';
 import { accessOf } from '#workloads';
 
 /**

@@ -1,6 +1,6 @@
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import type { Op } from '#checker';
-import type { Clock, Recorder } from '#ports';
+import type { Clock, Recorder } from '#interfaces';
 import { EventLoopDelay } from './adapters/event-loop-delay.ts';
 
 /** Receives each operation after it is written. */

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { StatusReport } from '#ports';
+import type { StatusReport } from '#interfaces';
 
 /** The phases of a run, in order. */
 export const runPhases = ['start', 'workload', 'heal', 'final reads', 'collect', 'judge'] as const;

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { CollectedNode, StepOutcome, UnexpectedExit } from '#ports';
+import type { CollectedNode, StepOutcome, UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';

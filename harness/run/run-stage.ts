@@ -1,5 +1,5 @@
 import { seededRng } from '#foundation';
-import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#ports';
+import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';

@@ -1,4 +1,4 @@
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 
 export type NodeDigest = Readonly<{ node: string; applied: number; digest: string }>;
 

@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 
 /**
  * Waits until every node is ready. Returns null, or the reason why a node is not ready. This is not an error: a node that stays

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { UsageError } from '#foundation';
-import type { Cluster, SystemProfile } from '#ports';
+import type { Cluster, SystemProfile } from '#interfaces';
 import { accessOf, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';

@@ -1,4 +1,4 @@
-import type { Cluster, StatusReport } from '#ports';
+import type { Cluster, StatusReport } from '#interfaces';
 import { LeaderSpans } from './leader-spans.ts';
 import type { RunObserver } from './run-event.ts';
 

@@ -1,4 +1,4 @@
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 /** Takes one sample of something. */
 export type Watcher = Readonly<{ look(): Promise<void> | void }>;

@@ -1,6 +1,6 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
 import { UsageError } from '#foundation';
-import type { Generator, SystemProfile, WorkloadDefinition } from '#ports';
+import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
 import {
   bundledWorkload,
   customWorkload,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '#foundation';
-import type { Capabilities } from '#ports';
+import type { Capabilities } from '#interfaces';
 import { refuseMissingFaults } from './environment-named.ts';
 
 const missing = { clock: 'they need libfaketime: apt-get install libfaketime', 'starve:files': 'it takes root' };

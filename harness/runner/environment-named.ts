@@ -1,6 +1,6 @@
 import { OperatingError, UsageError } from '#foundation';
+import type { Capabilities, Environment, SystemProfile } from '#interfaces';
 import { plannedWords } from '#nemesis';
-import type { Capabilities, Environment, SystemProfile } from '#ports';
 import { DockerEnvironment, findEngine, isEngine } from '../environments/docker/index.ts';
 import { ProcessEnvironment } from '../environments/process/index.ts';
 import type { RunPlan } from '../plan/run-plan.ts';

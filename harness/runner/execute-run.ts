@@ -1,5 +1,5 @@
 import { NoRoute, OperatingError, UsageError } from '#foundation';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunObserver } from '../run/run-event.ts';

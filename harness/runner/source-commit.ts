@@ -28,7 +28,7 @@ async function git(...args: readonly string[]): Promise<string | null> {
   );
 }
 
-/** Written by `scripts/bundle.mjs`. */
+/** Written by `dev/scripts/bundle.mjs`. */
 function packedCommit(): string | null {
   const { commit } = JSON.parse(readFileSync(new URL('dist/commit.json', packageRoot), 'utf8')) as {
     commit: string | null;

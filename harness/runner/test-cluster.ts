@@ -1,5 +1,5 @@
+import type { Cluster, Environment } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
-import type { Cluster, Environment } from '#ports';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';

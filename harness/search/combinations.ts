@@ -1,6 +1,6 @@
 import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
+import type { Rng } from '#interfaces';
 import { namedFaults, type SurvivedFault, survivedFaults } from '#nemesis';
-import type { Rng } from '#ports';
 import { prepareRun } from '../plan/prepare-run.ts';
 import { askedRate, type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';

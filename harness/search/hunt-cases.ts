@@ -1,6 +1,6 @@
 import type { VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { inOrder, type Job } from './in-order.ts';
 import type { HuntAttempt, HuntSearch } from './search.ts';
 

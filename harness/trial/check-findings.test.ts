@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { Completion } from '#ports';
+import type { Completion } from '#interfaces';
 import { cutFinding, operationFindings } from './check-findings.ts';
 
 const op = (f: string, type: Op['type'], error?: string): Op => ({

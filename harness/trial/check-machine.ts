@@ -1,7 +1,7 @@
 import { execa } from 'execa';
 import { errorLine, isCheckout, NoRoute } from '#foundation';
+import { type Environment } from '#interfaces';
 import { namedFaults } from '#nemesis';
-import { type Environment } from '#ports';
 import {
   composeRemedy,
   type Engine,

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { errorMessage, seededRng } from '#foundation';
-import type { Cluster, Environment, Generator, Recorder } from '#ports';
+import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { stagger, until } from '#workloads';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';

@@ -1,4 +1,4 @@
-import type { Attempt, Cluster, Completion, System } from '#ports';
+import type { Attempt, Cluster, Completion, System } from '#interfaces';
 import type { Workload } from '#workloads';
 import { CuttingProxy } from './cutting-proxy.ts';
 

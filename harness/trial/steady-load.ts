@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { seededRng } from '#foundation';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { accessOf, stagger } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { Clients } from '../run/clients.ts';

@@ -1,4 +1,4 @@
-import type { CallAction, CallKind, CallRule, Rng, WindowFault } from '#ports';
+import type { CallAction, CallKind, CallRule, Rng, WindowFault } from '#interfaces';
 import { Deck } from '../deck.ts';
 import type { TargetWord } from '../target.ts';
 import type { FaultEnding } from './fault-type.ts';

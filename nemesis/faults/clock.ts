@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { ClockMode, ClockSkew, Rng } from '#ports';
+import type { ClockMode, ClockSkew, Rng } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { drawVictims, printTarget, type Target } from '../target.ts';
 import type { FaultType, OnNodes } from './fault-type.ts';

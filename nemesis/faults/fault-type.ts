@@ -1,4 +1,4 @@
-import type { BasicFault, Capability, ClockMode, Grudge, Rng } from '#ports';
+import type { BasicFault, Capability, ClockMode, Grudge, Rng } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';

@@ -1,4 +1,4 @@
-import type { Grudge, LinkTrouble, Rng } from '#ports';
+import type { Grudge, LinkTrouble, Rng } from '#interfaces';
 import { grudgeEnds, grudgeText } from '../grudge.ts';
 import { drawVictims, type LinkTarget, printTarget, type Target, target } from '../target.ts';
 import type { FaultType, OnNodes } from './fault-type.ts';

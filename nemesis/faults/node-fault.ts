@@ -1,4 +1,4 @@
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 import { drawVictims, isWord, printTarget, type Target, type TargetWord, target } from '../target.ts';
 import type { FaultRisk, FaultType, OnNodes } from './fault-type.ts';
 import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';

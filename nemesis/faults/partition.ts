@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { Grudge, Rng } from '#ports';
+import type { Grudge, Rng } from '#interfaces';
 import {
   bridge,
   cutClients,

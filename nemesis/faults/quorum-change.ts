@@ -1,4 +1,4 @@
-import type { QuorumsFault } from '#ports';
+import type { QuorumsFault } from '#interfaces';
 import { nodeNames, quorumObjection } from '#quorums';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { drawQuorumsFault, quorumChangeDeck } from '../quorum/quorum-change.ts';

@@ -1,4 +1,4 @@
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { Deck } from '../deck.ts';
 import { isWord, type LinkTarget, type Target, type TargetWord, target } from '../target.ts';
 import type { ClusterShape, FaultCard, FaultDeck, FaultEntry } from './fault-type.ts';

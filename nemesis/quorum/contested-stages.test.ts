@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FaultStage } from '#ports';
+import type { FaultStage } from '#interfaces';
 import { without } from '../grudge.ts';
 import { cardinalityQuorums, namedQuorums, type Sizes } from '../testing/cardinality-quorums.ts';
 import { contestedKinds } from './contested-kinds.ts';

@@ -1,4 +1,4 @@
-import type { FaultStage, Grudge } from '#ports';
+import type { FaultStage, Grudge } from '#interfaces';
 import { completeGrudge, grudgeOf, mute, without } from '../grudge.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';

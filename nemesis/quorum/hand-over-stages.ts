@@ -1,4 +1,4 @@
-import type { FaultStage } from '#ports';
+import type { FaultStage } from '#interfaces';
 import { without } from '../grudge.ts';
 
 /** Longer than most election timeouts. */

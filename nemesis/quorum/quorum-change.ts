@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { BasicFault, QuorumsFault, Rng } from '#ports';
+import type { BasicFault, QuorumsFault, Rng } from '#interfaces';
 import {
   type CardinalitySystem,
   nodeNames,

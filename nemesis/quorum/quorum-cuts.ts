@@ -1,4 +1,4 @@
-import type { Fault, Grudge } from '#ports';
+import type { Fault, Grudge } from '#interfaces';
 import { completeGrudge, without } from '../grudge.ts';
 import type { QuorumVariant } from './quorum-variant.ts';
 

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { Deck } from '../deck.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import type { NodeTraits } from './quorum-moment.ts';

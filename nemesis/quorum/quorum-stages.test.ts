@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { Fault, FaultStage, Grudge } from '#ports';
+import type { Fault, FaultStage, Grudge } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { namedQuorums, type Sizes } from '../testing/cardinality-quorums.ts';
 import { NamedQuorums } from './named-quorums.ts';

@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { Fault, FaultStage } from '#ports';
+import type { Fault, FaultStage } from '#interfaces';
 import { grudgeLinks, grudgeOf, without } from '../grudge.ts';
 import { contestedClassic, contestedFast } from './contested-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';

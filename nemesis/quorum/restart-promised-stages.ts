@@ -1,4 +1,4 @@
-import type { FaultStage } from '#ports';
+import type { FaultStage } from '#interfaces';
 import { without } from '../grudge.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';

@@ -1,5 +1,5 @@
 /** Parts of the stages for nodes whose rounds and timeouts are unknown. */
-import type { Fault, FaultStage } from '#ports';
+import type { Fault, FaultStage } from '#interfaces';
 
 export const stageMs = {
   /** Long enough for requests to be voted on, and shorter than usual election timeouts. */

@@ -1,4 +1,4 @@
-import type { FaultStage, Grudge } from '#ports';
+import type { FaultStage, Grudge } from '#interfaces';
 import { cutClients, grudgeOf, without } from '../grudge.ts';
 import { handOverStages } from './hand-over-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';

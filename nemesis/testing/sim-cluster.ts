@@ -9,7 +9,7 @@ import type {
   ProbeResult,
   StatusReport,
   UnexpectedExit,
-} from '#ports';
+} from '#interfaces';
 
 /** Time advances only in `sleep`, immediately. */
 export class SimClock implements Clock {

@@ -2,7 +2,7 @@ import { UsageError } from '#foundation';
 import { resultOfCommand } from '#harness/nightly';
 import { readObservations, runFiles } from '#harness/run';
 import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { measureNodes } from '../measure/measure-nodes.ts';
 import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';

@@ -1,5 +1,5 @@
 import { quorumsArgument } from '#definitions';
-import type { Capability } from '#ports';
+import type { Capability } from '#interfaces';
 import { examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { runOutcome, safetyViolations } from './run-outcome.ts';

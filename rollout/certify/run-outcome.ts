@@ -1,6 +1,6 @@
 import type { ContestedPicks } from '#definitions';
 import { type CommandResult, verdictOfResult } from '#harness/nightly';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import type { Trial } from './certificate.ts';
 
 /** What one run on a definition has shown. */

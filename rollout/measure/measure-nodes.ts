@@ -1,7 +1,7 @@
 import type { PlannedTest } from '#harness/plan';
 import { openRun, readJson } from '#harness/run';
 import { isSupervised, superviseRun } from '#harness/runner';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { crashTolerance, type QuorumSystem, systemJson, usesFastRounds } from '#quorums';
 import { type AvailabilityRow, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
 import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';

@@ -3,7 +3,7 @@ import { OperatingError } from '#foundation';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
 import { SteadyLoad } from '#harness/trial';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { observeFast } from './observe-fast.ts';
 import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';

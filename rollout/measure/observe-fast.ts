@@ -1,6 +1,6 @@
 import type { ClaimFacts } from '#definitions';
 import type { SteadyLoad } from '#harness/trial';
-import type { Cluster, SystemProfile } from '#ports';
+import type { Cluster, SystemProfile } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
 import type { ObservedCluster } from './observed-cluster.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ActiveFault, Cluster, UnexpectedExit } from '#ports';
+import type { ActiveFault, Cluster, UnexpectedExit } from '#interfaces';
 import { nodeNames, nodeSetOf, type QuorumSystem, quorumFamily } from '#quorums';
 import { readQuorums } from '../../definitions/quorums-file.ts';
 import { observeFast } from './observe-fast.ts';

@@ -1,7 +1,7 @@
 import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
 import type { SteadyLoad } from '#harness/trial';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { namesInWords } from './measure-results.ts';
 
 /** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */

@@ -1,7 +1,7 @@
 import { constants, readlinkSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileTextOrNull } from '#foundation';
-import type { CallKind, SystemCall, TornFiles } from '#ports';
+import type { CallKind, SystemCall, TornFiles } from '#interfaces';
 import { callName, callNumbers } from './call-numbers.ts';
 import { RemoteMemory } from './memory.ts';
 import type { Registers } from './ptrace.ts';

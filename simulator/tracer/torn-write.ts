@@ -1,6 +1,6 @@
 import { closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { fileTextOrNull } from '#foundation';
-import type { TornFiles, TornWrite } from '#ports';
+import type { TornFiles, TornWrite } from '#interfaces';
 import { callName } from './call-numbers.ts';
 import { RemoteMemory } from './memory.ts';
 import type { Registers } from './ptrace.ts';

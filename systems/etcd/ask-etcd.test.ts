@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { NotConnected } from '../../definitions/definition.ts';
 import { askEtcd } from './ask-etcd.ts';
 

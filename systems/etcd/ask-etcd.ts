@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { NotConnected } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 /** The response of etcd's gateway, which takes JSON over HTTP. 64-bit numbers are strings. */
 export type Answer = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 import type { Settings } from '#definitions';
 import { advertisedAddress, listeningPort, requireProgram } from '#definitions';
 import { scriptQuoted } from '#foundation';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 
 /** The shell command that runs a member as a local process. */
 export function etcdProcess(at: LocalNode, { 'snapshot-count': snapshots }: Settings): string {

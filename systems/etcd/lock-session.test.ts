@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { lockSession } from './lock-session.ts';
 
 const settings = { lease: '0.04', renewal: 'yes' };

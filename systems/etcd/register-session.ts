@@ -1,5 +1,5 @@
 import { DefiniteFailure, type Session, type Settings } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { askEtcd, decoded, encoded } from './ask-etcd.ts';
 
 type Found = Readonly<{ kvs?: readonly Readonly<{ value: string }>[] }>;

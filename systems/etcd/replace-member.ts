@@ -1,5 +1,5 @@
 import { waitUntil } from '#foundation';
-import type { ClusterNode, CustomFault } from '#ports';
+import type { ClusterNode, CustomFault } from '#interfaces';
 import { type Answer, askEtcd } from './ask-etcd.ts';
 
 type Member = Readonly<{ ID: string; name?: string; peerURLs: readonly string[] }>;

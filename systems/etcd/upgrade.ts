@@ -1,4 +1,4 @@
-import type { ClusterNode, CustomFault } from '#ports';
+import type { ClusterNode, CustomFault } from '#interfaces';
 import { askEtcd } from './ask-etcd.ts';
 
 /** A rolling upgrade: one member at a time gets the image of the setting `upgrade` and keeps its data. The heal rolls back. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import type { Session } from '#definitions';
 import { type WatchEvent, watchSession } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { askEtcd, decoded, encoded, gatewayUrl } from './ask-etcd.ts';
 
 type Put = Readonly<{ header: Readonly<{ revision: string }> }>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClusterNode, StartOccasion } from '#ports';
+import type { ClusterNode, StartOccasion } from '#interfaces';
 import { galera } from './galera.ts';
 
 const n2: ClusterNode = { name: 'n2', index: 1, address: '198.51.100.2', all: ['n1', 'n2', 'n3'] };

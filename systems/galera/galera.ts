@@ -1,6 +1,6 @@
 import type { Connection } from 'mariadb';
 import { DefiniteFailure, defineSystem, type Session, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import {
   createDirectories,
   dataDirectory,

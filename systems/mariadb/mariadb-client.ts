@@ -1,7 +1,7 @@
 import type { Connection } from 'mariadb';
 import type { Session } from '#definitions';
 import { loadDriver, sqlTransactions } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb');
 

@@ -1,5 +1,5 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { askServer, clientPort, databaseName } from '../mongodb/connect.ts';
 import { mongodbBasics } from '../mongodb/mongodb.ts';
 import { joinSet, memberCommand, type ReplicaSet, seedList } from '../mongodb/replica-set.ts';

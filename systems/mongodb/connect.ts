@@ -1,7 +1,7 @@
 import type { LookupFunction } from 'node:net';
 import type { Document, MongoClient, MongoClientOptions } from 'mongodb';
 import { loadDriver } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 /** The official driver. Its later versions refuse MongoDB 4.2. */
 export const driver: typeof import('mongodb') = await loadDriver<typeof import('mongodb')>('mongodb@7.5.0');

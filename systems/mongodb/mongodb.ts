@@ -1,5 +1,5 @@
 import { defineSystem, type Settings, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { askServer, clientPort, connect, databaseName } from './connect.ts';
 import { dataDirectory, joinSet, memberCommand, type ReplicaSet } from './replica-set.ts';
 import { collectionNames, sessions } from './sessions.ts';

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { askServer } from './connect.ts';
 
 /** `members` are names of nodes, which all listen on `port`. */

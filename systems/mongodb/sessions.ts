@@ -2,7 +2,7 @@ import type { ClientSession, Collection, MongoClient, MongoClientOptions, ReadCo
 import type { Micro } from '#definitions';
 import { DefiniteFailure, type Session, type Settings, type SystemDefinition } from '#definitions';
 import { errorMessage } from '#foundation';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { clientPort, connect, databaseName } from './connect.ts';
 import { commitUntilKnown, sendOnce } from './outcomes.ts';
 

@@ -1,7 +1,7 @@
 import type { Settings } from '#definitions';
 import { advertisedAddress, listeningPort, requireProgram, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 
 /** The shell command that runs a server as a local process. */
 export function natsProcess(at: LocalNode, settings: Settings): string {

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defineSystem, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { JetStream } from './jet-stream.ts';
 import { NatsClient } from './nats-client.ts';
 import { jetStreamLine, natsProcess } from './nats-process.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClusterNode, StartOccasion } from '#ports';
+import type { ClusterNode, StartOccasion } from '#interfaces';
 import { postgresReplicated } from './postgres-replicated.ts';
 
 const standby: ClusterNode = { name: 'n2', index: 1, address: '198.51.100.2', all: ['n1', 'n2'] };

@@ -1,6 +1,6 @@
 import type { Micro } from '#definitions';
 import { DefiniteFailure, defineSystem, NotConnected, type Session, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import {
   clientRules,
   createData,

@@ -1,7 +1,7 @@
 import type { Client } from 'pg';
 import type { Session } from '#definitions';
 import { elementsIn, loadDriver, type Micro, sqlTransactions } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 const pg = await loadDriver<typeof import('pg')>('pg');
 

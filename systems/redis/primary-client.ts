@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { RedisClient } from './redis-client.ts';
 import { clientPort, ports, primaryName } from './sentinel.ts';
 

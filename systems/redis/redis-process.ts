@@ -1,7 +1,7 @@
 import type { Settings } from '#definitions';
 import { advertisedAddress, listeningPort, requireProgram, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 import { sentinelLines, serverLines } from './sentinel.ts';
 
 const sources = {

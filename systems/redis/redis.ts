@@ -1,5 +1,5 @@
 import { DefiniteFailure, defineSystem, type SystemDefinition } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { PrimaryClient } from './primary-client.ts';
 import { RedisClient } from './redis-client.ts';
 import { redisProcess } from './redis-process.ts';

@@ -1,5 +1,5 @@
 import type { Settings } from '#definitions';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 
 /** The same in each container. */
 export const ports = { server: 6379, sentinel: 26_379 } as const;

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Settings } from '#definitions';
 import { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
-import type { LocalNode } from '#ports';
+import type { LocalNode } from '#interfaces';
 import { commonLines, mainClass } from './configuration.ts';
 
 const debianJars = '/usr/share/java';

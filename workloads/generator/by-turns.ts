@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 
 /** The nodes whose clients may each issue one op. Every turn is a new object. */
 export type ClientTurn = Readonly<{ nodes: readonly string[] }>;

@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import { nextSubscriber, type Subscriber, subscriberAfter, watchOf } from './subscribers.ts';
 
 /** Follows a history of `publish` and `watch`. Then each subscriber watches at its node until it has the last acknowledged revision. */

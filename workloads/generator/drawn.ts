@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { Generator, Rng } from '#ports';
+import type { Generator, Rng } from '#interfaces';
 import type { Intent } from './intent.ts';
 
 /** How the ops of a generator follow from its state. */

@@ -1,5 +1,5 @@
 import type { Op, OpType } from '#checker';
-import type { Generator, PlannedOp, Rng } from '#ports';
+import type { Generator, PlannedOp, Rng } from '#interfaces';
 import type { WorkloadOptions } from '../workload.ts';
 
 export type DriveOptions = Readonly<{

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { Generator, PlannedOp } from '#ports';
+import type { Generator, PlannedOp } from '#interfaces';
 import { type DriveOptions, drive } from './drive.ts';
 import type { Intent } from './intent.ts';
 import { stagger } from './stagger.ts';

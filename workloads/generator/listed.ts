@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import type { Intent } from './intent.ts';
 
 /** An op of a fixed list. `atMs` counts from the start of the workload. `client`: its process, modulo the number of processes. */

@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 
 /** The number of clients per node with the default settings. */
 const waitingMax = 2;

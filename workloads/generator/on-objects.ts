@@ -1,4 +1,4 @@
-import type { Generator, Rng } from '#ports';
+import type { Generator, Rng } from '#interfaces';
 import { drawn } from './drawn.ts';
 import type { Intent } from './intent.ts';
 import { retiredPlace } from './retirement.ts';

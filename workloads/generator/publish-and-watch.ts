@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { Generator, GeneratorContext } from '#ports';
+import type { Generator, GeneratorContext } from '#interfaces';
 import { nextSubscriber, type Subscriber, subscriberAfter, watchOf } from './subscribers.ts';
 
 /** `home`: the node that it returns to; null: it goes from node to node. `answers` and `errors` count since it came to its node. */

@@ -1,4 +1,4 @@
-import type { Generator, GeneratorContext } from '#ports';
+import type { Generator, GeneratorContext } from '#interfaces';
 
 /** Runs all `sources` concurrently. `sourceOf` gives the index of a process's source. Ends when all have ended. */
 export function reserve(sources: readonly Generator[], sourceOf: (process: number) => number): Generator {

@@ -1,4 +1,4 @@
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 
 /** A whole number from 0 to `count` - 1. Each is half as likely as the one before it. */
 export function skewed(count: number, rng: Rng): number {

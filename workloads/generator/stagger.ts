@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 
 /**
  * Issues the ops of `source` at `ratePerSecond` on average, over all processes. 0: no ops. The gaps are uniformly

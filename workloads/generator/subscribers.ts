@@ -1,5 +1,5 @@
 import { type Op, pollOf } from '#checker';
-import type { GeneratorContext, PlannedOp } from '#ports';
+import type { GeneratorContext, PlannedOp } from '#interfaces';
 
 /** The state of a process that watches. A `watch` is a read and never ends in `info`, so the process stays the same. */
 export type Subscriber = Readonly<{

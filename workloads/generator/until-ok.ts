@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 import type { Intent } from './intent.ts';
 
 /**

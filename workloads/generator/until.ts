@@ -1,4 +1,4 @@
-import type { Generator } from '#ports';
+import type { Generator } from '#interfaces';
 
 /**
  * The ops of `source` that start before the end. `endNs` may be a function if the end can still move; it is called

@@ -1,4 +1,4 @@
-import type { BrokenInstance } from '#ports';
+import type { BrokenInstance } from '#interfaces';
 import { clientsColumn, type DiagramRow } from './diagram-row.ts';
 import { diagramSvg } from './diagram-svg.ts';
 import { foldedRows } from './folded-rows.ts';

@@ -1,5 +1,5 @@
 import type { Message } from '#cluster-node';
-import type { BrokenInstance } from '#ports';
+import type { BrokenInstance } from '#interfaces';
 import { eventsAround } from './around.ts';
 import { isMessage, type RecordedEvent } from './recorded-event.ts';
 

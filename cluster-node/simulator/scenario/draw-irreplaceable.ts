@@ -1,4 +1,4 @@
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { fullNodeSet, nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
 import type { Plot } from './plot.ts';
 import type { SimFault } from './sim-scenario.ts';

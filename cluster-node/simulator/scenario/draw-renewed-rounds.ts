@@ -1,4 +1,4 @@
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import { nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
 import { drawHoldBack } from './draw-messages.ts';
 import type { Plot, Submission } from './plot.ts';

@@ -1,4 +1,4 @@
-import type { Rng } from '#ports';
+import type { Rng } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import type { SimOperation, SimScenario } from './sim-scenario.ts';
 

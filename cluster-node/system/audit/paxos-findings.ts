@@ -1,4 +1,4 @@
-import type { AuditFinding } from '#ports';
+import type { AuditFinding } from '#interfaces';
 import { systemText, usesFastRounds } from '#quorums';
 import type { PaxosFacts } from './paxos-facts.ts';
 

@@ -1,7 +1,7 @@
 import type { TraceClaims } from '#checker';
 import { isRound, settingOf } from '#cluster-node';
 import { invariant } from '#foundation';
-import type { NamedVerdict } from '#ports';
+import type { NamedVerdict } from '#interfaces';
 import { type QuorumFamily, type QuorumSystem, quorumFamily, systemJson, systemText } from '#quorums';
 import type { PaxosFiles, QuorumsClaim } from '../paxos-files.ts';
 

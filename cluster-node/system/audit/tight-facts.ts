@@ -1,6 +1,6 @@
 import { countTightEvents } from '#checker';
+import type { ClockMode } from '#interfaces';
 import { parseFaultSpecs, type TightKinds, tightKinds } from '#nemesis';
-import type { ClockMode } from '#ports';
 import type { QuorumFamily } from '#quorums';
 import type { PaxosFiles } from '../paxos-files.ts';
 

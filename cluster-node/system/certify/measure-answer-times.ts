@@ -1,6 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { OperatingError } from '#foundation';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type DelayTable, priceOf, usualCircumstances } from '#quorums/report';
 import { type AnswerTime, answerTime } from '#rollout';

@@ -1,6 +1,6 @@
 import { isRound, settingOf } from '#cluster-node';
 import { instanceDiagram, type RecordedEvent } from '#cluster-node/simulator';
-import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#ports';
+import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { type AuditedPaxosPlan, kindOfRound } from '../audit/audit-paxos.ts';
 import { readEventsFile } from './events-file.ts';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { RecordedEvent } from '#cluster-node/simulator';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 
 /** The name of the file, beside the directories of the nodes. */
 export const eventsFile = 'events.jsonl.gz';

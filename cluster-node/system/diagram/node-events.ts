@@ -8,7 +8,7 @@ import {
   type TraceEvent,
 } from '#cluster-node';
 import { isQuietMessage, type RecordedEvent } from '#cluster-node/simulator';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import type { PaxosSettings } from '../paxos-system.ts';
 import { RecordedNode } from '../recorded-node.ts';
 

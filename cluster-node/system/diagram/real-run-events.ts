@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { eventsAround, type RecordedEvent } from '#cluster-node/simulator';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import { type Call, callsByName, seenCommand } from '../audit/witness/calls.ts';
 import type { PaxosSettings } from '../paxos-system.ts';
 import { nodeEvents, type RecordedLife, type SentMessage } from './node-events.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type VerdictKind } from '#checker';
 import { UsageError, waitUntil } from '#foundation';
-import { type KnownQuorums, type QuorumNode } from '#ports';
+import { type KnownQuorums, type QuorumNode } from '#interfaces';
 import { nodeNames, type QuorumSystem, quorumObjection, systemJson, systemText } from '#quorums';
 import { runningCluster } from './running-cluster.ts';
 

@@ -1,4 +1,4 @@
-import type { Fault } from '#ports';
+import type { Fault } from '#interfaces';
 import { closestQuorums, fullNodeSet, membersOf, type NodeSet, nodeNames, pathTest, type QuorumSystem } from '#quorums';
 
 /** Two operations that collide, and the partition that divides the votes between them. */

@@ -1,4 +1,4 @@
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { clientOf } from './decided-operations.ts';
 
 export type Invocations = Readonly<{

@@ -1,7 +1,7 @@
 import type { RoundKind } from '#cluster-node';
 import { invariant, OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
-import type { Cluster, Steering } from '#ports';
+import type { Cluster, Steering } from '#interfaces';
 
 const patienceMs = 10_000;
 const statusTimeoutMs = 1_000;

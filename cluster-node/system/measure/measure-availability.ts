@@ -1,6 +1,6 @@
 import { OperatingError } from '#foundation';
 import { openRun, writeJson } from '#harness/run';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { type CrashTolerance, crashTolerance, type QuorumPath, type QuorumSystem, withoutFast } from '#quorums';
 import { paxosSystem } from '../paxos-system.ts';
 import { preparePaxosRun } from '../plan/prepare-paxos-run.ts';

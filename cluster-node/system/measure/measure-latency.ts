@@ -1,6 +1,6 @@
 import { medianInterval } from '#foundation';
 import { openRun, writeJson } from '#harness/run';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { nodeNames, withoutFast } from '#quorums';
 import { type DelayTable, geographyOf } from '#quorums/report';
 import { readPaxosFiles } from '../paxos-files.ts';

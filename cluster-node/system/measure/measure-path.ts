@@ -1,7 +1,7 @@
 import type { RoundKind } from '#cluster-node';
 import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/environments';
-import type { ActiveFault, Cluster } from '#ports';
+import type { ActiveFault, Cluster } from '#interfaces';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { namesInWords } from '#rollout';
 import { readPaxosFiles } from '../paxos-files.ts';

@@ -1,4 +1,4 @@
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 
 /** The load: each client writes again as soon as it has its answer. */
 export const throughputClients = 32;

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { invariant, UsageError } from '#foundation';
 import { adminPortsOf, runDirectories } from '#harness/environments';
-import type { Address, QuorumNode } from '#ports';
+import type { Address, QuorumNode } from '#interfaces';
 import { paxosContact } from '../paxos-system.ts';
 
 /** The responding built-in nodes of a running cluster. `name`: the cluster's display name. */

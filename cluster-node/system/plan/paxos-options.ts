@@ -1,5 +1,5 @@
 import { defaultProtocolOptions, type ProtocolOptions } from '#cluster-node';
-import type { GivenOption } from '#ports';
+import type { GivenOption } from '#interfaces';
 import { type CardinalitySystem, type QuorumSystem, systemJson } from '#quorums';
 import type { PaxosPlan } from './paxos-plan.ts';
 

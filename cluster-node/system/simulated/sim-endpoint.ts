@@ -1,6 +1,6 @@
 import { type CommandOutcome, encodeCommand, type Value } from '#cluster-node';
 import type { VirtualTime } from '#cluster-node/simulator';
-import type { Attempt, Completion, Endpoint } from '#ports';
+import type { Attempt, Completion, Endpoint } from '#interfaces';
 import { completionOf } from '../completion-of.ts';
 import { operationOf } from '../operation-of.ts';
 import type { VirtualClock } from './virtual-clock.ts';

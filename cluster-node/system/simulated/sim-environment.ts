@@ -1,6 +1,6 @@
 import type { SimObserver } from '#cluster-node/simulator';
 import { supportedFaults } from '#harness/environments';
-import type { Capabilities, Cluster, Environment, RunPlace, System } from '#ports';
+import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { optionsOf } from '../recorded-node.ts';
 import { unsimulatedKinds } from './sim-fault-injector.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';

@@ -16,8 +16,8 @@ import {
   readClocks,
   StarveFault,
 } from '#harness/environments';
+import type { Clock, Fault, ProbeResult, QuorumNode } from '#interfaces';
 import { type BadLinks, injectedKinds } from '#nemesis';
-import type { Clock, Fault, ProbeResult, QuorumNode } from '#ports';
 import { SimFaultyNode } from './sim-faulty-node.ts';
 
 /** The parts of a simulated cluster that faults change. */

@@ -2,7 +2,7 @@ import type { SimNode } from '#cluster-node/simulator';
 import { OperatingError } from '#foundation';
 import type { FaultyNode, NodeLife } from '#harness/environments';
 import { waitOnClock } from '#harness/environments';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 /** A simulated node for faults that kill, start and stop nodes repeatedly. */
 export class SimFaultyNode implements FaultyNode {

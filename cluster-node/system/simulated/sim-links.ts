@@ -1,8 +1,8 @@
 import type { SimNetwork } from '#cluster-node/simulator';
 import { invariant } from '#foundation';
 import type { CuttableLinks, LinkObservation } from '#harness/environments';
+import type { Clock } from '#interfaces';
 import { Cuts, clientsSender, type Link } from '#nemesis';
-import type { Clock } from '#ports';
 
 const observeMs = 50;
 

@@ -1,6 +1,6 @@
 import { changeCommand, settingOf, type Value } from '#cluster-node';
 import type { SimNode, VirtualTime } from '#cluster-node/simulator';
-import type { QuorumChange, QuorumNode, QuorumSystem } from '#ports';
+import type { QuorumChange, QuorumNode, QuorumSystem } from '#interfaces';
 import type { SimPort } from './sim-endpoint.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 

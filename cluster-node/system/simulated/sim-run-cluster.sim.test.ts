@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RunRecorder, type SimObserver } from '#cluster-node/simulator';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { paxosSystem } from '../paxos-system.ts';
 import { SimEnvironment } from './sim-environment.ts';
 

@@ -20,7 +20,6 @@ import {
 } from '#cluster-node/simulator';
 import { invariant, OperatingError, seededRng } from '#foundation';
 import { MessageGate } from '#harness/environments';
-import { BadLinks, clientsSender } from '#nemesis';
 import type {
   Cluster,
   CollectedNode,
@@ -31,7 +30,8 @@ import type {
   RunPlace,
   Steering,
   UnexpectedExit,
-} from '#ports';
+} from '#interfaces';
+import { BadLinks, clientsSender } from '#nemesis';
 import { type PaxosStatus, roundText } from '../ask-node.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';

@@ -1,7 +1,7 @@
 import { changeCommand } from '#cluster-node';
 import type { SimNode } from '#cluster-node/simulator';
 import { OperatingError } from '#foundation';
-import type { HeldMessages, QuorumSystem, Steering } from '#ports';
+import type { HeldMessages, QuorumSystem, Steering } from '#interfaces';
 
 /** Steers simulated nodes. The network's gate controls their messages, and injected request events control their rounds. */
 export class SimSteering implements Steering {

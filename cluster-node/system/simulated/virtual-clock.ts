@@ -1,5 +1,5 @@
 import { VirtualTime } from '#cluster-node/simulator';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 const nanosecondMs = 1e-6;
 

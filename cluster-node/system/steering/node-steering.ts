@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { HeldMessages, Steering } from '#ports';
+import type { HeldMessages, Steering } from '#interfaces';
 import { type QuorumSystem, systemJson } from '#quorums';
 import { postAdmin } from '../admin-client.ts';
 

@@ -1,5 +1,5 @@
 import { encodeFrame } from '#cluster-node';
-import type { SteeringSupport } from '#ports';
+import type { SteeringSupport } from '#interfaces';
 import { NodeSteering } from './node-steering.ts';
 import { PeerStream } from './peer-stream.ts';
 

@@ -1,5 +1,5 @@
 import { encodeFrame, FrameError, FrameReader, peerFrameBytesMax } from '#cluster-node';
-import type { HeldMessage, PeerPart } from '#ports';
+import type { HeldMessage, PeerPart } from '#interfaces';
 
 /** Splits the byte stream from a node to a peer into its parts. A frame with many messages becomes single messages. */
 export class PeerStream {

@@ -1,6 +1,6 @@
 import { assertNever, waitUntil } from '#foundation';
+import type { CallRule, SystemCall } from '#interfaces';
 import { CallMatcher } from '#nemesis';
-import type { CallRule, SystemCall } from '#ports';
 import {
   ERRNO,
   EVENT,

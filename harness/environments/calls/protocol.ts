@@ -1,4 +1,4 @@
-import type { CallRule, RuleHits } from '#ports';
+import type { CallRule, RuleHits } from '#interfaces';
 import type { ProcessIdentity } from '../left-overs/index.ts';
 
 /** `arm`: traces `processes` and all their descendants. Paths below `directory` are reported relative to it. */

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { CallRule } from '#ports';
+import type { CallRule } from '#interfaces';
 import { signalProcess } from '../process/spawn-node.ts';
 import { TracedCalls } from './traced-calls.ts';
 import { missingTracing } from './tracing-remedy.ts';

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { moduleUrl, OperatingError } from '#foundation';
-import type { CallRule, NodeCalls, RuleHits } from '#ports';
+import type { CallRule, NodeCalls, RuleHits } from '#interfaces';
 import { identifyProcess } from '../left-overs/index.ts';
 import type { TracerAnswer, TracerQuestion, TracerState } from './protocol.ts';
 

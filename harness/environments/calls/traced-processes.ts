@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { errorMessage, fileTextOrNull } from '#foundation';
-import type { CallKind } from '#ports';
+import type { CallKind } from '#interfaces';
 import {
   ERRNO,
   EVENT,

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#ports';
+import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { ProcessEnvironment } from '../process/index.ts';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { faketimeRemedy, findFaketimeLibrary } from './faketime.ts';

@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { Clock, ClockObservation, ClockSkew, Fault, ProbeResult } from '#ports';
+import type { Clock, ClockObservation, ClockSkew, Fault, ProbeResult } from '#interfaces';
 import type { PreparedFault } from '../faults/begun-faults.ts';
 import { combineObservations, type NodeObservation } from '../faults/node-fault.ts';
 import type { ClockSetting } from './clock-file.ts';

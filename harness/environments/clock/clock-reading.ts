@@ -1,5 +1,5 @@
 import { isObject } from '#foundation';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 /**
  * How far a node's clocks were ahead of the controller's clocks at `atNs`, in milliseconds; negative: behind. The error is at

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ClockSkew } from '#ports';
+import type { ClockSkew } from '#interfaces';
 import type { ClockReading } from './clock-reading.ts';
 import { clockState, measuredRate } from './clock-state.ts';
 

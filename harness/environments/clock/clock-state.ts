@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { ClockSkew } from '#ports';
+import type { ClockSkew } from '#interfaces';
 import type { ClockReading } from './clock-reading.ts';
 
 /** The clock state that a node's readings prove: the requested skew, correct clocks, or neither yet. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#ports';
+import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { isDockerAbsent } from '../docker/testing/is-docker-absent.ts';
 import { standInSystem } from '../testing/stand-in-system.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { OperatingError } from '#foundation';
-import type { Clock, ClockMode } from '#ports';
+import type { Clock, ClockMode } from '#interfaces';
 import type { ClockedNode } from './clock-fault.ts';
 import { ClockFile, type ClockSetting } from './clock-file.ts';
 import { readClocks } from './clock-reading.ts';

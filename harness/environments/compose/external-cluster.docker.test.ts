@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { definedSystem } from '#definitions';
-import type { Cluster, ClusterNode } from '#ports';
+import type { Cluster, ClusterNode } from '#interfaces';
 import { loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { type Engine, engineOrThrow } from '../docker/engine.ts';

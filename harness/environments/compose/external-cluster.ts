@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import type { ExternalNodes } from '#ports';
+import type { ExternalNodes } from '#interfaces';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';

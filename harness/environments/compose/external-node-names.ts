@@ -1,5 +1,5 @@
 import type { Secrets } from '#foundation';
-import type { ExternalNodes } from '#ports';
+import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
 import { containersLabelled } from './external-containers.ts';
 import { projectNodes } from './project-nodes.ts';

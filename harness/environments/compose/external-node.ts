@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { OperatingError, waitUntil } from '#foundation';
-import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#ports';
+import type { Endpoint, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { containerProcess } from '../calls/index.ts';
 import { type ClockAgent, NodeClocks, PatchedClocks } from '../clock/index.ts';
 import { containerFile } from '../docker/container-file.ts';

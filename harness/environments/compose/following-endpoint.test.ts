@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Endpoint, NodeAddress } from '#ports';
+import type { Endpoint, NodeAddress } from '#interfaces';
 import { FollowingEndpoint } from './following-endpoint.ts';
 
 test('a client follows its node to a new address, and sends nothing while the node has none', async () => {

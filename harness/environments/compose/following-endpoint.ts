@@ -1,4 +1,4 @@
-import type { Attempt, Completion, Endpoint, NodeAddress } from '#ports';
+import type { Attempt, Completion, Endpoint, NodeAddress } from '#interfaces';
 
 export type FollowingEndpointParts = Readonly<{
   node: string;

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { OperatingError, UsageError } from '#foundation';
-import type { Address, ClusterNode } from '#ports';
+import type { Address, ClusterNode } from '#interfaces';
 import { agentStream, FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';

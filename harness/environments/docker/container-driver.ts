@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#ports';
+import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
 import { containerProcess } from '../calls/index.ts';
 import { type ClockAgent, faketimeInImage, NodeClocks, PatchedClocks } from '../clock/index.ts';
 import type { NodeDisk } from '../disk/index.ts';

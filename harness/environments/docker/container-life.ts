@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import type { Exit, System } from '#ports';
+import type { Exit, System } from '#interfaces';
 import type { NodeLife } from '../faults/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
 

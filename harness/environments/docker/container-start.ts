@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
 import { hiddenSecrets, type Secrets } from '#foundation';
-import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#ports';
+import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#interfaces';
 import { NodeFiles } from '../node-files.ts';
 import { installedInImage } from './node-image.ts';
 

@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 import type { NodeClocks } from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeFiles } from '../node-files.ts';

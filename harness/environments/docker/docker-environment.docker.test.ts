@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import type { Cluster } from '#ports';
+import type { Cluster } from '#interfaces';
 import { identifyProcess } from '../left-overs/index.ts';
 import { type Behaviour, standInSystem } from '../testing/stand-in-system.ts';
 import { DockerEnvironment } from './docker-environment.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#ports';
+import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#interfaces';
 import { missingTracing } from '../calls/index.ts';
 import { missingClockPatch } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import type { ActiveFault, Cluster, Grudge } from '#ports';
+import type { ActiveFault, Cluster, Grudge } from '#interfaces';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { DockerEnvironment } from './docker-environment.ts';
 import { meddle, meddleWithFilter } from './testing/engine-objects.ts';

@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import type { Address, NodePorts } from '#ports';
+import type { Address, NodePorts } from '#interfaces';
 import { forwardPort } from './controller/forward-port.ts';
 import { agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
 import type { PacketFilter } from './holder/protocol.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type Docker from 'dockerode';
 import { fileAsRun, isCheckout, OperatingError, packageRoot, programRoot } from '#foundation';
-import type { Installation } from '#ports';
+import type { Installation } from '#interfaces';
 import { type BuildComplaint, buildImage, type ContextFile, imageId } from './build-image.ts';
 import { type Engine, unlessRefused } from './engine.ts';
 import { type NodeBinary, nodeRemedy, nodesForImage } from './node-for-image.ts';

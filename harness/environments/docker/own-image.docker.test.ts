@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { UsageError, waitUntil } from '#foundation';
-import type { Cluster, ContainerSetup, System } from '#ports';
+import type { Cluster, ContainerSetup, System } from '#interfaces';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { buildImage } from './build-image.ts';
 import { DockerEnvironment } from './docker-environment.ts';

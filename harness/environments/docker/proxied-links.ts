@@ -1,5 +1,5 @@
 import { OperatingError, waitUntil } from '#foundation';
-import type { NodePorts } from '#ports';
+import type { NodePorts } from '#interfaces';
 import { ProxyNetwork, type ProxyNetworkOptions } from '../links/proxy-network.ts';
 import type { Holder } from './holder.ts';
 import { addressPool } from './run-network.ts';

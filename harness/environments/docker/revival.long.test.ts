@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
 import { ensureNodeImage, installedInImage } from './node-image.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ImageSource } from '#ports';
+import type { ImageSource } from '#interfaces';
 import { buildImage, imageId } from './build-image.ts';
 import { engineOrThrow } from './engine.ts';
 import type { HeldImage } from './held-image.ts';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { UsageError, waitUntil } from '#foundation';
-import type { ImageSource } from '#ports';
+import type { ImageSource } from '#interfaces';
 import { identifyProcess } from '../left-overs/index.ts';
 import { engineOrThrow } from './engine.ts';
 import { heldImage, sourcesMax } from './held-image.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { shellQuoted, UsageError } from '#foundation';
-import type { ImageSource } from '#ports';
+import type { ImageSource } from '#interfaces';
 import { buildImage, imageId } from './build-image.ts';
 import { dockerCommand, noDockerCommand } from './docker-command.ts';
 import type { Engine } from './engine.ts';

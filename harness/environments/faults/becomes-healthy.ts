@@ -1,5 +1,5 @@
 import { SystemClock } from '#foundation';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 

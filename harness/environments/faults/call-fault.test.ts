@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SystemClock } from '#foundation';
-import type { CallRule, SystemCall } from '#ports';
+import type { CallRule, SystemCall } from '#interfaces';
 import { CallFault } from './call-fault.ts';
 import type { FaultyNode } from './faulty-node.ts';
 

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { CallRule, Fault, NodeCalls, ProbeResult, RuleHits, SystemCall } from '#ports';
+import type { CallRule, Fault, NodeCalls, ProbeResult, RuleHits, SystemCall } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';

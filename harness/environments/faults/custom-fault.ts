@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { ClusterNode, CustomFault, Fault, NodeControl, ProbeResult } from '#ports';
+import type { ClusterNode, CustomFault, Fault, NodeControl, ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { nodeNamed } from './node-fault.ts';

@@ -1,7 +1,7 @@
 import { stat, truncate } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { invariant } from '#foundation';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 import { dataFiles, readBytes, writeBytes } from './data-files.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { waitOnClock } from './wait-on-clock.ts';

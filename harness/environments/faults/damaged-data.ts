@@ -1,5 +1,5 @@
 import { invariant, OperatingError } from '#foundation';
-import type { Fault, ProbeResult } from '#ports';
+import type { Fault, ProbeResult } from '#interfaces';
 import type { WatchedByte } from '../disk/index.ts';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { invariant } from '#foundation';
-import type { Fault, ProbeResult } from '#ports';
+import type { Fault, ProbeResult } from '#interfaces';
 import type { FaultyDisk } from '../disk/index.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';

@@ -1,4 +1,4 @@
-import type { Fault, NodeCalls } from '#ports';
+import type { Fault, NodeCalls } from '#interfaces';
 import type { FaultyDisk } from '../disk/index.ts';
 
 /** One incarnation of a node: from a start to the next exit. */

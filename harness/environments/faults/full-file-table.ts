@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { Clock, Fault, ProbeResult } from '#ports';
+import type { Clock, Fault, ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { type FileTable, fileTable, limitFiles } from './file-table.ts';

@@ -1,4 +1,4 @@
-import type { ActiveFault, Fault, ProbeResult } from '#ports';
+import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';

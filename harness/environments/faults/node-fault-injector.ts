@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Clock, ClusterNode, QuorumNode, System } from '#ports';
+import type { Clock, ClusterNode, QuorumNode, System } from '#interfaces';
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks, type TroubledLinks } from '../links/link-fault.ts';

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Clock, Fault, ProbeResult } from '#ports';
+import type { Clock, Fault, ProbeResult } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
 
 /** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal. */

@@ -1,5 +1,5 @@
 import { waitUntil } from '#foundation';
-import type { ActiveFault, Fault, ProbeResult } from '#ports';
+import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';

@@ -1,4 +1,4 @@
-import type { ActiveFault, Fault, ProbeResult } from '#ports';
+import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
 import { KillFault, type KillParts } from './kill-fault.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { QuorumNode, QuorumSystem, QuorumsFault } from '#ports';
+import type { QuorumNode, QuorumSystem, QuorumsFault } from '#interfaces';
 import { standaloneClock } from '../../../cluster-node/system/simulated/virtual-clock.ts';
 import { BegunFaults, type PreparedFault } from './begun-faults.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';

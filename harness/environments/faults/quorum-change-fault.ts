@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { BasicFault, Clock, ProbeResult, QuorumSystem, QuorumsFault } from '#ports';
+import type { BasicFault, Clock, ProbeResult, QuorumSystem, QuorumsFault } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import type { QuorumChanger } from './quorum-changer.ts';
 

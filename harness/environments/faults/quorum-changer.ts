@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Clock, KnownQuorums, QuorumNode, QuorumSystem } from '#ports';
+import type { Clock, KnownQuorums, QuorumNode, QuorumSystem } from '#interfaces';
 
 /** The quorums reported by the responding nodes. `latest`: the node with the latest quorums; `leader`: the one that leads with them. */
 export type SeenQuorums = Readonly<{

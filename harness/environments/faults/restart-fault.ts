@@ -1,5 +1,5 @@
 import { assertNever } from '#foundation';
-import type { Fault, ProbeResult } from '#ports';
+import type { Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { QuorumSystem } from '#ports';
+import type { QuorumSystem } from '#interfaces';
 import { systemText } from '#quorums';
 import { standaloneClock } from '../../../cluster-node/system/simulated/virtual-clock.ts';
 import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';

@@ -1,5 +1,5 @@
+import type { BasicFault, Clock, ProbeResult, QuorumSystem, QuorumsFault, StatusReport } from '#interfaces';
 import { cutOff, NamedQuorums } from '#nemesis';
-import type { BasicFault, Clock, ProbeResult, QuorumSystem, QuorumsFault, StatusReport } from '#ports';
 import { quorumFamily, systemText } from '#quorums';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';

@@ -1,5 +1,5 @@
+import type { Capabilities, Capability, Fault } from '#interfaces';
 import { faultType, injectedKinds } from '#nemesis';
-import type { Capabilities, Capability, Fault } from '#ports';
 
 /** Why something does not work here, and the remedy. Null: it works. */
 type Reasons<Key extends string> = Readonly<Partial<Record<Key, string | null>>>;

@@ -1,5 +1,5 @@
 import type { Patience } from '#foundation';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 
 /** Waits until `condition` holds; false: not within `timeoutMs`. Unlike `waitUntil` it also works in virtual time. */
 export async function waitOnClock(

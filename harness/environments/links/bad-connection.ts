@@ -1,5 +1,5 @@
+import type { SteeringSupport } from '#interfaces';
 import type { BadLinks, Link } from '#nemesis';
-import type { SteeringSupport } from '#ports';
 import type { SteeredConnection } from './steered-link.ts';
 
 /** The bad links of a cluster and the system's message format, which link faults need. */

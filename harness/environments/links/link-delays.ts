@@ -1,5 +1,5 @@
+import type { RunPlace } from '#interfaces';
 import type { Link } from '#nemesis';
-import type { RunPlace } from '#ports';
 
 /** The additional delay of each message on a link between nodes, in milliseconds. */
 export type LinkDelays = (link: Link) => number;

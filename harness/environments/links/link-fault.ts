@@ -1,5 +1,5 @@
+import type { Clock, Fault, ProbeResult } from '#interfaces';
 import { type BadLinks, grudgeLinks, type Link, type LinkCounts } from '#nemesis';
-import type { Clock, Fault, ProbeResult } from '#ports';
 import type { PreparedFault } from '../faults/begun-faults.ts';
 import { waitOnClock } from '../faults/wait-on-clock.ts';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { invariant } from '#foundation';
+import type { Address } from '#interfaces';
 import type { Link } from '#nemesis';
-import type { Address } from '#ports';
 import { type LinkQuality, readerOfBadLink } from './bad-connection.ts';
 import { ProxiedConnection, type ProxiedConnectionParts } from './proxied-connection.ts';
 import { type LinkSteering, SteeredLink } from './steered-link.ts';

@@ -1,6 +1,6 @@
 import { seededRng, UsageError } from '#foundation';
+import type { RunPlace, System } from '#interfaces';
 import { BadLinks } from '#nemesis';
-import type { RunPlace, System } from '#ports';
 import type { LinkQuality } from './bad-connection.ts';
 import { MessageGate } from './message-gate.ts';
 import type { LinkSteering } from './steered-link.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HeldMessage } from '#ports';
+import type { HeldMessage } from '#interfaces';
 import { MessageGate } from './message-gate.ts';
 
 const message = (from: string, to: string, instance: number): HeldMessage => ({

@@ -1,4 +1,4 @@
-import type { HeldMessage } from '#ports';
+import type { HeldMessage } from '#interfaces';
 
 type Waiting = Readonly<{ held: HeldMessage; pass(): void }>;
 

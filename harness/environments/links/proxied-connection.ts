@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import type { Address } from '#ports';
+import type { Address } from '#interfaces';
 import { DelayLine } from './delay-line.ts';
 import type { SteeredConnection } from './steered-link.ts';
 

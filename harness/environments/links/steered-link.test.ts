@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { PeerPart, SteeringSupport } from '#ports';
+import type { PeerPart, SteeringSupport } from '#interfaces';
 import { MessageGate } from './message-gate.ts';
 import { type SteeredConnection, SteeredLink } from './steered-link.ts';
 

@@ -1,5 +1,5 @@
+import type { SteeringSupport } from '#interfaces';
 import type { Link } from '#nemesis';
-import type { SteeringSupport } from '#ports';
 import type { MessageGate } from './message-gate.ts';
 
 /** The gate that holds the messages of a link, and the system's message format. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
 import { shellQuoted } from '#foundation';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { ProcessEnvironment } from './process-environment.ts';
 
 const never = new AbortController().signal;

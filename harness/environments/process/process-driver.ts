@@ -3,7 +3,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
-import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#ports';
+import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#interfaces';
 import {
   type ClockAgent,
   type ClockInterposition,

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import type { Cluster, Grudge } from '#ports';
+import type { Cluster, Grudge } from '#interfaces';
 import { identifyProcess, removeLeftOvers } from '../left-overs/index.ts';
 import { type Behaviour, standInSystem } from '../testing/stand-in-system.ts';
 import { ProcessEnvironment } from './process-environment.ts';

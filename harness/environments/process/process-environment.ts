@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { invariant, OperatingError } from '#foundation';
-import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#ports';
+import type { Capabilities, ClockMode, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { missingTracing } from '../calls/index.ts';
 import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary, missingClockPatch } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';

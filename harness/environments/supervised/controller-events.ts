@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import type { Exit } from '#ports';
+import type { Exit } from '#interfaces';
 import type { ControllerEvent } from '#simulator';
 
 /** What the supervisor sends to the standard input of its controller. */

@@ -1,5 +1,5 @@
 import { realpathSync } from 'node:fs';
-import type { Command } from '#ports';
+import type { Command } from '#interfaces';
 import { nodePlaces, packagesFolder, places } from '#simulator';
 
 type Variables = Readonly<Record<string, string>>;

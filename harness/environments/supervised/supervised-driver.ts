@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
-import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup } from '#ports';
+import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { NodeClocks, type ServerClocks } from '../clock/index.ts';
 import type { FaultyDisk } from '../disk/index.ts';

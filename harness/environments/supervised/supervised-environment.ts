@@ -1,5 +1,5 @@
 import { invariant, UsageError } from '#foundation';
-import type { Capabilities, Cluster, Environment, RunPlace, System } from '#ports';
+import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { ask } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
 import { startCluster } from '../cluster.ts';

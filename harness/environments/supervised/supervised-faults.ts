@@ -1,7 +1,7 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
+import type { NodeCalls } from '#interfaces';
 import type { Link } from '#nemesis';
-import type { NodeCalls } from '#ports';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../disk/index.ts';

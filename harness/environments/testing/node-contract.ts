@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { definedSystem } from '#definitions';
-import type { Environment } from '#ports';
+import type { Environment } from '#interfaces';
 import { loadDefinition } from '#systems';
 import { LogLines } from '../../report/page/log-lines.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { paxosContact, paxosLaunch } from '#cluster-node/system';
 import { majorities } from '#definitions';
-import type { System } from '#ports';
+import type { System } from '#interfaces';
 
 /** `broken` exits immediately, `sick` is never healthy, `stubborn` ignores SIGTERM. */
 export type Behaviour = 'broken' | 'sick' | 'stubborn';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { paxosSystem } from '#cluster-node/system';
-import type { Cluster, Completion, Endpoint, Environment, HeldMessage, RunPlace, Steering } from '#ports';
+import type { Cluster, Completion, Endpoint, Environment, HeldMessage, RunPlace, Steering } from '#interfaces';
 
 const never = new AbortController().signal;
 const nodes = ['n1', 'n2', 'n3'];

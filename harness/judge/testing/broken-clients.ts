@@ -1,4 +1,4 @@
-import type { Attempt, Completion, Endpoint } from '#ports';
+import type { Attempt, Completion, Endpoint } from '#interfaces';
 import type { Sabotage } from './sabotaged-run.ts';
 
 type Connect = NonNullable<Sabotage['connect']>;

@@ -1,4 +1,4 @@
-import type { Fault, Grudge } from '#ports';
+import type { Fault, Grudge } from '#interfaces';
 
 /** Cuts only one of each pair of links. */
 export function oneDirection(fault: Fault): Fault {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Op } from '#checker';
 import { paxosSimulation, paxosSystem, paxosTest } from '#cluster-node/system';
-import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#ports';
+import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#interfaces';
 import { readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../cluster-node/system/plan/paxos-run-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';

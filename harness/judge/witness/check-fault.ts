@@ -1,5 +1,5 @@
+import type { Grudge, WindowFault } from '#interfaces';
 import type { FaultPlan } from '#nemesis';
-import type { Grudge, WindowFault } from '#ports';
 
 const oneWay: readonly string[] = ['deaf', 'mute', 'clients'];
 

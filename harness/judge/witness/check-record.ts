@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { SystemProfile } from '#ports';
+import type { SystemProfile } from '#interfaces';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { checkFailures } from './check-failures.ts';

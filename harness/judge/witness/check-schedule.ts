@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { FaultKind } from '#interfaces';
 import { type FaultPlan, type FaultStep, kindOfWord, type NemesisEvent } from '#nemesis';
-import type { FaultKind } from '#ports';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { checkFault } from './check-fault.ts';
 

@@ -1,8 +1,8 @@
 import type { Op, Operation } from '#checker';
 import { pairOps } from '#checker';
 import { visibleText } from '#foundation';
+import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';
-import type { WindowFault } from '#ports';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';

@@ -1,4 +1,4 @@
-import type { CollectedNode, UnexpectedExit } from '#ports';
+import type { CollectedNode, UnexpectedExit } from '#interfaces';
 import { firstErrorLine } from '../../judge/first-error-line.ts';
 import { type Focus, keptLines } from './kept-lines.ts';
 import type { LogEvent } from './log-events.ts';

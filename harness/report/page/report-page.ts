@@ -1,6 +1,6 @@
 import type { ExplanationForms } from '#checker';
 import { escapedXml } from '#foundation';
-import type { SystemDrawing, SystemTable } from '#ports';
+import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';

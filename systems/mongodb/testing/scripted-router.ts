@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import type { Document } from 'mongodb';
-import type { ClusterNode } from '#ports';
+import type { ClusterNode } from '#interfaces';
 import { driver } from '../connect.ts';
 
 /** The answer to one command; `hang up` closes the connection instead. */

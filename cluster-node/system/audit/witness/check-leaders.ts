@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { wholeTrace } from '#cluster-node';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import { type Call, seenCommand } from './calls.ts';
 import type { InjectedFault } from './injected-faults.ts';
 

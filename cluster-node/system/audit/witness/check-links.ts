@@ -1,4 +1,4 @@
-import type { WindowFault } from '#ports';
+import type { WindowFault } from '#interfaces';
 import type { InjectedFault } from './injected-faults.ts';
 import type { TimedLife } from './run-times.ts';
 import { slotMs } from './sightings.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { JournalClaims } from '#checker';
 import { defaultProtocolOptions, type NodeSettings } from '#cluster-node';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { PaxosSettings } from '../../paxos-system.ts';
 import type { InjectedFault } from './injected-faults.ts';

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { WindowFault } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
-import type { WindowFault } from '#ports';
 
 /** A fault and its time span, as recorded by the harness. Times are milliseconds since the run began. */
 export type InjectedFault = Readonly<{

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type DecodedInputs, decodeInputs, InputsDamage, inputsDirectory } from '#cluster-node';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import { type NodeSightings, SightingCollector, type Sightings } from './sightings.ts';
 import { readSightingsFile, sightingsFile } from './sightings-file.ts';
 

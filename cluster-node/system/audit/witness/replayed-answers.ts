@@ -1,5 +1,5 @@
 import { InputsDamage, JournalDamage } from '#cluster-node';
-import type { CollectedNode } from '#ports';
+import type { CollectedNode } from '#interfaces';
 import type { PaxosSettings } from '../../paxos-system.ts';
 import { RecordedNode } from '../../recorded-node.ts';
 import type { NodeSightings, Sightings } from './sightings.ts';

@@ -1,5 +1,5 @@
+import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#interfaces';
 import { type FaultStep, plannedNeeds } from '#nemesis';
-import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#ports';
 import { usesFastRounds } from '#quorums';
 import { asTransaction } from '../../data-types.ts';
 import type { PaxosFiles } from '../../paxos-files.ts';

@@ -9,7 +9,7 @@ import {
   matchFingerprint,
   type SimScenario,
 } from '#cluster-node/simulator';
-import type { StepOutcome } from '#ports';
+import type { StepOutcome } from '#interfaces';
 import { checkSetting, counterexampleOf, nearestSafeSystem, type QuorumSystem } from '#quorums';
 import { readPaxosFiles } from '../../paxos-files.ts';
 import { paxosSystem } from '../../paxos-system.ts';

@@ -4,7 +4,7 @@ import {
   counterexampleScenario,
   matchFingerprint,
 } from '#cluster-node/simulator';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 import { type CardinalitySetting, checkSetting, counterexampleOf, settingText } from '#quorums';
 
 export type SweepOptions = Readonly<{

@@ -6,7 +6,7 @@ import {
   seededRng,
   simulate,
 } from '#cluster-node/simulator';
-import type { Clock, Rng } from '#ports';
+import type { Clock, Rng } from '#interfaces';
 
 export type FindRequest = Readonly<{
   scenario: SimScenario;

@@ -1,7 +1,7 @@
 import { readHistory } from '#checker';
 import { isObject, OperatingError, UsageError } from '#foundation';
 import { readJson, runFiles, workloadOf } from '#harness/run';
-import type { Clock } from '#ports';
+import type { Clock } from '#interfaces';
 import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
 import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';
 import { resentCommands } from './resent-commands.ts';

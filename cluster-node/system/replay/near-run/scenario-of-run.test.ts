@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { parseScenario, type SimScenario, scenarioText } from '#cluster-node/simulator';
-import type { WindowFault } from '#ports';
+import type { WindowFault } from '#interfaces';
 import { systemJson } from '#quorums';
 import { preparePaxosRun } from '../../plan/prepare-paxos-run.ts';
 import { playPlan } from '../play/play-plan.ts';

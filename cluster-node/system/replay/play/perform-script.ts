@@ -1,5 +1,5 @@
 import { assertNever, invariant, OperatingError } from '#foundation';
-import type { ActiveFault, Fault, HeldMessage, PlayStage, Steering, StepOutcome } from '#ports';
+import type { ActiveFault, Fault, HeldMessage, PlayStage, Steering, StepOutcome } from '#interfaces';
 import { PlayClients } from './play-clients.ts';
 import type { PlayScript, PlayStep } from './play-script.ts';
 import { SilenceWindow } from './silence-window.ts';

@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import { decodeCommand, type KeyValueOperation, type Value } from '#cluster-node';
 import { invariant } from '#foundation';
-import type { Completion, PlayStage } from '#ports';
+import type { Completion, PlayStage } from '#interfaces';
 
 /** One command: its process number in the history, and the nodes at which clients wait for its answer. */
 type Call = { readonly process: number; readonly waitingAt: Set<string>; isEnded: boolean; isSent: boolean };

@@ -10,7 +10,7 @@ import {
   withLeadersNamed,
 } from '#cluster-node/simulator';
 import { assertNever } from '#foundation';
-import type { ClockMode, ClockSkew } from '#ports';
+import type { ClockMode, ClockSkew } from '#interfaces';
 import { parseQuorumSystem, type QuorumSystem } from '#quorums';
 
 /** One step on a real cluster. Nodes are names; `atMs` is the time of the step in the simulation. */

@@ -1,5 +1,5 @@
+import type { Cluster, Fault, Recorder, Steering } from '#interfaces';
 import { isolate, type NemesisEvent } from '#nemesis';
-import type { Cluster, Fault, Recorder, Steering } from '#ports';
 
 /**
  * The period in which messages between nodes are held until they are released. It is recorded as a partition that isolates every node, with

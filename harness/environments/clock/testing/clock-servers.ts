@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import type { ActiveFault, Cluster, System } from '#ports';
+import type { ActiveFault, Cluster, System } from '#interfaces';
 import { ProcessEnvironment } from '../../process/index.ts';
 import { standInSystem } from '../../testing/stand-in-system.ts';
 

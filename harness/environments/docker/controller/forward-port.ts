@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
-import type { Address } from '#ports';
+import type { Address } from '#interfaces';
 
 /**
  * Forwards a free port of 127.0.0.1 to `target` until `closed`, and returns that port. It replaces a published port for a controller

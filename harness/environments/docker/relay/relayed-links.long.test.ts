@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { definedSystem } from '#definitions';
-import type { Cluster, Fault } from '#ports';
+import type { Cluster, Fault } from '#interfaces';
 import { loadDefinition } from '#systems';
 import { DockerEnvironment } from '../docker-environment.ts';
 import { engineOrThrow } from '../engine.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { invariant, OperatingError, seededRng, waitUntil } from '#foundation';
+import type { Address, RunPlace, System } from '#interfaces';
 import { BadLinks, type Link } from '#nemesis';
-import type { Address, RunPlace, System } from '#ports';
 import { linkDelays, noDelays } from '../../links/link-delays.ts';
 import type { PacketLinks } from '../../links/link-fault.ts';
 import { containerOutput } from '../container-output.ts';

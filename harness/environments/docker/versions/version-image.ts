@@ -1,5 +1,5 @@
 import { VersionUnavailable } from '#foundation';
-import type { VersionSource } from '#ports';
+import type { VersionSource } from '#interfaces';
 import { buildImage, imageId } from '../build-image.ts';
 import type { Engine } from '../engine.ts';
 import { type HeldImage, heldImage } from '../held-image.ts';

@@ -1,0 +1,81 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { forbiddenImports, harnessLayers } from './import-directions.ts';
+
+const root = join(import.meta.dirname, '../..');
+const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
+
+/** A row of the table of folders: names of folders, without backticks. */
+type Row = Readonly<{ folder: string; imports: readonly string[]; typesOf: readonly string[]; packages: string }>;
+
+const cells = tableBelow('| folder | imports |');
+const rows: readonly Row[] = cells.map(([folder = '', imports = '', typesOf = '', packages = ''], at) => ({
+  folder: named(folder)[0] ?? '',
+  imports: imports === 'all above' ? cells.slice(0, at).flatMap(([above = '']) => named(above)) : named(imports),
+  typesOf: named(typesOf),
+  packages,
+}));
+
+function tableBelow(head: string): readonly (readonly string[])[] {
+  const [table = ''] = page.slice(page.indexOf(head)).split('\n\n');
+  return table
+    .split('\n')
+    .slice(2)
+    .map((line) =>
+      line
+        .split('|')
+        .slice(1)
+        .map((cell) => cell.trim()),
+    );
+}
+
+function named(cell: string): readonly string[] {
+  return Array.from(cell.matchAll(/`([^`]+)`/g), ([, name = '']) => name);
+}
+
+/** Folders that are imported by their parts. */
+const faces: Readonly<Record<string, string>> = { harness: 'harness/plan', api: 'api/run' };
+
+function mayImport(folder: string, statement: string): boolean {
+  // Some imports are allowed only in one subfolder. The page lists them below the table.
+  const inside: Readonly<Record<string, string>> = { checker: 'claims' };
+  const file = [folder, inside[folder], 'a.ts'].filter((part) => part !== undefined).join('/');
+  return forbiddenImports(file, `${statement}\n`).length === 0;
+}
+
+test('the folder table in docs/architecture.md matches what the import test allows', () => {
+  expect(rows.length).toBeGreaterThan(10);
+  const folders = rows.map(({ folder }) => folder);
+  const said = rows.map(({ folder, imports, typesOf, packages }) => ({
+    folder,
+    values: imports.toSorted(),
+    types: typesOf.toSorted(),
+    node: packages !== '',
+    npm: packages === 'any',
+  }));
+  const permitted = folders.map((folder) => {
+    const allowed = (clause: string): string[] =>
+      folders
+        .filter((other) => other !== folder)
+        .filter((other) => mayImport(folder, `import ${clause} from '#${faces[other] ?? other}';`))
+        .toSorted();
+    const values = allowed('{ a }');
+    return {
+      folder,
+      values,
+      types: allowed('type { A }').filter((other) => !values.includes(other)),
+      node: mayImport(folder, "import { a } from 'node:fs';"),
+      npm: mayImport(folder, "import { a } from 'execa';"),
+    };
+  });
+  expect(said).toEqual(permitted);
+});
+
+test('every folder that the page describes exists', () => {
+  expect(rows.filter(({ folder }) => !existsSync(join(root, folder)))).toEqual([]);
+});
+
+test('the page lists the layers of harness in their order', () => {
+  expect(tableBelow('| layer |').flatMap(([layer = '']) => named(layer))).toEqual(harnessLayers);
+});

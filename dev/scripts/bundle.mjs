@@ -1,0 +1,189 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+// Bundles the sources into `dist`, for the package and for the command in a checkout. Plain JavaScript, because it runs on
+// whatever Node installs the package.
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const dist = join(root, 'dist');
+const recordFile = join(dist, 'sources.json');
+
+/** The modules behind `exports` in package.json. */
+const library = [
+  'checker/index.ts',
+  'checker/testing/index.ts',
+  'api/run/index.ts',
+  'api/vitest/index.ts',
+  'quorums/index.ts',
+  'definitions/index.ts',
+];
+
+/**
+ * The modules that are imported, started or run as a thread. Each gets a bundle with the same name. Modules in a group share
+ * chunks, and a command loads only the chunks that it needs. The library is a separate group, because it exports everything and so
+ * would load everything.
+ */
+export const entryGroups = [
+  [
+    'cli/main.ts',
+    'cluster-node/simulator/hunt/hunt-seed.ts',
+    'cluster-node/simulator/mutants/mutant-task.ts',
+    'harness/environments/watchdog/main.ts',
+  ],
+  library,
+  // Every check starts this thread, and one file loads faster than many chunks.
+  ['checker/check-worker.ts'],
+  // The tracer of a node, which starts in the middle of a run.
+  ['harness/environments/calls/main.ts'],
+  // The supervisor of a simulated run, and the controller that runs under it.
+  ['simulator/main.ts'],
+  ['systems/simulated-controller.ts'],
+  // These are copied into containers, so each must be a single file.
+  ['cluster-node/main.ts'],
+  ['harness/environments/docker/holder/agent.ts'],
+  ['harness/environments/clock/agent/main.ts'],
+  // These are embedded in a page.
+  ['harness/report/page/browser.ts'],
+  ['harness/report/page/log-browser.ts'],
+];
+
+/** This module resolves paths relative to itself, so it gets its own chunk, one level below `dist`. */
+const fileNames = 'foundation/file-as-run.ts';
+
+/** Polyfills for functions that Node 20 lacks. tsconfig.json forbids all other newer functions in the sources. */
+const node20Functions = join(root, 'dev/scripts/node-20-functions.mjs');
+
+/**
+ * Packages that dockerode loads for engines behind SSH and for BuildKit, neither of which Ballotproof uses. Some have install
+ * scripts, which make `pnpm add` fail.
+ */
+const leftOut = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs'];
+const leftOutModule = join(root, 'dev/scripts/left-out-package.cjs');
+
+/** Old chunks are kept for a day, because a running command may still have to load one. */
+const chunkLifeMs = 24 * 3_600_000;
+
+/** Whether `dist` is up to date: none of its inputs has changed since the build. */
+export function areBundlesFresh() {
+  try {
+    const record = JSON.parse(readFileSync(recordFile, 'utf8'));
+    return Object.entries(record).every(([path, changedMs]) => statSync(root + path).ctimeMs === changedMs);
+  } catch {
+    return false; // the bundles or a source are missing
+  }
+}
+
+/** Builds the bundles and records their sources. @throws if a source has an error */
+export async function makeBundles() {
+  const startedMs = Date.now();
+  const { rolldown } = await import('rolldown');
+  const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const sources = new Set();
+  const current = new Set();
+  const packages = new Set();
+  writeWhole(join(dist, 'refuse-old-library.js'), readFileSync(join(root, 'dev/scripts/refuse-old-library.mjs')));
+  for (const group of entryGroups) {
+    const isShared = group.length > 1;
+    const bundle = await rolldown({
+      cwd: root,
+      input: Object.fromEntries(
+        [...group, ...(isShared ? [fileNames] : [])].map((source) => [source.replace(/\.ts$/, ''), join(root, source)]),
+      ),
+      platform: 'node',
+      external: Object.keys({ ...dependencies, ...peerDependencies }),
+      resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
+      transform: {
+        target: 'node20',
+        inject: {
+          'Map.groupBy': [node20Functions, 'mapGroupBy'],
+          'Object.groupBy': [node20Functions, 'objectGroupBy'],
+          'Promise.withResolvers': [node20Functions, 'promiseWithResolvers'],
+        },
+      },
+    });
+    const { output } = await bundle.generate({
+      format: 'esm',
+      entryFileNames: '[name].js',
+      chunkFileNames: 'chunks/[name]-[hash].js',
+      codeSplitting: isShared,
+      banner: ({ isEntry, name }) =>
+        group === library && isEntry && library.includes(`${name}.ts`)
+          ? `import '${'../'.repeat(name.split('/').length - 1)}refuse-old-library.js';`
+          : '',
+    });
+    for (const file of await bundle.watchFiles) sources.add(relative(root, file));
+    await bundle.close();
+    // Write chunks first, so that an entry never refers to a missing chunk.
+    for (const { fileName, code, moduleIds } of output.toSorted((one, other) => one.isEntry - other.isEntry)) {
+      writeWhole(join(dist, fileName), code);
+      current.add(join(dist, fileName));
+      for (const id of moduleIds) {
+        const [folder] = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? [];
+        if (folder !== undefined) packages.add(folder);
+      }
+    }
+  }
+  removeOldChunks(current);
+  writeWhole(join(dist, 'third-party-licenses.txt'), licensesOf(Array.from(packages, String).toSorted()));
+  writeWhole(join(dist, 'commit.json'), `${JSON.stringify({ commit: commit() })}\n`);
+  writeWhole(recordFile, JSON.stringify(changeTimes(sources, startedMs)));
+}
+
+/** The licenses of the npm packages in the bundles. */
+function licensesOf(folders) {
+  return folders
+    .map((folder) => {
+      const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+      const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
+      const text = file === undefined ? '' : readFileSync(join(folder, file), 'utf8');
+      return `${name} ${version} (${license})\n\n${text.trim()}\n`;
+    })
+    .join(`\n${'-'.repeat(80)}\n\n`);
+}
+
+/** The change time of each source, by path. For packages, the lock file in node_modules counts. */
+function changeTimes(sources, startedMs) {
+  const own = [...sources].filter((path) => !path.includes('node_modules/') && existsSync(join(root, path)));
+  const clockTickMs = 20;
+  return Object.fromEntries(
+    [
+      ...own,
+      'package.json',
+      'node_modules/.package-lock.json',
+      'dev/scripts/bundle.mjs',
+      'dev/scripts/refuse-old-library.mjs',
+    ].map((path) => {
+      const { ctimeMs } = statSync(join(root, path));
+      // A file that changed during the build may be outdated in the bundles, so force a rebuild.
+      return [path, ctimeMs > startedMs - clockTickMs ? 0 : ctimeMs];
+    }),
+  );
+}
+
+/** Writes atomically: readers see the old or the new file, never a partial one. */
+function writeWhole(path, contents) {
+  mkdirSync(dirname(path), { recursive: true });
+  const partial = `${path}.${process.pid}`;
+  writeFileSync(partial, contents);
+  renameSync(partial, path);
+}
+
+function removeOldChunks(current) {
+  const chunks = join(dist, 'chunks');
+  for (const name of readdirSync(chunks)) {
+    const path = join(chunks, name);
+    if (!current.has(path) && Date.now() - statSync(path).mtimeMs > chunkLifeMs) rmSync(path, { force: true });
+  }
+}
+
+/** Returns null if git is unavailable. */
+function commit() {
+  if (!existsSync(join(root, '.git'))) return null;
+  try {
+    return execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
+  } catch {
+    return null;
+  }
+}

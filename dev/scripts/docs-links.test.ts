@@ -1,0 +1,58 @@
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { expect, test } from 'vitest';
+import { type DocumentLink, headingsOf, linksOf, pagesNamedIn } from './docs-links.ts';
+
+const root = join(import.meta.dirname, '../..');
+const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+const ignored = (path: string): boolean => /^(?:node_modules|store|dist)\b/.test(path);
+const documents = globSync('**/*.md', { cwd: root, exclude: ignored });
+const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude: ignored });
+
+/** Returns null if the target exists. `path` is relative to the project's directory; empty: the file itself. */
+function complaint(file: string, { line, path, heading }: DocumentLink): string | null {
+  if (!existsSync(join(root, path))) return `${file}:${line}: there is no ${path}`;
+  if (heading === null || headingsOf(read(path)).includes(heading)) return null;
+  return `${file}:${line}: ${path} has no heading #${heading}`;
+}
+
+test('links between documents point to an existing file and heading', () => {
+  const links = documents.flatMap((file) =>
+    linksOf(read(file)).map((link) => ({
+      file,
+      link: { ...link, path: link.path === '' ? file : posix.join(posix.dirname(file), link.path) },
+    })),
+  );
+  expect(links.length).toBeGreaterThan(50);
+  expect(links.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
+});
+
+test('pages referenced in source files exist', () => {
+  const named = sources
+    .filter((file) => !file.startsWith('dev/scripts/docs-links'))
+    .flatMap((file) => pagesNamedIn(read(file)).map((link) => ({ file, link })));
+  expect(named.length).toBeGreaterThan(10);
+  expect(named.flatMap(({ file, link }) => complaint(file, link) ?? [])).toEqual([]);
+});
+
+test.each([
+  ['docs', 'README.md'],
+  ['docs/paxos', 'docs/paxos/README.md'],
+])('every page in %s is linked from %s', (folder, index) => {
+  const linked = [index, ...linksOf(read(index)).map(({ path }) => posix.join(posix.dirname(index), path))];
+  const pages = documents.filter((file) => posix.dirname(file) === folder);
+  expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
+});
+
+test('links and heading anchors are parsed the way GitHub does', () => {
+  const text =
+    '# Why `no` snapshots?\n[a](b.md#c) [d](https://e.f) [g](#h)\n```\n# [i](j)\n```\n## 2.3 PICK: what\n## 2.3 PICK: what';
+  expect(headingsOf(text)).toEqual(['why-no-snapshots', '23-pick-what', '23-pick-what-1']);
+  expect(linksOf(text)).toEqual([
+    { line: 2, path: 'b.md', heading: 'c' },
+    { line: 2, path: '', heading: 'h' },
+  ]);
+  expect(pagesNamedIn('// see docs/protocol.md#x, or docs/a.txt')).toEqual([
+    { line: 1, path: 'docs/protocol.md', heading: 'x' },
+  ]);
+});

@@ -1,0 +1,28 @@
+// Node 20 lacks these functions. dev/scripts/bundle.mjs replaces the built-in ones by them.
+
+export function promiseWithResolvers() {
+  let resolve;
+  let reject;
+  const promise = new Promise((onResolve, onReject) => {
+    resolve = onResolve;
+    reject = onReject;
+  });
+  return { promise, resolve, reject };
+}
+
+export function mapGroupBy(items, keyOf) {
+  const groups = new Map();
+  let place = 0;
+  for (const item of items) {
+    const key = keyOf(item, place);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+    place += 1;
+  }
+  return groups;
+}
+
+export function objectGroupBy(items, keyOf) {
+  return Object.assign(Object.create(null), Object.fromEntries(mapGroupBy(items, keyOf)));
+}

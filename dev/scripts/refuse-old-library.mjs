@@ -1,0 +1,16 @@
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+
+// dev/scripts/bundle.mjs copies this file next to the library bundles, which import it first. In a checkout, the sources may have
+// changed since the build. An installed package has no scripts, so there it does nothing.
+
+const bundler = new URL('../dev/scripts/bundle.mjs', import.meta.url);
+if (existsSync(bundler) && process.features.require_module === true) {
+  const { areBundlesFresh } = createRequire(import.meta.url)(fileURLToPath(bundler));
+  if (!areBundlesFresh()) {
+    throw new Error(
+      'The library in dist is older than the sources of this checkout. Run "npm run prepare", then try again.',
+    );
+  }
+}
