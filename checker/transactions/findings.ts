@@ -22,7 +22,7 @@ export function shownTransaction(table: TransactionTable, t: number): ShownTrans
   };
 }
 
-/** One case of an anomaly. Its fields depend on the type, as in Elle (see `docs/checker.md`). */
+/** One case of an anomaly. Its fields depend on the type, as in Elle (see `docs/contributing/checker.md`). */
 export type AnomalyCase = Readonly<Record<string, unknown>>;
 
 /** Collects anomalies by type. Counts all cases and keeps at most `casesMax` of each. */

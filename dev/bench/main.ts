@@ -19,7 +19,7 @@ import { Report } from './report.ts';
 import { benchmarkRun, parseRunBenchOptions, runHeading, runLine } from './run-benchmark.ts';
 import { measureStarts, startReport } from './start-benchmark.ts';
 
-// `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/benchmarks.md has their results.
+// `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/contributing/benchmarks.md has their results.
 // Exit status: 0, 1 the measured cost is too high, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(255));

@@ -49,7 +49,7 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         --only: histories whose name contains TEXT (example: --only '5 values C=30')
        npm run bench -- checker --peer COMMAND [--peer COMMAND] [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS]
                         "ballotproof check" and other checkers by turns: wall time, CPU time, peak memory and verdicts;
-                        COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/benchmarks.md)
+                        COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/contributing/benchmarks.md)
        npm run bench -- node [options]
   --seconds NUMBER      duration of each load (default: 5)
   --warm-up NUMBER      duration of the warm-up before it, in seconds (default: 1)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { forbiddenImports, harnessLayers } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/contributing/architecture.md'), 'utf8');
 
 /** A row of the table of folders: names of folders, without backticks. */
 type Row = Readonly<{ folder: string; imports: readonly string[]; typesOf: readonly string[]; packages: string }>;
@@ -44,7 +44,7 @@ function mayImport(folder: string, statement: string): boolean {
   return forbiddenImports(file, `${statement}\n`).length === 0;
 }
 
-test('the folder table in docs/architecture.md matches what the import test allows', () => {
+test('the folder table in docs/contributing/architecture.md matches what the import test allows', () => {
   expect(rows.length).toBeGreaterThan(10);
   const folders = rows.map(({ folder }) => folder);
   const said = rows.map(({ folder, imports, typesOf, packages }) => ({

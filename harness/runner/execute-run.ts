@@ -23,7 +23,7 @@ export type RunOptions = Readonly<{
 export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
 
 /**
- * Executes a plan and judges the run: steps 3 to 9 of "A run in ten steps" in docs/architecture.md. The cluster is always
+ * Executes a plan and judges the run: steps 3 to 9 of "A run in ten steps" in docs/contributing/architecture.md. The cluster is always
  * removed, and the files are always kept.
  * @throws UsageError when this machine cannot run it, or the definition is broken; OperatingError RUN_FAILED with the run directory, when the
  * harness itself failed

@@ -19,7 +19,7 @@ const beyond = 2;
 export const counterSteps: Decider = {
   name: 'counter-steps',
   complexity: 'O(n log n)',
-  source: 'the earliest deadline first among equal changes; argument in docs/checker.md',
+  source: 'the earliest deadline first among equal changes; argument in docs/contributing/checker.md',
   decide,
 };
 

@@ -23,7 +23,7 @@ export function mutexWord({ input }: Action): Word {
 export const mutexTurns: Decider = {
   name: 'mutex-turns',
   complexity: 'O(n log n)',
-  source: 'the earliest deadline first, within each kind; argument in docs/checker.md',
+  source: 'the earliest deadline first, within each kind; argument in docs/contributing/checker.md',
   decide,
 };
 

@@ -15,7 +15,8 @@ import { setKind } from './set-calls.ts';
 export const setElements: Decider = {
   name: 'set-elements',
   complexity: 'O(n) where an element is added and removed once',
-  source: 'Abdulla et al., Efficient Linearizability Monitoring (PLDI 2025): sets; argument in docs/checker.md',
+  source:
+    'Abdulla et al., Efficient Linearizability Monitoring (PLDI 2025): sets; argument in docs/contributing/checker.md',
   decide,
 };
 
