@@ -1,8 +1,8 @@
 import { hiddenSecrets, type Secrets } from '#foundation';
 import type { CustomFault } from '#interfaces';
+import { textOf } from './clients/session-endpoint.ts';
 import type { SystemDefinition } from './definition.ts';
-import { processFaults } from './named-processes.ts';
-import { textOf } from './session-endpoint.ts';
+import { processFaults } from './nodes/named-processes.ts';
 
 /** All faults that a definition adds, by their name in `--nemesis`. */
 export function customFaultsOf({

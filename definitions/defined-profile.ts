@@ -1,8 +1,8 @@
 import { SupervisedEnvironment } from '#harness/environments';
 import type { GivenOption, SystemProfile } from '#interfaces';
 import { usualAliases } from '#workloads';
-import { type AuditedPlan, auditDefined, definedTitle } from './audit-defined.ts';
-import { quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
+import { type AuditedPlan, auditDefined, definedTitle } from './audit/audit-defined.ts';
+import { quorumsArgument, quorumsOfRun } from './quorums/declared-quorums.ts';
 
 /** What the plan of a run says about its definition. `customWorkloads` is called only if the run uses one. */
 export function definedProfile(

@@ -1,5 +1,6 @@
 export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#interfaces';
 export type { Claim } from './claims/claim.ts';
+export { type WatchClient, type WatchEvent, watchSession } from './clients/watch-session.ts';
 export {
   DefiniteFailure,
   defineFault,
@@ -10,5 +11,4 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export type { OwnFault } from './deprecated.ts';
-export { type WatchClient, type WatchEvent, watchSession } from './watch-session.ts';
 export { defineWorkload, type HistoryJudge, type Operation, type WorkloadDefinition } from './workload-definition.ts';

@@ -1,13 +1,15 @@
-export { auditDefinedClaims, claimQuorums } from './audit-defined.ts';
+export { auditDefinedClaims, claimQuorums } from './audit/audit-defined.ts';
 export { checkClaims } from './claims/check-claims.ts';
 export type { ClaimFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';
 export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from './claims/contested-picks.ts';
 export { instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
 export { tightEvidence } from './claims/tight-evidence.ts';
-export { declaredQuorums, quorumsArgument } from './declared-quorums.ts';
+export { loadDriver } from './clients/driver.ts';
+export { elementsIn, type Micro, sqlTransactions } from './clients/sql-transactions.ts';
+export { type Answer, TcpConnection } from './clients/tcp-connection.ts';
+export { type WatchEvent, watchSession } from './clients/watch-session.ts';
 export { definedProfile } from './defined-profile.ts';
-export { canRunInContainers, definedSystem } from './defined-system.ts';
 export {
   DefiniteFailure,
   defineSystem,
@@ -17,16 +19,15 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition } from './definition-file.ts';
-export { loadDriver } from './driver.ts';
-export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './local-form.ts';
-export { majorities } from './majority.ts';
 export { checkedDefinition } from './module-definition.ts';
-export { unpassable } from './plan-declared-quorums.ts';
-export { quorumRunOptions, refuseUnsafeQuorums } from './quorum-options.ts';
-export { readQuorumSystem, readQuorums } from './quorums-file.ts';
-export { elementsIn, type Micro, sqlTransactions } from './sql-transactions.ts';
+export { canRunInContainers, definedSystem } from './nodes/defined-system.ts';
+export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
+export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
+export { majorities } from './quorums/majority.ts';
+export { unpassable } from './quorums/plan-declared-quorums.ts';
+export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
+export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { systemOf } from './system-of.ts';
-export { type Answer, TcpConnection } from './tcp-connection.ts';
 export {
   capabilitiesOf,
   type DefinedRunPlan,
@@ -34,5 +35,4 @@ export {
   definitionOptions,
   testedDefinition,
 } from './tested-definition.ts';
-export { type WatchEvent, watchSession } from './watch-session.ts';
 export { customWorkloadsOf } from './workload-definition.ts';

@@ -3,16 +3,16 @@ import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { moduleUrl, suggestion, UsageError } from '#foundation';
-import { changeObjection, checkedQuorums } from './declared-quorums.ts';
+import { logPatternsObjection } from './audit/log-pattern.ts';
+import { textOf } from './clients/session-endpoint.ts';
 import { claimsObjection } from './defined-claims.ts';
 import type { SystemDefinition } from './definition.ts';
 import { huntObjection } from './hunt-offer.ts';
-import { inFolder } from './in-folder.ts';
-import { logPatternsObjection } from './log-pattern.ts';
-import { portsObjection } from './named-ports.ts';
-import { processNameObjection } from './process-name.ts';
-import { textOf } from './session-endpoint.ts';
-import { versionsObjection } from './versions.ts';
+import { inFolder } from './nodes/in-folder.ts';
+import { portsObjection } from './nodes/named-ports.ts';
+import { processNameObjection } from './nodes/process-name.ts';
+import { versionsObjection } from './nodes/versions.ts';
+import { changeObjection, checkedQuorums } from './quorums/declared-quorums.ts';
 
 /** A definition may import these, even if the package is not installed beside it. */
 const ownModules: ReadonlyMap<string, `${string}.ts`> = new Map([

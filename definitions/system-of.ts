@@ -1,8 +1,8 @@
 import { externalNodeNames } from '#harness/environments';
 import type { TestedSystem } from '#harness/plan';
-import { externalNodes } from './defined-system.ts';
 import type { LoadedDefinition } from './definition-file.ts';
-import { readSecrets } from './secrets.ts';
+import { externalNodes } from './nodes/defined-system.ts';
+import { readSecrets } from './nodes/secrets.ts';
 import { testedDefinition } from './tested-definition.ts';
 
 /** The system that a definition describes. Looks up the names of nodes that are defined elsewhere, and starts nothing. @throws UsageError */

@@ -1,5 +1,5 @@
+import { within } from '../clients/session-endpoint.ts';
 import type { Session } from '../definition.ts';
-import { within } from '../session-endpoint.ts';
 
 const answerTimeoutMs = 2_500;
 

@@ -1,5 +1,5 @@
 import type { ClusterNode } from '#interfaces';
-import { NodeDirectory } from '../node-directory.ts';
+import { NodeDirectory } from '../nodes/node-directory.ts';
 import { HttpPatience } from './http-patience.ts';
 
 /** The nodes of a cluster, and the node to which the clients of each node send their writes. All sessions of a run share it. */

@@ -1,10 +1,10 @@
 import type { Secrets } from '#foundation';
 import { errorMessage } from '#foundation';
 import type { ClusterNode } from '#interfaces';
+import { newRequestId } from '../clients/request-id.ts';
+import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
-import { newRequestId } from '../request-id.ts';
-import { excerpt } from '../secrets.ts';
-import type { Exchange, WitnessedSession } from '../witnessed-session.ts';
+import { excerpt } from '../nodes/secrets.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, type RequestKind } from './http-sender.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '#foundation';
 import type { SystemDefinition } from '../definition.ts';
-import { inContainer } from '../named-ports.ts';
+import { inContainer } from '../nodes/named-ports.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
 

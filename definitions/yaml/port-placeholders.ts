@@ -1,6 +1,6 @@
 import type { Fields } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
-import { portsObjection } from '../named-ports.ts';
+import { portsObjection } from '../nodes/named-ports.ts';
 import { eachName, listed, type PlaceholderValue } from './template.ts';
 
 type Placeholder = Exclude<PlaceholderValue, string>;

@@ -4,7 +4,7 @@ import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
 import { accessOf, bundledWorkload, bundledWorkloads, type Intent, usualAliases } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import { secretMarks, secretsAmong, withSecretVariables } from '../secrets.ts';
+import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { clientPort } from './client-port.ts';
 import { namesIn, portIn, quotingQuorums, secretsIn, templateIn } from './node-fields.ts';

@@ -2,9 +2,9 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { isObject, jsonOrNull, type Secrets } from '#foundation';
 import { bundledWorkload, keysOfTransaction } from '#workloads';
+import { newRequestId } from '../clients/request-id.ts';
 import { DefiniteFailure, type Session } from '../definition.ts';
-import { newRequestId } from '../request-id.ts';
-import { excerpt, secretVariables } from '../secrets.ts';
+import { excerpt, secretVariables } from '../nodes/secrets.ts';
 import { keyNumber } from './key-number.ts';
 
 /** A program that connects to a node. `command` is a shell command. */

@@ -1,7 +1,7 @@
 import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import { secretsAmong } from '../secrets.ts';
+import { secretsAmong } from '../nodes/secrets.ts';
 import { parseAnswerPart } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { HttpRoutes } from './http-routes.ts';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import type { YamlValue } from '#harness/yaml';
-import { textOf } from '../session-endpoint.ts';
+import { textOf } from '../clients/session-endpoint.ts';
 import { fileText } from './file-text.ts';
 
 /** In PEM: the authority that has signed the certificates of the nodes, and the certificate and key of the clients. */

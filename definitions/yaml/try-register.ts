@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { errorMessage, waitUntil } from '#foundation';
+import { within } from '../clients/session-endpoint.ts';
 import type { Session } from '../definition.ts';
-import { within } from '../session-endpoint.ts';
 import { NonsenseError } from './program-session.ts';
 
 export type RegisterTrial = Readonly<{

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, Cluster, UnexpectedExit } from '#interfaces';
 import { nodeNames, nodeSetOf, type QuorumSystem, quorumFamily } from '#quorums';
-import { readQuorums } from '../../definitions/quorums-file.ts';
+import { readQuorums } from '../../definitions/quorums/quorums-file.ts';
 import { observeFast } from './observe-fast.ts';
 import { observeClassic, observeLeaderChange } from './observe-paths.ts';
 import { ObservedCluster } from './observed-cluster.ts';

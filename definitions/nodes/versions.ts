@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
 import type { ImageSource } from '#interfaces';
-import type { Settings, SystemDefinition } from './definition.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
 
 /** The keys of `versions`. */
 export const versionKeys = ['conda', 'debian'] as const;

@@ -4,10 +4,10 @@ import { runInNewContext } from 'node:vm';
 import type { Op } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
+import { processEndAlarm } from '../nodes/named-processes.ts';
+import type { PlannedDefinition } from '../planned-definition.ts';
 import { busError, crashReader } from './crash-reports.ts';
 import { logPattern } from './log-pattern.ts';
-import { processEndAlarm } from './named-processes.ts';
-import type { PlannedDefinition } from './planned-definition.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
 export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms'> &

@@ -1,5 +1,5 @@
 import { cardinalityFamily, type QuorumFamily } from '#quorums';
-import type { SystemDefinition } from './definition.ts';
+import type { SystemDefinition } from '../definition.ts';
 import { majorities } from './majority.ts';
 
 /** How many nodes a system needs to make progress, in words. */

@@ -1,5 +1,5 @@
 import type { LocalNode } from '#interfaces';
-import type { Settings, SystemDefinition } from './definition.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
 
 const data = '/data-directory-of-the-node';
 

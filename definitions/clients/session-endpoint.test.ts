@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Attempt } from '#interfaces';
-import { DefiniteFailure, NotConnected, type Session } from './definition.ts';
+import { DefiniteFailure, NotConnected, type Session } from '../definition.ts';
 import { SessionEndpoint, within } from './session-endpoint.ts';
 
 const timeoutMs = 5000;

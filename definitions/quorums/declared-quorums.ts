@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '#foundation';
 import { looksLikeSetting, nodeNames, parseQuorumSystem, type QuorumSystem, systemJson } from '#quorums';
-import type { Settings, SystemDefinition } from './definition.ts';
-import type { PlannedDefinition } from './planned-definition.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import type { PlannedDefinition } from '../planned-definition.ts';
 import { readQuorumSystem } from './quorums-file.ts';
 
 /** The quorums with which the nodes of a run start; null if its definition declares none. */

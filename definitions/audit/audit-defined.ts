@@ -4,11 +4,11 @@ import type { RunPlan } from '#harness/plan';
 import type { CollectedNode, SystemAudit } from '#interfaces';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
 import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
+import { auditClaims, type ClaimsAudit } from '../claims/audit-claims.ts';
+import type { PlannedDefinition } from '../planned-definition.ts';
+import { declaredQuorums, quorumsOfRun } from '../quorums/declared-quorums.ts';
+import { neededQuorums, neededText } from '../quorums/needed-nodes.ts';
 import { auditLogs } from './audit-logs.ts';
-import { auditClaims, type ClaimsAudit } from './claims/audit-claims.ts';
-import { declaredQuorums, quorumsOfRun } from './declared-quorums.ts';
-import { neededQuorums, neededText } from './needed-nodes.ts';
-import type { PlannedDefinition } from './planned-definition.ts';
 
 /** The part of a run's plan that the audit needs. */
 export type AuditedPlan = Pick<RunPlan, 'nodes' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'> &

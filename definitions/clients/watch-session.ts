@@ -1,4 +1,4 @@
-import type { Session } from './definition.ts';
+import type { Session } from '../definition.ts';
 
 /** A change with its revision, or the notice that the server no longer has the changes up to the revision `compacted`. */
 export type WatchEvent = readonly [revision: number, value: unknown] | Readonly<{ compacted: number }>;

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#interfaces';
-import { loadDefinition } from '../systems/load-definition.ts';
+import { loadDefinition } from '../../systems/load-definition.ts';
+import { capabilitiesOf, testedDefinition } from '../tested-definition.ts';
 import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
-import { capabilitiesOf, testedDefinition } from './tested-definition.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-declared-quorums-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,5 +1,5 @@
 import { hiddenSecrets, type Secrets, secretPartLength, UsageError } from '#foundation';
-import type { Settings, SystemDefinition } from './definition.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
 import { replacedInShell } from './shell-words.ts';
 
 const excerptLengthMax = 200;

@@ -1,5 +1,5 @@
 import { errorMessage } from '#foundation';
-import { DefiniteFailure, type Session } from './definition.ts';
+import { DefiniteFailure, type Session } from '../definition.ts';
 
 /** One connection to an SQL server, as the transactions of `append` use it. */
 export type SqlConnection = Readonly<{

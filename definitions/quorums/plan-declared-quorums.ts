@@ -1,8 +1,8 @@
 import { UsageError, wholeNumber } from '#foundation';
 import { type CapableSystem, requireCapabilities } from '#harness/plan';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem, systemText, usesFastRounds } from '#quorums';
+import type { SystemDefinition } from '../definition.ts';
 import { quorumSettings } from './declared-quorums.ts';
-import type { SystemDefinition } from './definition.ts';
 import { refuseUnsafeQuorums } from './quorum-options.ts';
 import { readQuorumSystem } from './quorums-file.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { StartInContainer } from '#interfaces';
+import type { Session, SystemDefinition } from '../definition.ts';
 import { definedSystem } from './defined-system.ts';
-import type { Session, SystemDefinition } from './definition.ts';
 
 const variable = 'BALLOTPROOF_TEST_SECRET';
 const node = { name: 'n1', index: 0, address: '127.0.0.1', all: ['n1'] };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DefiniteFailure } from './definition.ts';
+import { DefiniteFailure } from '../definition.ts';
 import { type SqlConnection, sqlTransactions } from './sql-transactions.ts';
 
 /** A server that answers `failing` with an error, and records its statements. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { planTests } from '#harness/runner';
-import { defineSystem, type SystemDefinition } from './definition.ts';
-import { checkedDefinition } from './module-definition.ts';
-import { testedDefinition } from './tested-definition.ts';
+import { defineSystem, type SystemDefinition } from '../definition.ts';
+import { checkedDefinition } from '../module-definition.ts';
+import { testedDefinition } from '../tested-definition.ts';
 import { imageSource } from './versions.ts';
 
 const versions = { conda: ['kv'], debian: ['kv-server'] };

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { hiddenSecrets, type Secrets } from '#foundation';
 import type { Attempt, Completion, Endpoint, Receipt } from '#interfaces';
-import type { Session } from './definition.ts';
+import type { Session } from '../definition.ts';
+import { hiddenInValue } from '../nodes/secrets.ts';
 import { requestIdOf } from './request-id.ts';
-import { hiddenInValue } from './secrets.ts';
 
 /** Opens the session of a client at its node, for the workload of an attempt. */
 export type OpenSession<Opened extends Session> = (workload?: string) => Promise<Opened> | Opened;

@@ -1,4 +1,4 @@
-import type { Session } from './definition.ts';
+import type { Session } from '../definition.ts';
 
 /** A `Receipt` before its address is matched with a node. `port`: null if the client chooses it. */
 export type Exchange = Readonly<{

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { NotConnected } from './definition.ts';
+import { NotConnected } from '../definition.ts';
 
 /** The first answer in the received data: its request, and its length in bytes. */
 export type Answer<T> = Readonly<{ id: string | number; answer: T; bytes: number }>;

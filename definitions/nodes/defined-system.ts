@@ -11,19 +11,19 @@ import type {
 } from '#interfaces';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { usualAliases } from '#workloads';
-import { customFaultsOf, withoutSecrets } from './custom-faults.ts';
-import { quorumSettings } from './declared-quorums.ts';
-import { definedClaims } from './defined-claims.ts';
-import type { Settings, SystemDefinition } from './definition.ts';
+import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
+import { type WitnessedSession, witnessed } from '../clients/witnessed-session.ts';
+import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
+import { definedClaims } from '../defined-claims.ts';
+import type { Settings, SystemDefinition } from '../definition.ts';
+import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { neededQuorums } from '../quorums/needed-nodes.ts';
 import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
-import { neededQuorums } from './needed-nodes.ts';
 import { NodeDirectory } from './node-directory.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
-import { SessionEndpoint, textOf, within } from './session-endpoint.ts';
 import { hasDefaultVersion, imageSource } from './versions.ts';
-import { type WitnessedSession, witnessed } from './witnessed-session.ts';
 
 export type DefinedSystemParts = Readonly<{
   name: string;

@@ -6,7 +6,7 @@ import { UsageError } from '#foundation';
 import { quorumObjection, usesFastRounds } from '#quorums';
 import { readQuorumSystem } from './quorums-file.ts';
 
-const examples = join(import.meta.dirname, '..', 'examples');
+const examples = join(import.meta.dirname, '../../examples');
 const exampleFiles = readdirSync(examples).filter((name) => name.endsWith('.json'));
 
 describe('the examples', () => {
