@@ -40,6 +40,8 @@ export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence } from './naming/anomaly-sentence.ts';
+export { busError, crashReader } from './oracles/crash-reports.ts';
+export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
 export {
   plantLostElement,

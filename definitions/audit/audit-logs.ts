@@ -1,12 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { runInNewContext } from 'node:vm';
-import type { Op } from '#checker';
+import { busError, crashReader, type Op } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
-import { busError, crashReader } from './crash-reports.ts';
 import { logPattern } from './log-pattern.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */

@@ -1,6 +1,5 @@
+import type { NodeDigest } from '#checker';
 import type { Cluster } from '#interfaces';
-
-export type NodeDigest = Readonly<{ node: string; applied: number; digest: string }>;
 
 const askTimeoutMs = 2000;
 const askAgainMs = 200;
