@@ -110,7 +110,7 @@ async function helpCommands(path: readonly string[]): Promise<readonly Documente
   await parse([...path, '--help'], { writeOut: (part) => void (text += part) }).catch((error: unknown) => {
     if (!(error instanceof CommanderError && error.exitCode === 0)) throw error;
   });
-  const [, listed = ''] = /^(?:Commands|Test a cluster):\n([^]*)$/m.exec(text) ?? [];
+  const [, listed = ''] = /^(?:Commands|Test your system):\n([^]*)$/m.exec(text) ?? [];
   const children = Array.from(listed.matchAll(/^  ([a-z]+) /gm), ([, name = '']) => name).filter(
     (name) => name !== 'help',
   );

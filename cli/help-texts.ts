@@ -11,8 +11,16 @@ export const storeDefault = 'store';
 export const storeHelp = 'directory for the files of runs';
 export const jsonHelp = 'print the result as JSON';
 
+/** The heading of the commands and options that a user's own system does not need. It is the last one in every help. */
+export const builtInHeading = 'Built-in node:';
+
+/** The parser of an option that can be given several times. */
+export function collected(given: string, before: readonly string[] = []): readonly string[] {
+  return [...before, given];
+}
+
 /** Help for `--environment` in commands that start real nodes by default. */
-export const environmentHelp: string = `${environmentNames.join(', ')} (sim: the built-in node in virtual time) (default: docker if a Docker engine answers, else process)`;
+export const environmentHelp: string = `${environmentNames.join(', ')} (sim: the nodes run in virtual time) (default: docker if a Docker engine answers, else process)`;
 
 /** Joins words with commas and wraps them into indented lines of at most 80 characters. */
 export function inLines(words: readonly string[], indent = 2): string {

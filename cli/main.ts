@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { Command, CommanderError, type ParseOptionsResult } from 'commander';
+import { Command, CommanderError, Help, type ParseOptionsResult } from 'commander';
 import { errorLine, NoRoute, packageRoot } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { addWhenNamed } from './add-when-named.ts';
-import { exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
+import { builtInHeading, exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
 import { say } from './print.ts';
 import { errorStatus } from './print-error.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
@@ -54,8 +54,9 @@ export function commandLine(end: (status: number) => void): Command {
     .description('Fault-injection tests for distributed systems: real nodes, real faults, a verdict with evidence.')
     .version(packageVersion(), '--version', 'print the version')
     .addHelpText('after', `\n${exitStatuses}`)
-    .addHelpText('after', 'Example: ballotproof run register --environment sim --seed 4711')
+    .addHelpText('after', 'Example: ballotproof systems new my-kv')
     .configureHelp({
+      groupItems: (...items) => withBuiltInLast(new Help().groupItems(...items)),
       optionDescription: ({ description, defaultValue }) =>
         typeof defaultValue === 'string' ? `${description} (default: ${defaultValue})` : description,
     })
@@ -64,32 +65,31 @@ export function commandLine(end: (status: number) => void): Command {
       writeErr: () => undefined, // errors are printed once, by `main`
     })
     .exitOverride();
-  program.commandsGroup('Test a cluster:');
-  addWhenNamed(program, 'run', 'start a cluster, inject faults while clients work, and check the result', async (run) =>
-    (await import('./run-options.ts')).addRun(run, end),
-  );
-  addWhenNamed(program, 'check', 'check a stored run or a history file', async (check) =>
-    (await import('./check.ts')).addCheck(check, end),
-  );
-  program
-    .command('list')
-    .description('list the presets of "run"')
-    .addHelpText('after', '\nExample: ballotproof list')
-    .action(async () => end((await import('./list.ts')).listCommand()));
+  program.commandsGroup('Test your system:');
   addWhenNamed(
     program,
     'systems',
-    'list the systems that can be tested, and write and check your own definition',
+    'write (new) and try (check) the definition of your system; list the bundled systems',
     async (systems) => (await import('./systems/commands.ts')).addSystems(systems, end),
   );
-  addWhenNamed(
-    program,
-    'findings',
-    'reproduce published findings on databases, each with a control',
-    async (findings) => (await import('./findings.ts')).addFindings(findings, end),
+  addWhenNamed(program, 'run', 'start a cluster, inject faults while clients work, and check the result', async (run) =>
+    (await import('./run-options.ts')).addRun(run, end),
+  );
+  addWhenNamed(program, 'hunt', 'try random workloads and faults until a run fails', async (hunt) =>
+    (await import('./simulation/commands.ts')).addHunt(hunt, end),
+  );
+  addWhenNamed(program, 'replay', 'repeat a run, and say whether it fails again', async (replay) =>
+    (await import('./simulation/commands.ts')).addReplay(replay, end),
+  );
+  addWhenNamed(program, 'shrink', 'reduce a failing run to a small one that still fails', async (shrink) =>
+    (await import('./simulation/commands.ts')).addShrink(shrink, end),
   );
   addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and report what is new', async (nightly) =>
     (await import('./nightly.ts')).addNightly(nightly, end),
+  );
+  program.commandsGroup('Results and examples:');
+  addWhenNamed(program, 'check', 'check a stored run or a history file', async (check) =>
+    (await import('./check.ts')).addCheck(check, end),
   );
   program
     .command('compare <run> <other>')
@@ -99,31 +99,20 @@ export function commandLine(end: (status: number) => void): Command {
     .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>
       end(await (await import('./compare.ts')).compareCommand(one, other, options)),
     );
+  program
+    .command('list')
+    .description('list the presets of "run"')
+    .addHelpText('after', '\nExample: ballotproof list')
+    .action(async () => end((await import('./list.ts')).listCommand()));
+  addWhenNamed(
+    program,
+    'findings',
+    'reproduce published findings on databases, each with a control',
+    async (findings) => (await import('./findings.ts')).addFindings(findings, end),
+  );
   program.commandsGroup('Choose quorums:');
   addWhenNamed(program, 'quorum', 'check, list, compare, break, measure and change quorum settings', async (quorum) =>
     (await import('./quorum/commands.ts')).addQuorum(quorum, end),
-  );
-  program.commandsGroup('Find and reproduce bugs:');
-  addWhenNamed(program, 'hunt', 'run random scenarios, simulated or on your system, until one fails', async (hunt) =>
-    (await import('./simulation/commands.ts')).addHunt(hunt, end),
-  );
-  addWhenNamed(
-    program,
-    'replay',
-    'repeat a run, and say whether it fails again; for the built-in node with a message diagram',
-    async (replay) => (await import('./simulation/commands.ts')).addReplay(replay, end),
-  );
-  addWhenNamed(program, 'shrink', 'reduce a failing run to a small one that still fails', async (shrink) =>
-    (await import('./simulation/commands.ts')).addShrink(shrink, end),
-  );
-  addWhenNamed(program, 'explore', 'try every order of events in a small cluster', async (explore) =>
-    (await import('./explore.ts')).addExplore(explore, end),
-  );
-  addWhenNamed(
-    program,
-    'mutants',
-    'verify that deliberately broken protocols are caught and the correct protocol passes',
-    async (mutants) => (await import('./mutants.ts')).addMutants(mutants, end),
   );
   program.commandsGroup('This machine:');
   program
@@ -139,7 +128,25 @@ export function commandLine(end: (status: number) => void): Command {
     .action(async (options: Readonly<{ store: string }>) =>
       end(await (await import('./clean.ts')).cleanCommand(options)),
     );
-  return program.helpCommand('help [command]', 'show the help of a command');
+  program.helpCommand('help [command]', 'show the help of a command');
+  program.commandsGroup(builtInHeading);
+  addWhenNamed(program, 'explore', 'try every order of events in a small cluster', async (explore) =>
+    (await import('./explore.ts')).addExplore(explore, end),
+  );
+  addWhenNamed(
+    program,
+    'mutants',
+    'verify that deliberately broken protocols are caught and the correct protocol passes',
+    async (mutants) => (await import('./mutants.ts')).addMutants(mutants, end),
+  );
+  return program;
+}
+
+/** Commander would put the group of `--help` last. */
+function withBuiltInLast<Items>(groups: ReadonlyMap<string, Items>): Map<string, Items> {
+  return new Map(
+    [...groups].toSorted(([one], [other]) => Number(one === builtInHeading) - Number(other === builtInHeading)),
+  );
 }
 
 class Program extends Command {

@@ -2,17 +2,17 @@ import type { Command } from 'commander';
 import { type OptionHelp, runOptions } from '#harness/plan';
 import { namedFaults, targetWords } from '#nemesis';
 import { knownSystems, systemOptions } from '#systems';
-import { exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
+import { collected, exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
 import { type RunCommandOptions, runCommand } from './run.ts';
 
 const systemOption: OptionHelp = {
   group: 'System',
   flag: '--system <name or file>',
-  help: `system to test: ${Object.keys(knownSystems).join(', ')}, or the file of a definition`,
+  help: `system to test: the file of your definition, or ${Object.keys(knownSystems).join(', ')}`,
   default: 'paxos, the built-in node',
 };
 
-const groups = ['System', 'Cluster', 'Clients', 'Faults', 'Built-in node', 'Repetition and output'];
+const groups = ['System', 'Cluster', 'Clients', 'Faults', 'Repetition and output', 'Built-in node'];
 
 /** Adds options and the action to the `run` command. Their defaults are only shown, because a preset overrides them. */
 export function addRun(run: Command, end: (status: number) => void): void {
@@ -24,7 +24,7 @@ export function addRun(run: Command, end: (status: number) => void): void {
     const help = option.default === undefined ? option.help : `${option.help} (default: ${option.default})`;
     run.optionsGroup(`${option.group}:`);
     if (option.isRepeated !== true) run.option(option.flag, help);
-    else run.option(option.flag, help, (given: string, before?: readonly string[]) => [...(before ?? []), given]);
+    else run.option(option.flag, help, collected);
   }
   run
     .optionsGroup('Repetition and output:')
@@ -46,4 +46,5 @@ delay, crash and error hit system calls, also only of some files, and can end in
 
 ${unitsHelp}
 ${exitStatuses}
+Example: ballotproof run register --system examples/systems/my-kv-process.yaml --environment sim
 Example: ballotproof run register --environment sim --nemesis kill@leader,partition:ring --seed 7`;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { environmentHelp, jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
+import { builtInHeading, collected, environmentHelp, jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { askedFile } from './asked-system.ts';
 import type { BreakOptions } from './break.ts';
 import type { CertifyCommandOptions } from './certify.ts';
@@ -46,10 +46,11 @@ export function addQuorum(quorum: Command, end: (status: number) => void): void 
   addCheck(quorum, end);
   addList(quorum, end);
   addCompare(quorum, end);
-  addBreak(quorum, end);
-  addMeasure(quorum, end);
-  addChange(quorum, end);
   addCertify(quorum, end);
+  addMeasure(quorum, end);
+  quorum.helpCommand(true).commandsGroup(builtInHeading);
+  addBreak(quorum, end);
+  addChange(quorum, end);
 }
 
 function addCheck(quorum: Command, end: (status: number) => void): void {
@@ -96,7 +97,7 @@ function addCompare(quorum: Command, end: (status: number) => void): void {
 
 function addBreak(quorum: Command, end: (status: number) => void): void {
   withSystem(quorum.command('break').argument('[file]', fileHelp))
-    .description('show how unsafe quorums choose two values, and reproduce it on nodes')
+    .description('show how unsafe quorums choose two values, and reproduce it on built-in nodes')
     .option(
       '--on-broken-pick <how>',
       'what a coordinator does if two values may already be chosen: stop the node, or choose one of them (default: show both cases)',
@@ -175,10 +176,6 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .action(async (asked: string, options: CertifyCommandOptions) =>
       end(await (await import('./certify.ts')).certifyCommand(asked, options)),
     );
-}
-
-function collected(given: string, before: readonly string[] = []): readonly string[] {
-  return [...before, given];
 }
 
 function withSystem(command: Command): Command {

@@ -3,7 +3,7 @@ import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenari
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { repeatableRun } from '#systems';
-import { jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
+import { builtInHeading, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { huntCommand } from './hunt.ts';
@@ -19,24 +19,22 @@ import { type PlanOptions, planDefaults, replayPlanCommand } from './stored-plan
 
 /** Adds options and the action to the `hunt` command. */
 export function addHunt(command: Command, end: (status: number) => void): void {
-  command
-    .argument('[scenario]', 'scenario file to run with each seed (default: each seed draws its own scenario)')
+  withSystemOptions(command)
+    .argument('[scenario]', 'built-in node: scenario file to run with each seed (default: each seed draws its own)')
     .option('--seed <n>', 'first seed (default: random)')
     .option('--seeds <n>', 'number of seeds (default: as many as the time limit allows)')
     .option(
       '--time-limit <time>',
-      `time limit of the hunt, in seconds or such as 10m (default: ${huntDefaults.timeLimit}; with --system: ${systemHuntLimit}; none with --seeds)`,
+      `time limit of the hunt, in seconds or such as 10m (default: ${systemHuntLimit}; built-in node: ${huntDefaults.timeLimit}; none with --seeds)`,
     )
+    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)');
+  withSharedOptions(command)
     .option(
       '--seed-limit <time>',
       'time limit of one seed, in seconds or such as 2m; a slower seed is skipped and reported',
       huntDefaults.seedLimit,
     )
-    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
-    .option('--continue', 'continue after a failure');
-  withSystemOptions(withScenarioOptions(command))
-    .option('--store <dir>', storeHelp, storeDefault)
-    .option('--json', jsonHelp)
+    .option('--continue', 'continue after a failure')
     .addHelpText('after', huntHelp)
     .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) =>
       end(await (isSystemHunt(command, file) ? huntSystemCommand(options) : huntCommand(file, options))),
@@ -47,21 +45,16 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
-    .option(
-      '--tries <n>',
-      `for a run of a defined system: number of runs (default: ${planDefaults.tries}; simulated: 1)`,
-    )
+    .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
     .option(
       '--until <moment>',
-      'stop a simulated run: of a defined system at a time such as 12.4s, of the built-in node after this event number',
-    )
+      'stop a simulated run at a time such as 12.4s (built-in node: after this event number)',
+    );
+  withSharedOptions(command)
     .option('--around <what>', 'show only events near an instance (3), a time (1200ms) or a node (n1)')
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
-    .option('--svg <file>', 'write the diagram as SVG');
-  withScenarioOptions(command)
-    .option('--store <dir>', storeHelp, storeDefault)
-    .option('--json', jsonHelp)
+    .option('--svg <file>', 'write the diagram as SVG')
     .addHelpText('after', replayHelp)
     .action(async (run: string, options: ReplayOptions & PlanOptions) => end(await replayCommand(run, options)));
 }
@@ -83,51 +76,47 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions)
 /** Adds options and the action to the `shrink` command. */
 export function addShrink(command: Command, end: (status: number) => void): void {
   command
-    .argument('<run>', `${runHelp}; must be a failing run`)
-    .option(
-      '--out <file>',
-      'file for the small scenario (default: STORE/shrunk/TIME/scenario.json); for a plan, a copy of the result as JSON',
-    )
+    .argument('<run>', runHelp)
     .option(
       '--time-limit <time>',
       `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit} for a plan, ${shrinkDefaults.timeLimit} for a scenario)`,
     )
     .option(
+      '--tries <n>',
+      `number of runs on real nodes that measure the failure rate (default: ${planDefaults.tries})`,
+    )
+    .option('--workers <n>', 'simulations of a defined system at the same time (default: one for each core)')
+    .option(
+      '--out <file>',
+      'file for a copy of the result as JSON, or for the small scenario (default: STORE/shrunk/TIME/scenario.json)',
+    );
+  withSharedOptions(command)
+    .option(
       '--keep <what>',
       `harm: the violation that clients see, if any; rule: the first rule that was broken (default: ${shrinkDefaults.keep})`,
     )
     .option('--environment <name>', 'play the small scenario on real nodes too, message by message: process or docker')
-    .option(
-      '--tries <n>',
-      `number of runs on real nodes that measure the failure rate (default: ${planDefaults.tries})`,
-    )
-    .option(
-      '--workers <n>',
-      'for a simulated run of a defined system: plans tried at the same time (default: one for each core)',
-    )
-    .option('--svg <file>', 'write a diagram of the small scenario as SVG');
-  withScenarioOptions(command)
-    .option('--store <dir>', storeHelp, storeDefault)
-    .option('--json', jsonHelp)
+    .option('--svg <file>', 'write a diagram of the small scenario as SVG')
     .addHelpText('after', shrinkHelp)
     .action(async (run: string, options: ShrinkOptions) => end(await shrinkCommand(run, options)));
 }
 
-const runHelp = 'directory of a run, scenario file, or seed (with the options given to "hunt")';
+const runHelp =
+  'directory of a run, such as store/latest; built-in node: also a scenario file, or a seed with the options given to "hunt"';
 
-/** Adds the options for scenarios generated from seeds. */
-function withScenarioOptions(command: Command): Command {
-  command.optionsGroup('Scenarios drawn from a seed:');
+/** Adds the options for the output, and then those for scenarios drawn from seeds. Later options belong to the built-in node too. */
+function withSharedOptions(command: Command): Command {
+  command.option('--store <dir>', storeHelp, storeDefault).option('--json', jsonHelp).optionsGroup(builtInHeading);
   for (const [, flags, help] of scenarioFlags) command.option(flags, help);
-  return command.optionsGroup('Options:');
+  return command;
 }
 
 const huntHelp = `
-Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.
 With --system it runs real nodes, one run after the other, and stores a failing run in STORE/tries. It draws only faults
 that the system has to survive, and only settings that its definition offers in "hunt". Other options of "run", such as
---nodes or --rate, apply to every run; --seeds is the number of runs.
+--nodes, --quorums or --rate, apply to every run; --seeds is the number of runs.
 With --environment sim it simulates the system on all cores, and runs some seeds twice to see that they repeat.
+Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.
 Pass the directory of a failing run to "replay" or "shrink".
 
 ${unitsHelp}
@@ -150,6 +139,7 @@ with --until up to that event, and without a verdict.
 A run on processes or containers is repeated for each node separately, without a diagram.
 Exit status: 0 no violation (processes, containers: every node matched the record), 1 a violation, 2 it differs from the record,
 254 wrong usage, 255 Ballotproof itself failed.
+Example: ballotproof replay store/latest
 Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 
 const shrinkHelp = `
@@ -161,4 +151,5 @@ Every step keeps the fingerprint of the failure. Ctrl-C keeps the smallest failu
 
 Exit status: 1 a small failure was found, 0 the scenario does not fail, 2 the failure did not come back,
 254 wrong usage, 255 Ballotproof itself failed.
+Example: ballotproof shrink store/latest
 Example: ballotproof shrink testdata/directed/10-no-k2a.json --out small.json`;

@@ -8,6 +8,7 @@ import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
 import { knownSystems, loadSystem } from '#systems';
+import { collected } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
@@ -43,15 +44,15 @@ const helps: Readonly<Record<string, string>> = {
 /** Adds `--system` and the options of `run` to the `hunt` command. */
 export function withSystemOptions(command: Command): Command {
   command
-    .optionsGroup('A defined system:')
+    .optionsGroup('Your system:')
     .option(
       '--system <name or file>',
-      `system to hunt in: ${Object.keys(knownSystems).join(', ')}, or the file of a definition (default: ${builtIn}, the built-in node)`,
+      `system to hunt in: the file of your definition, or ${Object.keys(knownSystems).join(', ')} (default: ${builtIn}, the built-in node)`,
     );
   for (const [name, { flag, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
     const option = new Option(flag, helps[name]).hideHelp(helps[name] === undefined);
-    if (isRepeated === true) option.argParser((given, before?: readonly string[]) => [...(before ?? []), given]);
+    if (isRepeated === true) option.argParser(collected);
     command.addOption(option);
   }
   return command.optionsGroup('Options:');

@@ -156,7 +156,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   resend: {
     group: 'Clients',
     flag: '--resend <percent>',
-    help: 'share of operations sent more than once with the same id',
+    help: 'share of operations sent more than once with the same id; the default for a definition is 0',
     default: '10',
     parse: (text, { system }) => {
       const percent = decimalNumber('--resend', text.replace(/(?<=.)%$/, ''), { min: 0, max: 100, unit: 'percent' });
@@ -181,7 +181,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   nemesisInterval: {
     group: 'Faults',
     flag: '--nemesis-interval <time>',
-    help: 'length of a fault window, in seconds or such as 1m: the fault is active in the first half and healed in the second; 6 if the built-in node gets only quorum faults',
+    help: 'length of a fault window, in seconds or such as 1m: the fault begins with it, and is usually healed halfway; 6 if the built-in node gets only quorum faults',
     default: '10',
     parse: (text) => ({ nemesisIntervalMs: wholeMs('--nemesis-interval', text) }),
     print: ({ nemesisIntervalMs }) => nemesisIntervalMs / 1000,
@@ -229,7 +229,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
   rate: {
     group: 'Clients',
     flag: '--rate <per second>',
-    help: 'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended; 50 if all faults are quorum faults',
+    help: 'total operations per second of all clients, such as 1k; 0 disables them; max: each client issues the next one as soon as the last one has ended; a definition may set its own default; 50 if all faults are quorum faults',
     default: '200',
     parse: (text) => ({ ratePerSecond: askedRate(text) }),
     print: ({ ratePerSecond }) => ratePerSecond,
