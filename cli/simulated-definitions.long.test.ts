@@ -36,8 +36,15 @@ function definition(start = 'pass'): string {
 }
 
 async function check(start?: string): Promise<readonly [number | null, readonly string[]]> {
-  const { status, stdout } = await startBallotproof('systems', 'check', definition(start), '--environment', 'sim')
-    .ended;
+  const { status, stdout } = await startBallotproof(
+    'systems',
+    'check',
+    definition(start),
+    '--environment',
+    'sim',
+    '--store',
+    folder,
+  ).ended;
   return [status, stdout.split('\n').map((line) => line.trim().replace(/ {2,}/, ' '))];
 }
 

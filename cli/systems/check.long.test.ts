@@ -38,9 +38,14 @@ describe.skipIf(isDockerAbsent)('checking a definition', () => {
         .replace('./my-kv', join(examples, 'my-kv'))
         .replace('command: exec', 'command: rm -f /data.log; exec');
       writeFileSync(join(folder, 'my-kv.yaml'), definition);
-      const { status, stdout } = await startBallotproof('systems', 'check', join(folder, 'my-kv.yaml')).ended;
-      // The logs are kept if there were problems.
-      rmSync(/are in (\S+)/.exec(stdout)?.[1] ?? folder, { recursive: true });
+      const { status, stdout } = await startBallotproof(
+        'systems',
+        'check',
+        join(folder, 'my-kv.yaml'),
+        '--store',
+        folder,
+      ).ended;
+      expect(stdout).toContain(`are in ${folder}/checks/`);
       expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  answers: they contradict each other')]);
       expect(stdout).toContain('PROBLEM  cut connection: the write arrived 2 times');
     },

@@ -1,14 +1,14 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { canRunInContainers } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
 import type { PlannedTest, RunRequest } from '#harness/plan';
-import { workloadOfRun } from '#harness/run';
-import { environmentNamed } from '#harness/runner';
+import { newDirectory, workloadOfRun } from '#harness/run';
+import { environmentNamed, timeStamp } from '#harness/runner';
 import type { CheckFinding } from '#harness/trial';
 import { checkSimulation, checkSystem, simulationCheckOptions } from '#harness/trial';
 import { loadDefinition } from '#systems';
+import { storeDefault } from '../help-texts.ts';
 import { Interrupts } from '../interrupts.ts';
 import { say } from '../print.ts';
 import { planRuns } from '../run.ts';
@@ -20,19 +20,20 @@ export type CheckSystemOptions = Readonly<{
   set?: readonly string[];
   quorums?: string;
   unsafeQuorums?: boolean;
+  store: string;
 }>;
 
 /** Tries each feature that a run needs once, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
-  { environment: asked, workload: named, set, ...quorumOptions }: CheckSystemOptions,
+  { environment: asked, workload: named, set, store, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
   const { definition } = await loadDefinition(source);
   const name = asked ?? (canRunInContainers(definition) ? 'docker' : 'process');
   const workload = named ?? Object.keys(definition.workloads)[0] ?? 'register';
   const planned = async (options: RunRequest): Promise<PlannedTest> => {
     const given = { system: source, workload, ...(set !== undefined && { set }), ...quorumOptions };
-    const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store: '', testCount: '1' });
+    const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store, testCount: '1' });
     if (first === undefined) throw new UsageError(`${source} cannot be planned.`);
     return first;
   };
@@ -42,7 +43,9 @@ export async function checkSystemCommand(
   const environment = await environmentNamed(plan.environment, ['kill'], name === 'sim' ? profile : {});
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
   await environment.reach?.(test.system, interrupts.stop);
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-check-'));
+  const checks = resolve(store, 'checks');
+  const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
+  const directory = checkDirectory(checks);
   process.stdout.write(`${profile.title}, workload ${plan.workload}\n`);
   let problems = 0;
   const tell = ({ kind, text }: CheckFinding): void => {
@@ -62,6 +65,7 @@ export async function checkSystemCommand(
     return 1;
   }
   rmSync(directory, { recursive: true, force: true });
+  for (const folder of created) if (readdirSync(folder).length === 0) rmdirSync(folder);
   const next = [
     'npx ballotproof run',
     plan.workload,
@@ -71,7 +75,17 @@ export async function checkSystemCommand(
     ...(set ?? []).map((one) => `--set ${shellQuoted(one)}`),
     ...(quorumOptions.quorums === undefined ? [] : ['--quorums', shellQuoted(quorumOptions.quorums)]),
     ...(quorumOptions.unsafeQuorums === true ? ['--unsafe-quorums'] : []),
+    ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),
   ];
   process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
   return 0;
+}
+
+/** Its name is also the id of the containers, so it differs from those in other stores. @throws UsageError */
+function checkDirectory(checks: string): string {
+  try {
+    return newDirectory(checks, `${timeStamp(new Date())}-${process.pid}`);
+  } catch (error) {
+    throw new UsageError(`cannot create a folder in ${checks}; choose another --store.`, { cause: error });
+  }
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { collected, storeDefault } from '../help-texts.ts';
 import type { CheckSystemOptions } from './check.ts';
 
 /** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
@@ -8,8 +9,11 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .action(async () => end(await (await import('./list.ts')).listSystems()));
   systems
     .command('new')
-    .description('create a working example system that you can adapt')
-    .argument('<name>', 'name of the system; NAME.yaml and the folder NAME are created here')
+    .description('create a working example system that you can adapt; with an image if you have a Dockerfile')
+    .argument(
+      '<name>',
+      'name of the system; NAME.yaml and the folder NAME (if it exists: NAME-example) are created here',
+    )
     .addHelpText('after', '\nExample: ballotproof systems new my-kv')
     .action(async (name: string) => end((await import('./new.ts')).newSystem(name, process.cwd())));
   systems
@@ -18,13 +22,10 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .argument('<system>', 'the file of a definition, or the name of a system')
     .option('--environment <name>', 'docker, process or sim (default: docker, if the definition describes containers)')
     .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
-    .option(
-      '--set <key=value>',
-      'a setting of the system; can be given several times',
-      (given: string, before: readonly string[] | undefined) => [...(before ?? []), given],
-    )
+    .option('--set <key=value>', 'a setting of the system; can be given several times', collected)
     .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')
     .option('--unsafe-quorums', 'allow unsafe quorums')
+    .option('--store <dir>', 'directory that keeps the logs after a problem, in STORE/checks', storeDefault)
     .addHelpText('after', checkHelp)
     .action(async (system: string, options: CheckSystemOptions) =>
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),
@@ -34,4 +35,4 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
 const checkHelp = `
 With --environment sim it simulates one seed twice, and reports whether the run repeats.
 Exit status: 0 no problems, 1 problems were found, 254 the definition does not work, 255 Ballotproof itself failed.
-Example: ballotproof systems check ./my-kv.yaml`;
+Example: ballotproof systems check ./my-kv.yaml --environment sim`;

@@ -1,6 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadDefinition } from '#systems';
 import { newSystem } from './new.ts';
@@ -11,13 +11,49 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('a new system has a loadable definition, and never overwrites files', async () => {
+function write(path: string): void {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), 'mine');
+}
+
+const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
+
+test('without a Dockerfile, a new system runs as processes', async () => {
   expect(newSystem('shop-kv', folder)).toBe(0);
-  expect(readdirSync(folder)).toEqual(['shop-kv', 'shop-kv.yaml']);
-  const { name, definition } = await loadDefinition(join(folder, 'shop-kv.yaml'));
-  expect([name, definition.dockerfile]).toEqual(['shop-kv', join(folder, 'shop-kv')]);
-  expect(readFileSync(join(folder, 'shop-kv/server.py'), 'utf8')).toContain('HTTP');
+  expect(readdirSync(folder, { recursive: true })).toEqual(['shop-kv', 'shop-kv.yaml', 'shop-kv/server.py']);
+  const { definition } = await loadDefinition(join(folder, 'shop-kv.yaml'));
+  expect([definition.process, definition.dockerfile]).toEqual([expect.any(Function), undefined]);
   expect(() => newSystem('shop-kv', folder)).toThrow('shop-kv.yaml already exists');
+});
+
+test.each([
+  ['Dockerfile', 'shop', '"dockerfile: ."'],
+  ['shop/Dockerfile', 'shop-example', '"dockerfile: ./shop"'],
+])('beside %s it also has an image, and its files are in %s', async (own, code, hint) => {
+  write(own);
+  newSystem('shop', folder);
+  const { definition } = await loadDefinition(join(folder, 'shop.yaml'));
+  expect([definition.process, definition.dockerfile]).toEqual([expect.any(Function), join(folder, code)]);
+  expect(readdirSync(join(folder, code))).toEqual(['Dockerfile', 'server.py']);
+  expect(read('shop.yaml')).toContain(hint);
+  expect(read('shop.yaml')).toContain(`python3 ${code}/server.py`);
+  expect(read(own)).toBe('mine');
+});
+
+test('nothing is written through a link that leads nowhere', () => {
+  symlinkSync('elsewhere.yaml', join(folder, 'shop.yaml'));
+  expect(() => newSystem('shop', folder)).toThrow('shop.yaml already exists');
+  expect(readdirSync(folder)).toEqual(['shop.yaml']);
+});
+
+test('the first line leads editors to the schema, in the project if the package is installed there', () => {
+  const schemaOf = (name: string): string => {
+    newSystem(name, folder);
+    return resolve(folder, /^# yaml-language-server: \$schema=(.+)/.exec(read(`${name}.yaml`))?.[1] ?? '');
+  };
+  expect(schemaOf('one')).toBe(join(import.meta.dirname, '../../schemas/definition.json'));
+  write('node_modules/ballotproof/schemas/definition.json');
+  expect(schemaOf('other')).toBe(join(folder, 'node_modules/ballotproof/schemas/definition.json'));
 });
 
 test('an invalid name is rejected', () => {
