@@ -1,5 +1,5 @@
 import { type Engine, runInController } from '#harness/environments';
-import { type CommandResult, sendResult } from '#harness/nightly';
+import { type CommandMessage, sendResult } from '#harness/nightly';
 import { removeAllLeftOvers } from '#harness/runner';
 import { storeDefault } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
@@ -15,7 +15,7 @@ export async function inController(engine: Engine, args: readonly string[]): Pro
       interrupts: [interrupts.stop, interrupts.abandon],
       announce: say,
       write: (stream, text) => void process[stream].write(text),
-      send: (result) => void sent.push(sendResult(result as CommandResult)),
+      send: (result) => void sent.push(sendResult(result as CommandMessage)),
     });
   } finally {
     await Promise.all(sent);

@@ -71,10 +71,15 @@ test('no shard is empty, even with fewer tests than shards', () => {
 });
 
 test('two nightly runs are shown side by side', async () => {
-  const nights = [storeWith('1/1', passed), storeWith('1/1', passed, failed)];
+  const nights = [
+    storeWith('1/1', passed),
+    storeWith('1/1', passed, { ...failed, systems: [{ name: 'shop', commit: '3f2c1aa+' }] }),
+  ];
   const { stdout } = await callBallotproof(
     'compare',
     ...nights.map((store) => NightFiles.last(store)?.directory ?? ''),
   );
-  expect(stdout).toMatch(/verdict +green +red\nfinding f +- +new\n.*run set +not run +1 invalid/s);
+  expect(stdout).toMatch(
+    /verdict +green +red\nsystem shop +not recorded +commit 3f2c1aa\+\nfinding f +- +new\n.*run set +not run +1 invalid/s,
+  );
 });

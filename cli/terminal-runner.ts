@@ -1,3 +1,4 @@
+import { sendVersion } from '#harness/nightly';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
@@ -14,6 +15,7 @@ export function terminalRunner(
     stop,
     say,
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
+      await sendVersion(test.profile);
       await using view = options?.isQuiet === true ? null : showProgress();
       return await runAndReport(test, {
         store,

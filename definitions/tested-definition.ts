@@ -29,6 +29,7 @@ import { neededQuorums } from './quorums/needed-nodes.ts';
 import { inOrderOf, planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
+import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf } from './workload-definition.ts';
 
 /** The options of `run` that only definitions take. `set`: `key=value` each. */
@@ -95,7 +96,11 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
           image: system.image,
           quorums: declaredQuorums(system),
         }),
-        profile: definedProfile(plan, async () => custom, loaded.controller),
+        profile: {
+          ...definedProfile(plan, async () => custom, loaded.controller),
+          version: () =>
+            systemVersion(loaded, { settings, image: system.image, runsImage: plan.environment === 'docker' }),
+        },
       };
     },
   };

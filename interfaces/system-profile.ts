@@ -21,6 +21,16 @@ export type PlayStage = Readonly<{ cluster: Cluster; recorder: Recorder; opTimeo
 /** The result of one step of a script. `missing`: the parts of it that did not happen. */
 export type StepOutcome = Readonly<{ step: string; missing: readonly string[] }>;
 
+/** The code that the nodes of a run execute. An absent field is unknown. */
+export type SystemVersion = Readonly<{
+  name: string;
+  /** The commit of the definition's folder, followed by `+` if there are uncommitted changes. */
+  commit?: string;
+  /** The setting `version`. */
+  version?: string;
+  image?: string;
+}>;
+
 /** What the harness knows about the system of a plan. It follows from the plan alone, so a stored run is judged without starting anything. */
 export type SystemProfile = Readonly<{
   name: string;
@@ -28,6 +38,8 @@ export type SystemProfile = Readonly<{
   title: string;
   /** The value of `--system`. If it names a file, the run keeps a copy. */
   source: string;
+  /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
+  version?(): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */
   options: readonly GivenOption[];
   /** Another command than `run` that repeats the run; absent: there is none. */

@@ -3,6 +3,7 @@ import { escapedXml, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { htmlPage } from '../report/page/html-page.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
+import { testedSystems } from './tested-systems.ts';
 
 /**
  * A JUnit report for CI servers. It matches the schemas of Ant (JUnit.xsd) and Jenkins (junit-10.xsd); Ant's requires the
@@ -13,10 +14,14 @@ export function junitXml({ records, startedAt, tookMs, findings }: NightSummary)
   const cases = records.map((record) => testCase(record, known));
   const count = (element: string): number => cases.filter((text) => text.includes(`<${element}`)).length;
   const counts = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
+  const properties = Array.from(
+    testedSystems(records),
+    ([name, versions]) => `<property name="system ${escapedXml(name)}" value="${escapedXml(versions)}"/>`,
+  );
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
 <testsuite id="0" package="ballotproof" name="Ballotproof" ${counts} timestamp="${startedAt.slice(0, 19)}" hostname="localhost">
-<properties/>
+${properties.length === 0 ? '<properties/>' : `<properties>${properties.join('')}</properties>`}
 ${cases.join('\n')}
 <system-out/>
 <system-err/>
@@ -46,7 +51,7 @@ export function summaryForLog(
 ): string {
   const lines = [
     headline(verdict),
-    `  ${countsText(records)}`,
+    ...[countsText(records), ...testedLines(records)].map((line) => `  ${line}`),
     ...[...reasons, ...notes, ...gone.map((fingerprint) => `gone (${fingerprint})`)].map((line) => `  - ${line}`),
     ...findings.flatMap(({ fingerprint, shrunk, first }) => {
       const page = pageOf(first);
@@ -78,6 +83,7 @@ export function summaryMarkdown(summary: NightSummary): string {
     `# ${headline(verdict)}`,
     '',
     `Night of ${minuteOf(startedAt)} UTC. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.`,
+    ...testedLines(records).flatMap((line) => ['', plain(line)]),
     ...(reasons.length === 0 ? [] : ['', ...reasons.map((reason) => `- ${plain(reason)}`)]),
     ...(findings.length === 0 ? [] : ['', '| state | finding | times | repeat |', '| --- | --- | --- | --- |']),
     ...findings.map(
@@ -106,8 +112,8 @@ function nightSection({
 }: NightSummary): string {
   return `<section><h2>${escapedXml(minuteOf(startedAt))}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
-${list(reasons.map(escapedXml))}
-${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>NightlyFailure</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
+${list([...testedLines(records), ...reasons].map(escapedXml))}
+${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
 ${gone.length === 0 ? '' : `<p>Gone since the previous night: ${escapedXml(gone.join(', '))}.</p>`}
 ${list(notes.map(escapedXml))}
 </section>`;
@@ -122,6 +128,10 @@ function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk
 
 function list(items: readonly string[]): string {
   return items.length === 0 ? '' : `<ul>${items.map((item) => `<li>${item}</li>`).join('\n')}</ul>`;
+}
+
+function testedLines(records: readonly NightRecord[]): readonly string[] {
+  return Array.from(testedSystems(records), ([name, versions]) => `Tested: ${name}: ${versions}`);
 }
 
 function countsText(records: readonly NightRecord[]): string {

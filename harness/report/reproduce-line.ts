@@ -3,7 +3,7 @@ import type { GivenOption, SystemProfile } from '#interfaces';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
-/** The command that repeats a run. `commit`: the source commit; null: unknown. `directory`: where the run is stored. */
+/** The command that repeats a run. `commit`: that of Ballotproof; null: unknown. `directory`: where the run is stored. */
 export function reproduceLine(
   { plan, profile }: Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>,
   commit: string | null,
@@ -16,7 +16,7 @@ export function reproduceLine(
   const { name, given } =
     plan.isEdited === true ? { name: ['replay', directory], given: [] } : (profile.command ?? ofRun);
   const line = ['npx ballotproof', ...name.map(shellQuoted), ...given.flatMap(optionText)].join(' ');
-  return `${line}${commit === null ? '' : `   # at ${commit}`}`;
+  return `${line}${commit === null ? '' : `   # at Ballotproof commit ${commit}`}`;
 }
 
 function optionText([name, value]: GivenOption): readonly string[] {

@@ -63,7 +63,7 @@ export function indexPage(runs: readonly IndexedRun[]): string {
     `<h1>Runs</h1>
 <p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
 <p class="tools"><label>Search <input id="search" type="search"></label></p>
-<div class="scroll"><table><thead><tr><th>Verdict</th><th>Run</th><th>What</th><th>Seed</th><th>Result</th><th>Commit</th></tr></thead><tbody>
+<div class="scroll"><table><thead><tr><th>Verdict</th><th>Run</th><th>What</th><th>Seed</th><th>Result</th><th>Ballotproof commit</th></tr></thead><tbody>
 ${rows.join('\n')}
 </tbody></table></div>
 <script>

@@ -6,6 +6,6 @@ export { findLeftOvers } from './find-left-overs.ts';
 export { planTests, prepareTests, type TestRequest } from './plan-tests.ts';
 export { removeAllLeftOvers } from './remove-all-left-overs.ts';
 export { type ReportedRun, runAndReport } from './run-and-report.ts';
-export { sourceCommit } from './source-commit.ts';
+export { commitOf, sourceCommit } from './source-commit.ts';
 export { isSupervised, NotSimulated, superviseRun } from './supervise-run.ts';
 export type { TestRunner } from './test-runner.ts';

@@ -4,28 +4,25 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { packageRoot } from '#foundation';
 
-/**
- * The commit of Ballotproof's own sources, followed by `+` if they have uncommitted changes; null without git. An installed
- * package contains the commit that it was built from.
- */
+/** The commit of Ballotproof's own sources, as `commitOf` writes it. An installed package contains the commit that it was built from. */
 export async function sourceCommit(): Promise<string | null> {
   // An installed package is inside another project, whose commit would be wrong.
-  if (!existsSync(new URL('.git', packageRoot))) return packedCommit();
-  const [head, changes] = await Promise.all([
-    git('rev-parse', '--short', 'HEAD'),
-    git('status', '--porcelain', '-uno'),
-  ]);
-  if (head === null) return null;
-  return `${head.trim()}${changes === null || changes === '' ? '' : '+'}`;
+  return existsSync(new URL('.git', packageRoot)) ? commitOf(fileURLToPath(packageRoot)) : packedCommit();
 }
 
-/** The output of git, or null if it fails. */
-async function git(...args: readonly string[]): Promise<string | null> {
-  const command = ['-C', fileURLToPath(packageRoot), ...args];
-  return promisify(execFile)('git', command, { timeout: 5000 }).then(
-    ({ stdout }) => stdout,
-    () => null,
-  );
+/** The commit of the repository that tracks `folder`, followed by `+` if tracked files have changed; null: git does not know it. */
+export async function commitOf(folder: string): Promise<string | null> {
+  const git = (...args: readonly string[]): Promise<string | null> =>
+    promisify(execFile)('git', ['--no-optional-locks', '-C', folder, ...args], { timeout: 5000 }).then(
+      ({ stdout }) => stdout.trim(),
+      () => null,
+    );
+  const [head, changes] = await Promise.all([
+    // This fails if the commit does not have the folder, such as one in `node_modules`.
+    git('rev-parse', 'HEAD:./').then((tree) => tree && git('rev-parse', '--short', 'HEAD')),
+    git('status', '--porcelain', '-uno'),
+  ]);
+  return head === null || changes === null ? null : `${head}${changes === '' ? '' : '+'}`;
 }
 
 /** Written by `dev/scripts/bundle.mjs`. */

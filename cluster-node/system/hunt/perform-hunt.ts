@@ -35,7 +35,7 @@ export async function performHunt(plan: HuntPlan, { clock, stop, observe, ...pla
   const kept = ({ seed }: Readonly<{ seed: number }>): Pick<ReportedFailure, 'directory' | 'command'> => {
     const directory = store.directoryOf(seed);
     const again = directory === null ? plan.argumentsFor(seed) : shellQuoted(directory);
-    return { directory, command: `npx ballotproof replay ${again}   # at ${commit ?? 'an unknown commit'}` };
+    return { directory, command: `npx ballotproof replay ${again}   # at Ballotproof commit ${commit ?? 'unknown'}` };
   };
   const tookMs = Math.round(clock.nowNs() / 1e6);
   const report = huntReport(tally, { commit, firstSeed, wanted: seeds, durationMs: tookMs, workers }, kept);

@@ -50,7 +50,7 @@ test('a name that contains a quote or a command stays a single shell word', () =
 test('includes the commit if it is known', () => {
   const plan = preparePaxosRun('register', { seed: '7' });
   expect(reproduceLine(paxosTest(plan), '3f2c1aa')).toMatch(
-    /^npx ballotproof run register .* --seed 7 {3}# at 3f2c1aa$/,
+    /^npx ballotproof run register .* --seed 7 {3}# at Ballotproof commit 3f2c1aa$/,
   );
   expect(reproduceLine(paxosTest(plan), null)).toMatch(/--seed 7$/);
 });

@@ -1,3 +1,4 @@
+import type { SystemProfile, SystemVersion } from '#interfaces';
 import { type RunOutcome } from '../../../judge/exit-status.ts';
 import { type RunResults } from '../../../report/write-report.ts';
 
@@ -8,6 +9,9 @@ export type CommandResult =
   /** A hunt on a defined system that found nothing. If it finds a violation, it sends that run. */
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
+
+/** A result, or the version of the system before each run. */
+export type CommandMessage = CommandResult | Readonly<{ kind: 'system'; system: SystemVersion }>;
 
 /** The part of a hunt's report that does not depend on the system. */
 type HuntResult = Readonly<{
@@ -21,9 +25,15 @@ type HuntResult = Readonly<{
 export const sendsResultsVariable = 'BALLOTPROOF_SENDS_RESULTS';
 
 /** Sends a result to the parent process, if it has asked for results. */
-export async function sendResult(result: CommandResult): Promise<void> {
+export async function sendResult(result: CommandMessage): Promise<void> {
   if (process.env[sendsResultsVariable] === undefined) return;
   await new Promise((resolve) => process.send?.(result, resolve) ?? resolve(null));
+}
+
+/** Sends the version of a system to the parent process, if it has asked for results. */
+export async function sendVersion(profile: SystemProfile): Promise<void> {
+  if (process.env[sendsResultsVariable] === undefined || profile.version === undefined) return;
+  await sendResult({ kind: 'system', system: await profile.version() });
 }
 
 /** The verdict of a result, and the sentence that explains it. A hunt without failures has no sentence. */

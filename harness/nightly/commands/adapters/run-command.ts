@@ -3,11 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
 import { packageRoot } from '#foundation';
+import type { SystemVersion } from '#interfaces';
 import { strongestOutcome } from '../../../judge/exit-status.ts';
 import { failedCheck } from '../../../judge/failed-check.ts';
 import { commandWords } from '../command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
-import { type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
+import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -32,6 +33,8 @@ export type CommandOutcome = Readonly<{
   directory: string | null;
   /** The command that repeats it. */
   reproduce: string;
+  /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
+  systems?: readonly SystemVersion[];
   tookMs: number;
 }>;
 
@@ -59,6 +62,7 @@ export async function runCommand({
   return {
     ...verdictOfResult(result),
     ...details,
+    systems: result.systems,
     directory: directory === null || store === undefined ? directory : relative(store, directory),
     tookMs: Math.round(performance.now() - startMs),
   };
@@ -68,7 +72,7 @@ export async function runCommand({
 export async function resultOfCommand(
   args: readonly string[],
   { timeLimitMs, signal }: Pick<CommandRequest, 'timeLimitMs' | 'signal'>,
-): Promise<CommandResult> {
+): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[] }>> {
   const ended = await execa(process.execPath, [program, ...args], {
     env: { [sendsResultsVariable]: '1' },
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -81,12 +85,16 @@ export async function resultOfCommand(
     forceKillAfterDelay: graceMs,
     reject: false,
   });
-  const results = ended.ipcOutput as readonly unknown[] as readonly CommandResult[];
+  const messages = ended.ipcOutput as readonly unknown[] as readonly CommandMessage[];
+  const results = messages.filter((message) => message.kind !== 'system');
+  const sent = messages.filter((message) => message.kind === 'system');
+  const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
   const result = results.findLast((one) => verdictOfResult(one).verdict === strongest);
   // A process that crashed has sent nothing.
   const lastLine = ended.stderr.trim().split('\n').at(-1);
-  return result ?? { kind: 'error', sentence: lastLine || `it ended with status ${ended.exitCode ?? ended.signal}` };
+  const sentence = lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`;
+  return { ...(result ?? { kind: 'error', sentence }), systems };
 }
 
 function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {

@@ -1,0 +1,29 @@
+import { dirname } from 'node:path';
+import { commitOf } from '#harness/runner';
+import type { SystemVersion } from '#interfaces';
+import type { Settings } from './definition.ts';
+import type { LoadedDefinition } from './definition-file.ts';
+import { imageSource } from './nodes/versions.ts';
+
+/** `image`: the value of `--image`. */
+type Nodes = Readonly<{ settings: Settings; image: string | null; runsImage: boolean }>;
+
+/** What is known about the code that the nodes of a run execute. */
+export async function systemVersion(
+  { name, source, definition, isBundled = false }: LoadedDefinition,
+  { settings, image: asked, runsImage }: Nodes,
+): Promise<SystemVersion> {
+  // The folder of a bundled definition has the commit of Ballotproof.
+  const commit = isBundled ? null : await commitOf(dirname(source));
+  const image = runsImage ? imageSource(definition, settings, asked) : null;
+  const { version = '' } = settings;
+  // A version that selects the image says nothing about an installed program, or about another image.
+  const selectsImage = definition.versions !== undefined || definition.image?.includes('{version}') === true;
+  const isInUse = !selectsImage || (runsImage && asked === null);
+  return {
+    name,
+    ...(commit !== null && { commit }),
+    ...(version !== '' && isInUse && { version }),
+    ...(image !== null && 'name' in image && { image: image.name }),
+  };
+}
