@@ -4,6 +4,7 @@ import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import type { Suite, SuiteTest } from '#harness/nightly';
 import { commandWords } from '#harness/nightly';
+import { traitsOf } from '#harness/plan';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
@@ -54,7 +55,9 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   const { system, environment } = options;
   if (!runsHere && system !== undefined) return;
   const [first] = await planRuns(argument, { ...options, seed: '1' });
-  if (first !== undefined && (environment === 'sim' || (environment === 'process' && runsHere))) {
+  if (first === undefined || environment === undefined) return;
+  // A simulator has the same faults on every machine. A container engine that is down fails only its own tests.
+  const { isVirtual, hasContainers } = traitsOf(environment);
+  if (isVirtual || (runsHere && !hasContainers))
     await environmentNamed(environment, faultsOfPlan(first.plan), first.profile);
-  }
 }

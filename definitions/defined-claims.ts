@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { isObject, type Secrets, UsageError } from '#foundation';
+import { type NodeForm } from '#harness/plan';
 import type { System } from '#interfaces';
 import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -37,7 +38,7 @@ export function definedClaims(
 export function plannedClaims(
   name: string,
   { claims, quorums, needs, data = [] }: SystemDefinition,
-  environment: string,
+  form: NodeForm,
 ): Readonly<{ claims?: Readonly<{ file: string | null }> }> {
   if (claims === undefined) return {};
   if (quorums === undefined && needs !== 'majority') {
@@ -46,12 +47,12 @@ export function plannedClaims(
     );
   }
   const file = claims === 'log' ? null : (claims.file ?? null);
-  if (file !== null && environment !== 'docker' && posix.isAbsolute(file)) {
+  if (file !== null && form === 'program' && posix.isAbsolute(file)) {
     throw new UsageError(
       `${name}: on processes, "file" of "claims" has to be a path inside the node's data, such as votes.log, not ${file}.`,
     );
   }
-  if (file !== null && environment === 'docker' && !posix.isAbsolute(file) && data.length === 0) {
+  if (file !== null && form === 'image' && !posix.isAbsolute(file) && data.length === 0) {
     throw new UsageError(
       `${name}: without "data", "file" of "claims" has to be an absolute path in the container, not ${file}.`,
     );

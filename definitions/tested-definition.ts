@@ -1,6 +1,7 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import {
   type AskedRun,
+  type NodeForm,
   type OptionHelp,
   type RunPlan,
   type RunRequest,
@@ -8,6 +9,7 @@ import {
   type SystemPlan,
   startDateFor,
   type TestedSystem,
+  traitsOf,
 } from '#harness/plan';
 import type { Capability } from '#interfaces';
 import { clientsSender } from '#nemesis';
@@ -79,8 +81,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     hunt: { ...definition.hunt, without: [...(definition.hunt?.without ?? []), 'clock'] },
-    runsIn: (environment) =>
-      capabilitiesOf(definition, environment).has(environment === 'docker' ? 'container' : 'process'),
+    runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded),
     open: (plan) => {
       const { system, nodes, workload } = plan;
@@ -113,9 +114,10 @@ export function capabilitiesOf(
   settings: Settings = definition.settings ?? {},
 ): ReadonlySet<Capability> {
   const { process, start, leader, quorums, needs } = definition;
-  const isInContainers = environment === 'docker' && canRunInContainers(definition);
-  const isSimulated = environment === 'sim';
-  const isOwn = isSimulated || externalNodes(definition) === null;
+  const { isVirtual, hasContainers } = traitsOf(environment);
+  const isInContainers = hasContainers && canRunInContainers(definition);
+  const hasData = keepsData(definition, nodeForm(definition, environment), settings);
+  const isOwn = isVirtual || externalNodes(definition) === null;
   const hasProcess = process !== undefined && start !== 'first-alone';
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
@@ -125,18 +127,25 @@ export function capabilitiesOf(
     quorums: quorums !== undefined,
     'known-quorums': quorums !== undefined || needs === 'majority',
     'quorum-change': quorums !== undefined && definition.changeQuorums !== undefined && isOwn,
-    clock: definition.containers === undefined || environment !== 'docker',
-    'clock-rate': isSimulated,
+    clock: definition.containers === undefined || !hasContainers,
+    'clock-rate': isVirtual,
     deduplication: definition.deduplicates === true,
-    data: keepsData(definition, environment, settings),
-    persistence: keepsData(definition, environment, settings),
+    data: hasData,
+    persistence: hasData,
     disks: isOwn,
-    calls: definition.containers === undefined || isSimulated,
+    calls: definition.containers === undefined || isVirtual,
     shell: isInContainers,
-    'bad-links': isSimulated || (isInContainers && isOwn),
+    'bad-links': isVirtual || (isInContainers && isOwn),
     'link-delay': isOwn,
   };
   return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
+}
+
+/** Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. */
+function nodeForm(definition: SystemDefinition, environment: string): NodeForm {
+  const has = { image: canRunInContainers(definition), program: definition.process !== undefined };
+  const { starts } = traitsOf(environment);
+  return starts.find((form) => has[form]) ?? starts[0];
 }
 
 function planned(
@@ -146,10 +155,12 @@ function planned(
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
-  refuseVersion(definition, set, given);
+  const { isVirtual } = traitsOf(given.environment);
+  const form = nodeForm(definition, given.environment);
+  refuseVersion(definition, set, { image: given.image, form });
   // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
-  const ignoresImage = given.environment === 'process' && !isBundled;
-  if (given.image !== undefined && given.environment !== 'docker' && !ignoresImage) {
+  const ignoresImage = !isVirtual && !isBundled;
+  if (given.image !== undefined && form !== 'image' && !ignoresImage) {
     throw new UsageError('--image needs containers; use --environment docker.');
   }
   const settings = { ...defaultSettings(definition), ...set };
@@ -172,7 +183,7 @@ function planned(
     ...(quorums !== null && { quorums: systemJson(quorums) }),
     ...(changeTo !== null && { changeTo: systemJson(changeTo) }),
     ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
-    ...plannedClaims(name, definition, given.environment),
+    ...plannedClaims(name, definition, form),
     alarms: alarms.map(logPatternText),
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     hasLeader: leader !== undefined,
@@ -193,7 +204,7 @@ function planned(
       ...pace,
       resend: '0',
       ...(changeTo !== null && rollingDefaults(given)),
-      ...(given.environment === 'sim' && { startDate: startDateFor(namedCertificates(source, Object.values(set))) }),
+      ...(isVirtual && { startDate: startDateFor(namedCertificates(source, Object.values(set))) }),
     },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),

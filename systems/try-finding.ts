@@ -1,5 +1,5 @@
 import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionUnavailable } from '#foundation';
-import type { PlannedTest } from '#harness/plan';
+import { type PlannedTest, traitsOf } from '#harness/plan';
 import { verdictSentence } from '#harness/report';
 import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
 import { findingArguments, findingOptions, type PublishedBug } from './findings.ts';
@@ -25,7 +25,8 @@ export async function tryFinding(
     ...published,
     options: { ...published.options, ...(environment !== undefined && { environment }) },
   };
-  if (environment !== undefined && environment !== 'docker') await refuseOutsideDocker(finding, environment);
+  if (environment !== undefined && !traitsOf(environment).hasContainers)
+    await refuseOutsideDocker(finding, environment);
   return reproduceFinding(finding.name, {
     ...limits,
     signal: runner.stop,
@@ -66,7 +67,7 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, runner: TestRu
       sentence: verdictSentence(judgement),
       seconds: sinceStart(),
       directory: files.directory,
-      ...(test.plan.environment === 'sim' && { reproduce: results.reproduce }),
+      ...(traitsOf(test.plan.environment).isVirtual && { reproduce: results.reproduce }),
     };
   } catch (error) {
     if (error instanceof NotSimulated) throw new FindingUnavailable(error.message);

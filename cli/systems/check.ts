@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { canRunInContainers } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
-import type { PlannedTest, RunRequest } from '#harness/plan';
+import { type PlannedTest, type RunRequest, traitsOf } from '#harness/plan';
 import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
 import type { CheckFinding } from '#harness/trial';
@@ -38,9 +38,10 @@ export async function checkSystemCommand(
     return first;
   };
   const withoutFaults = await planned({ nemesis: 'none' });
-  const test = name === 'sim' ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length)) : withoutFaults;
+  const { isVirtual } = traitsOf(name);
+  const test = isVirtual ? await planned(simulationCheckOptions(withoutFaults.plan.nodes.length)) : withoutFaults;
   const { plan, profile } = test;
-  const environment = await environmentNamed(plan.environment, ['kill'], name === 'sim' ? profile : {});
+  const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
   using interrupts = new Interrupts(say, { stopping: 'stopping: removing the nodes' });
   await environment.reach?.(test.system, interrupts.stop);
   const checks = resolve(store, 'checks');
@@ -52,7 +53,7 @@ export async function checkSystemCommand(
     if (kind === 'problem') problems += 1;
     process.stdout.write(`  ${(kind === 'problem' ? 'PROBLEM' : kind).padEnd(7)}  ${text}\n`);
   };
-  if (name === 'sim') {
+  if (isVirtual) {
     await checkSimulation({ test, directory, tell }, interrupts.stop);
   } else {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };

@@ -1,6 +1,6 @@
 import { simNodesMax } from '#cluster-node/simulator';
 import { readQuorumSystem } from '#definitions';
-import type { PlannedTest, TestedSystem } from '#harness/plan';
+import { type PlannedTest, type TestedSystem, traitsOf } from '#harness/plan';
 import type { Capability } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { defaultsFor, offeredWorkloads, workloadAliases } from './data-types.ts';
@@ -42,7 +42,7 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       ...given,
       quorums: typeof quorums === 'string' ? readQuorumSystem(quorums) : quorums,
     });
-    const isSimulated = given.environment === 'sim';
+    const isSimulated = traitsOf(given.environment).isVirtual;
     return {
       name: 'paxos',
       nodes,

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Op } from '#checker';
-import type { RunPlan } from '#harness/plan';
+import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CollectedNode, SystemAudit } from '#interfaces';
 import { parseFaultSpecs, plannedWords, tightKinds } from '#nemesis';
 import { type QuorumSystem, quorumFamily, systemText } from '#quorums';
@@ -11,8 +11,8 @@ import { neededQuorums, neededText } from '../quorums/needed-nodes.ts';
 import { auditLogs } from './audit-logs.ts';
 
 /** The part of a run's plan that the audit needs. */
-export type AuditedPlan = Pick<RunPlan, 'nodes' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'> &
-  Readonly<{ system: PlannedDefinition; environment?: string }>;
+export type AuditedPlan = Pick<RunPlan, 'environment' | 'nodes' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'> &
+  Readonly<{ system: PlannedDefinition }>;
 
 /** Audits the logs of a defined system, and notes what the system does not report. */
 export async function auditDefined(
@@ -41,7 +41,7 @@ export async function auditDefined(
     findings: [...logs.findings, ...claims.findings],
     promisesRecovery: system.promisesRecovery === true,
     isExitViolation: true,
-    linkUnit: plan.environment === 'sim' ? 'simulated TCP packets' : 'IP packets, in a relay',
+    linkUnit: traitsOf(plan.environment).isVirtual ? 'simulated TCP packets' : 'IP packets, in a relay',
     hasDigests: false,
     countsLeaseReads: false,
     witness: null,

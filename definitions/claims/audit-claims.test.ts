@@ -234,7 +234,7 @@ test.each([
 
 test('claims need quorums, and a file that the environment can find', () => {
   const withFile = (file: string): SystemDefinition => ({ ...definitionWith({ file }), needs: 'majority' });
-  expect(() => plannedClaims('kv', definitionWith('log'), 'process')).toThrow('add "quorums"');
-  expect(() => plannedClaims('kv', withFile('/votes'), 'process')).toThrow("inside the node's data");
-  expect(() => plannedClaims('kv', withFile('votes'), 'docker')).toThrow('an absolute path');
+  expect(() => plannedClaims('kv', definitionWith('log'), 'program')).toThrow('add "quorums"');
+  expect(() => plannedClaims('kv', withFile('/votes'), 'program')).toThrow("inside the node's data");
+  expect(() => plannedClaims('kv', withFile('votes'), 'image')).toThrow('an absolute path');
 });

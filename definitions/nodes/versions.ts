@@ -1,4 +1,5 @@
 import { UsageError } from '#foundation';
+import { type NodeForm } from '#harness/plan';
 import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 
@@ -46,7 +47,7 @@ export function hasDefaultVersion({ versions, settings: { version = '' } = {} }:
 export function refuseVersion(
   { versions, compose, containers }: SystemDefinition,
   { version }: Settings,
-  { image, environment }: Readonly<{ image?: string | undefined; environment: string }>,
+  { image, form }: Readonly<{ image?: string | undefined; form: NodeForm }>,
 ): void {
   if (versions === undefined || version === undefined) return;
   if (!versionNumber.test(version))
@@ -54,7 +55,7 @@ export function refuseVersion(
   if (image !== undefined) throw new UsageError('--set version and --image cannot be combined; remove one of them.');
   if ((compose ?? containers) !== undefined)
     throw new UsageError('--set version does not work for nodes that are defined elsewhere.');
-  if (environment !== 'docker') throw new UsageError('--set version selects an image; use --environment docker.');
+  if (form !== 'image') throw new UsageError('--set version selects an image; use --environment docker.');
 }
 
 /** The image for the settings of a run. `asked`: the value of `--image`. Null: the definition has none. */

@@ -83,10 +83,3 @@ export function requireClient(
     : `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`;
   throw new UsageError(`--workload ${workload}: ${name} has clients only for ${workloads.join(', ')}. ${advice}`);
 }
-
-/** The capability that each environment needs. */
-export const environmentNeeds: Readonly<Record<'docker' | 'process' | 'sim', Capability>> = {
-  docker: 'container',
-  process: 'process',
-  sim: 'simulation',
-};

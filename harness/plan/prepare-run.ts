@@ -1,4 +1,5 @@
 import { suggestion, UsageError } from '#foundation';
+import { traitsOf } from './environment-traits.ts';
 import { type Preset, presets } from './presets.ts';
 import { type OptionContext, type OptionFields, type OptionName, type RunRequest, runOptions } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';
@@ -44,7 +45,7 @@ export function prepareRun<Asked, Own extends object>(
     ...fields,
   );
   // The simulated built-in node needs no warm-up: its clients are known to work, and it starts at once.
-  const warmsUp = system.triesClients === true || (plan.environment !== 'sim' && plan.schedule.length > 0);
+  const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
   return {
     ...plan,
     readsBack: true,

@@ -3,9 +3,9 @@ import type { AppendOptions, ClockMode, FaultKind, GivenOption } from '#interfac
 import { type FaultStep, zonesOfRun } from '#nemesis';
 import { delaysBetween } from '#quorums/report';
 import type { RegisterOptions } from '#workloads';
-import { environmentNeeds, requireCapabilities } from './capabilities.ts';
+import { requireCapabilities } from './capabilities.ts';
 import { readDelayTable } from './delay-table-file.ts';
-import { environmentNames } from './environment-names.ts';
+import { environmentNames, traitsOf } from './environment-traits.ts';
 import { planFaults } from './plan-faults.ts';
 import { consistencyOf, refuseWithLocks, requireRegisters, workloadNamed } from './plan-workload.ts';
 import { appendDefaults, type RunPlan } from './run-plan.ts';
@@ -86,7 +86,7 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
     help: `${environmentNames.join(', ')} (sim: the nodes run in virtual time, and a seed repeats the run) (default: docker if a Docker engine answers, else process)`,
     parse: (text, { system }) => {
       const environment = oneOf('--environment', text, environmentNames);
-      requireCapabilities(system, [environmentNeeds[environment]], `--environment ${environment}`);
+      requireCapabilities(system, [traitsOf(environment).needs], `--environment ${environment}`);
       const { nodes, nodesMax = nodes.length } = system;
       if (nodes.length <= nodesMax) return { environment };
       throw new UsageError(

@@ -1,5 +1,6 @@
 import { seededRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
+import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
@@ -63,11 +64,11 @@ export class RunStage implements AsyncDisposable {
       this.outages?.take(op);
       observe({ kind: 'op', op });
     };
-    this.recorder = new FileRecorder(run.files.history, cluster.clock, take, plan.environment === 'sim');
+    this.recorder = new FileRecorder(run.files.history, cluster.clock, take, traitsOf(plan.environment).isVirtual);
     const { resendFraction, opTimeoutMs, valueBytes } = plan;
     // Client names are part of commands, and a simulated run must repeat byte for byte. Real nodes get a two-byte letter,
     // in case they confuse bytes with characters.
-    const runId = plan.environment === 'sim' ? `sim-${plan.seed}` : `${run.id}é`;
+    const runId = traitsOf(plan.environment).isVirtual ? `sim-${plan.seed}` : `${run.id}é`;
     this.clients = new Clients({
       runId,
       cluster,

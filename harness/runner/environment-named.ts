@@ -3,7 +3,9 @@ import type { Capabilities, Environment, SystemProfile } from '#interfaces';
 import { plannedWords } from '#nemesis';
 import { DockerEnvironment, findEngine, isEngine } from '../environments/docker/index.ts';
 import { ProcessEnvironment } from '../environments/process/index.ts';
+import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type TestedSystem } from '../plan/tested-system.ts';
 
 const docker = new DockerEnvironment({ announce: (line) => void process.stderr.write(`${line}\n`) });
 
@@ -23,6 +25,16 @@ export async function defaultEnvironment(): Promise<Readonly<{ name: string; rea
   }
 }
 
+/** The default for `--environment` among those in which `system` runs, with the reason. @throws UsageError if this machine has none */
+export async function environmentFor(system: TestedSystem): ReturnType<typeof defaultEnvironment> {
+  const usual = usualEnvironment(system);
+  const { name, reason } = traitsOf(usual).hasContainers
+    ? await defaultEnvironment()
+    : { name: usual, reason: `the definition of ${system.name} specifies no image` };
+  if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+  return { name, reason };
+}
+
 /**
  * The environment with this name. `faults`: the faults that it must support, as `kind` or `kind:variant`.
  * @throws UsageError when it cannot run here, or cannot inject one of them
@@ -32,7 +44,9 @@ export async function environmentNamed(
   faults: readonly string[] = [],
   { simulation, hidesClocks = false }: Pick<SystemProfile, 'simulation' | 'hidesClocks'> = {},
 ): Promise<Environment> {
-  const environment = name === 'sim' ? await simulation?.() : environments.find((candidate) => candidate.name === name);
+  const environment = traitsOf(name).isVirtual
+    ? await simulation?.()
+    : environments.find((candidate) => candidate.name === name);
   if (environment === undefined) throw new UsageError(`this version has no environment "${name}".`);
   refuseMissingFaults(name, await environment.capabilities({ hidesClocks }), faults);
   return environment;

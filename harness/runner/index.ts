@@ -1,6 +1,6 @@
 export { timeStamp } from '../run/time-stamp.ts';
 export { controlSimulation } from './control-simulation.ts';
-export { defaultEnvironment, environmentNamed, faultsOfPlan } from './environment-named.ts';
+export { defaultEnvironment, environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';
 export type { RunOptions } from './execute-run.ts';
 export { findLeftOvers } from './find-left-overs.ts';
 export { planTests, prepareTests, type TestRequest } from './plan-tests.ts';

@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto';
-import { UsageError, wholeNumber } from '#foundation';
+import { wholeNumber } from '#foundation';
+import { usualEnvironment } from '../plan/environment-traits.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
-import { defaultEnvironment } from './environment-named.ts';
+import { environmentFor } from './environment-named.ts';
 import { type CleanUpOptions, removeAllLeftOvers } from './remove-all-left-overs.ts';
 
 /** The options of `run`, with those of the system. `testCount`: the number of runs, with consecutive seeds (default: 1). */
@@ -18,7 +19,7 @@ export function planTests(
 ): readonly PlannedTest[] {
   const seedMax = Number.MAX_SAFE_INTEGER - testCountMax;
   const first = request.seed === undefined ? randomInt(2 ** 31) : wholeNumber('--seed', request.seed, 0, seedMax);
-  const environment = request.environment ?? (system.runsIn('docker') ? 'docker' : 'process');
+  const environment = request.environment ?? usualEnvironment(system);
   return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) =>
     system.open(prepareRun(preset, { ...request, environment, seed: String(first + run) }, system)),
   );
@@ -36,10 +37,7 @@ export async function prepareTests(
   const tests = planTests(system, request); // wrong options are refused before the slow search for an engine
   await removeAllLeftOvers({ store, environment: request.environment, say });
   if (request.environment !== undefined) return tests;
-  const { name, reason } = system.runsIn('docker')
-    ? await defaultEnvironment()
-    : { name: 'process', reason: `the definition of ${system.name} specifies no image` };
-  if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+  const { name, reason } = await environmentFor(system);
   say(`environment ${name}: ${reason}; choose another with --environment`);
   return name === tests[0]?.plan.environment ? tests : planTests(system, { ...request, environment: name });
 }

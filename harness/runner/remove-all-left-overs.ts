@@ -1,10 +1,11 @@
 import { errorLine } from '#foundation';
 import { removeDockerLeftOvers } from '../environments/docker/index.ts';
 import { removeLeftOvers } from '../environments/left-overs/index.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 
 export type CleanUpOptions = Readonly<{
   store: string;
-  /** The environment of the next run. For `sim` the container engine is not contacted. */
+  /** The environment of the next run. For a virtual one the container engine is not contacted. */
   environment?: string | undefined;
   /** Receives one line for each removal and each failure. */
   say: (line: string) => void;
@@ -23,7 +24,8 @@ export async function removeAllLeftOvers({ store, environment, say }: CleanUpOpt
     say(`removed leftover process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);
   }
   for (const failure of processes.failures) say(`could not remove leftover processes of ${failure}`);
-  const containers = environment === 'sim' ? { removed: 0, failures: 0 } : await removeContainers(say);
+  const isVirtual = environment !== undefined && traitsOf(environment).isVirtual;
+  const containers = isVirtual ? { removed: 0, failures: 0 } : await removeContainers(say);
   return {
     removed: processes.removed.length + containers.removed,
     failures: processes.failures.length + containers.failures,

@@ -5,6 +5,7 @@ import { invariant, OperatingError, UsageError } from '#foundation';
 import { type Gap, places, type SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
 import { paddedPath, passedVariables, runSupervisor } from '../environments/supervised/index.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
@@ -22,7 +23,7 @@ export class NotSimulated extends UsageError {}
 
 /** Whether the nodes are the programs of a definition, in virtual time. */
 export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'profile'>): boolean {
-  return plan.environment === 'sim' && profile.controller !== undefined;
+  return traitsOf(plan.environment).isVirtual && profile.controller !== undefined;
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Cluster, Environment } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { readAllKeys } from '../run/final-reads.ts';
 import { tryFinalWrites } from '../run/final-writes.ts';
@@ -39,7 +40,7 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   const workload = await workloadOfRun(plan, profile);
 
   observe({ kind: 'phase', phase: 'start' });
-  await using _watchdog = plan.environment === 'sim' ? null : startWatchdog(run.files.directory);
+  await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
   await using cluster = await startCluster(run, execution, stopOrAbandon);
   await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums: system.quorums, observe });
   const watch = new ClusterWatch(cluster, observe);
@@ -89,7 +90,7 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     ...(mishaps.length > 0 && { mishaps }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),
     hostClockMovedMs: guard.movedMs,
-    ...(plan.environment !== 'sim' && { hostLoad: load.perProcessor }),
+    ...(!traitsOf(plan.environment).isVirtual && { hostLoad: load.perProcessor }),
     collected,
   };
   writeJson(run.files.observations, observations);

@@ -1,6 +1,7 @@
 import { durationMs, seededRng, shellQuoted, suggestion, UsageError } from '#foundation';
 import type { Rng } from '#interfaces';
 import { namedFaults, type SurvivedFault, survivedFaults } from '#nemesis';
+import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import { askedRate, type RunRequest, runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -68,7 +69,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
     const { workloads, customFaults = {}, defaults } = system.plan(fixed, 'register');
-    const lowersRate = fixed.environment === 'sim' && fixed.rate === undefined;
+    const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
     this.#busyRate = rate === 0 ? null : Math.min(rate === 'max' ? simulatedRateMax : rate, simulatedRateMax);
     refuseUnknownNames(system, workloads, Object.keys(customFaults));
@@ -90,7 +91,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const load = this.#busyRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
     const kinds = this.faults(base);
-    const isLong = this.#fixed.environment === 'sim' && base.intervalS * faultsPerDraw > runS;
+    const isLong = traitsOf(this.#fixed.environment).isVirtual && base.intervalS * faultsPerDraw > runS;
     const chosen = Array.from({ length: Math.min(isLong ? 1 : faultsPerDraw, kinds.length) }, (_kind, place) => {
       const turn = (seed % 2 ** 32) * faultsPerDraw + place;
       // Each pass has another order, so that all pairs of kinds meet.
@@ -164,7 +165,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
     // A simulated cluster starts at little cost, and a short failing run shrinks quickly.
-    const wantedMax = this.#fixed.environment === 'sim' ? faultsPerDraw : windowsMax;
+    const wantedMax = traitsOf(this.#fixed.environment).isVirtual ? faultsPerDraw : windowsMax;
     const windows = Math.max(
       nemesis.split(',').length,
       Math.min(wantedMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
@@ -198,7 +199,7 @@ export function likelyCombinations(
   fixed: FixedOptions,
   huntMs: number | null = null,
 ): Combinations {
-  return new Combinations(system, { environment: system.runsIn('docker') ? 'docker' : 'process', ...fixed }, huntMs);
+  return new Combinations(system, { environment: usualEnvironment(system), ...fixed }, huntMs);
 }
 
 /** A misspelt name would silently change what is tested. @throws UsageError */

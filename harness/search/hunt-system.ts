@@ -1,4 +1,5 @@
 import { counted, visibleText } from '#foundation';
+import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/environment-named.ts';
@@ -35,9 +36,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       ? new AbortController().signal
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const environment = await environmentOf(system, fixed, place);
-  const isSimulated = environment === 'sim';
+  const isSimulated = traitsOf(environment).isVirtual;
   const combinations = isSimulated
-    ? await simulatedCombinations(system, fixed)
+    ? await simulatedCombinations(system, { ...fixed, environment })
     : new Combinations(system, { ...fixed, environment }, timeLimitMs);
   const first = combinations.draw(firstSeed);
   const kinds = combinations.faults(first).flatMap(({ whole, variants }) => whole ?? variants);
@@ -104,12 +105,17 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
 }
 
 /** Only with faults that the simulator has. @throws UsageError if this machine cannot simulate, or a given fault is missing */
-async function simulatedCombinations(system: TestedSystem, given: FixedOptions): Promise<Combinations> {
-  const fixed = { ...given, environment: 'sim' };
+async function simulatedCombinations(
+  system: TestedSystem,
+  fixed: FixedOptions & Readonly<{ environment: string }>,
+): Promise<Combinations> {
+  const { environment } = fixed;
   const any = new Combinations(system, fixed, null);
   const { profile } = system.open(any.plan(any.draw(0)));
-  const capabilities = await (await environmentNamed('sim', [], profile)).capabilities(profile);
-  return new Combinations(system, fixed, null, (plan) => refuseMissingFaults('sim', capabilities, faultsOfPlan(plan)));
+  const capabilities = await (await environmentNamed(environment, [], profile)).capabilities(profile);
+  return new Combinations(system, fixed, null, (plan) =>
+    refuseMissingFaults(environment, capabilities, faultsOfPlan(plan)),
+  );
 }
 
 /** Chooses the environment as `run` does, and removes what killed runs have left. @throws UsageError */

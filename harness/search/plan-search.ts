@@ -4,6 +4,7 @@ import { triesFolder } from '../environments/left-overs/index.ts';
 import { failedCheck } from '../judge/failed-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { fingerprintOfSentence } from '../nightly/commands/fingerprint.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunObserver } from '../run/run-event.ts';
@@ -55,7 +56,7 @@ export function planSearch(
     }
   };
   return {
-    tries: first.environment === 'sim' ? 1 : tries,
+    tries: traitsOf(first.environment).isVirtual ? 1 : tries,
     smaller: (plan) => smallerPlans(plan, resize),
     run: async (plan, unwanted = deadline) => {
       const abandon = AbortSignal.any([deadline, unwanted]);

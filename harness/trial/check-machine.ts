@@ -16,6 +16,7 @@ import {
   tryTracing,
   workingPacketFilter,
 } from '../environments/index.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import { environments } from '../runner/environment-named.ts';
 import { trySimulation } from './try-simulation.ts';
 
@@ -106,7 +107,7 @@ async function checkEnvironments(
     [...environments, simulation].map(async (environment): Promise<Requirement> => {
       const { available, remedies, faults, missing } = await environment.capabilities();
       const what = `environment ${environment.name}`;
-      if (available && environment.name === 'docker' && lacking !== undefined) {
+      if (available && traitsOf(environment.name).hasContainers && lacking !== undefined) {
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
       }

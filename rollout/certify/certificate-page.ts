@@ -1,4 +1,5 @@
 import { escapedXml } from '#foundation';
+import { traitsOf } from '#harness/plan';
 import { htmlPage } from '#harness/report';
 import { zonesText } from '#quorums/report';
 import type { Answer, Certificate } from './certificate.ts';
@@ -132,7 +133,7 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): st
     time.reason ?? '',
   ]);
   return `<h2>Answer times</h2>
-<p>Median answer time of one client at a time on ${environment === 'sim' ? 'simulated nodes, in virtual time' : 'this machine'}, alternating between the settings, with all nodes up.
+<p>Median answer time of one client at a time on ${environment !== null && traitsOf(environment).isVirtual ? 'simulated nodes, in virtual time' : 'this machine'}, alternating between the settings, with all nodes up.
 ${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
 ${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
 }

@@ -1,5 +1,6 @@
 import { UsageError } from '#foundation';
 import { resultOfCommand } from '#harness/nightly';
+import { traitsOf } from '#harness/plan';
 import { readObservations, runFiles } from '#harness/run';
 import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
 import type { Environment } from '#interfaces';
@@ -48,7 +49,7 @@ export class DefinitionRuns {
   }
 
   get isSimulated(): boolean {
-    return this.#environment.name === 'sim';
+    return traitsOf(this.#environment.name).isVirtual;
   }
 
   /** Runs a test in its own process, on a neighbour or on the candidate. Null: there is no time for it. */

@@ -1,8 +1,9 @@
 import { availableParallelism } from 'node:os';
 import type { LoadedDefinition, SystemDefinition } from '#definitions';
 import { capabilitiesOf, quorumsArgument, systemOf, unpassable } from '#definitions';
-import { askedSeed, invariant, UsageError } from '#foundation';
-import { defaultEnvironment } from '#harness/runner';
+import { askedSeed, invariant } from '#foundation';
+import { traitsOf } from '#harness/plan';
+import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
@@ -37,10 +38,8 @@ export async function definitionTests(
     defaultTimeLimit: '10m',
     drawn: { seed: String(firstSeed) },
     defaultEnvironment: async () => {
-      if (system?.runsIn('docker') !== true) return 'process';
-      const { name, reason } = await defaultEnvironment();
-      if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
-      return name;
+      invariant(system !== null, 'only definitions with quorums need an environment');
+      return (await environmentFor(system)).name;
     },
     perform: (request) => {
       invariant(target !== null, 'only definitions with quorums are tested');
@@ -59,12 +58,6 @@ function obstacleOf(
   if (claims !== undefined || requireContestedPick !== true) return null;
   return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
 }
-
-const places: Readonly<Record<string, string>> = {
-  docker: 'in containers',
-  process: 'as processes',
-  sim: 'in the simulator',
-};
 
 async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
@@ -101,7 +94,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     measured: [],
     paths: evidence.paths,
     missing: missingEvidence(evidence, rules),
-    nodes: `The tests ran on the nodes of ${target.tested.name}, ${places[environment] ?? environment}.`,
+    nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     notCovered: [
       ...all
         .filter((test) => !tests.includes(test))

@@ -27,11 +27,8 @@ export async function planMeasurement({
   ...options
 }: MeasurementRequest): Promise<Pick<NodesMeasurement, 'test' | 'system' | 'environment'>> {
   const { name, source, definition } = loaded;
-  requireCapabilities(
-    { name, can: capabilitiesOf(definition, 'docker') },
-    ['known-quorums', 'leader'],
-    'quorum measure',
-  );
+  const can = capabilitiesOf(definition, options.environment ?? 'process'); // these two are the same everywhere
+  requireCapabilities({ name, can }, ['known-quorums', 'leader'], 'quorum measure');
   const workloads = Object.keys(definition.workloads);
   const request = {
     ...options,

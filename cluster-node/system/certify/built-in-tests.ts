@@ -1,5 +1,6 @@
 import { mutants } from '#cluster-node';
 import { resultOfCommand, verdictOfResult } from '#harness/nightly';
+import { traitsOf } from '#harness/plan';
 import { defaultEnvironment, environmentNamed } from '#harness/runner';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { Tested, TestSource, TestsRequest } from '#rollout';
@@ -88,7 +89,7 @@ function notCovered({ environment, delays }: TestsRequest, measured: Tested['mea
   return [
     'Your own implementation: declare its quorums in its definition, and give that with --system.',
     ...(measured.length === 0 ? ['Answer times: there was no time to measure them, or the nodes did not start.'] : []),
-    ...(environment === 'sim' ? ['Real nodes: all nodes in the tests were simulated.'] : []),
+    ...(traitsOf(environment).isVirtual ? ['Real nodes: all nodes in the tests were simulated.'] : []),
     ...(delays === null
       ? []
       : ['Faults combined with your network delays: the delays were applied only when measuring answer times.']),
@@ -98,13 +99,14 @@ function notCovered({ environment, delays }: TestsRequest, measured: Tested['mea
 }
 
 function whereNodesRun({ environment }: CertifiedTests): keyof typeof aroundRunMs {
-  if (environment.name === 'docker') return 'containers';
-  return environment.name === 'sim' ? 'simulated' : 'processes';
+  const { hasContainers, isVirtual } = traitsOf(environment.name);
+  if (hasContainers) return 'containers';
+  return isVirtual ? 'simulated' : 'processes';
 }
 
 function answerTimes(request: CertifiedTests, leftMs: () => number): Promise<Certificate['measured']> {
   const { candidate, today, environment } = request;
-  const neededMs = environment.name === 'sim' ? measurementMs.simulated : measurementMs.real;
+  const neededMs = traitsOf(environment.name).isVirtual ? measurementMs.simulated : measurementMs.real;
   const end = AbortSignal.timeout(Math.max(0, Math.round(leftMs() - measurementMs.removal)));
   return measureAnswerTimes({
     ...request,

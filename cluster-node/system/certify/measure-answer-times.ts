@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { OperatingError } from '#foundation';
+import { traitsOf } from '#harness/plan';
 import type { Environment } from '#interfaces';
 import { type QuorumSystem, systemText, usesFastRounds } from '#quorums';
 import { type DelayTable, priceOf, usualCircumstances } from '#quorums/report';
@@ -57,7 +58,7 @@ async function compared(request: AnswerTimesRequest, measured: Measured): Promis
     predictedMs: predictedMs(measured, delays),
     withoutDelaysMs: null,
     // simulated nodes use virtual time
-    tasksPerProcessor: environment.name === 'sim' ? 0 : (loadavg()[0] ?? 0) / availableParallelism(),
+    tasksPerProcessor: traitsOf(environment.name).isVirtual ? 0 : (loadavg()[0] ?? 0) / availableParallelism(),
   };
   const time = answerTime(facts);
   if (time.agrees !== false || !hasTime()) return time;

@@ -1,5 +1,6 @@
 import { isRound, settingOf } from '#cluster-node';
 import { instanceDiagram, type RecordedEvent } from '#cluster-node/simulator';
+import { traitsOf } from '#harness/plan';
 import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { type AuditedPaxosPlan, kindOfRound } from '../audit/audit-paxos.ts';
@@ -17,7 +18,7 @@ export function drawPaxosViolation(
   { instance, sentence }: Pick<BrokenInstance, 'instance' | 'sentence'>,
   run: DrawnRun,
 ): SystemDrawing {
-  const isSimulated = plan.environment === 'sim';
+  const isSimulated = traitsOf(plan.environment).isVirtual;
   const heading = `Instance ${instance}: the messages, from its first command to the violation`;
   const { events, gaps } = isSimulated
     ? simulatedRunEvents(files)

@@ -1,5 +1,6 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
+import { traitsOf } from '#harness/plan';
 import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/run';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { drawDiagram } from '../diagram/draw-diagram.ts';
@@ -22,7 +23,7 @@ export async function replayStoredRun(
 ): Promise<Replayed> {
   const before = runFiles(directory);
   const plan = readPaxosPlan(before);
-  if (plan.environment === 'sim') {
+  if (traitsOf(plan.environment).isVirtual) {
     return replaySimulatedRun({ before, plan }, parseDiagramOptions(options, plan.nodes), openRunner);
   }
   const drawn = await drawInstance(before, plan, options);
