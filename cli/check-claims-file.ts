@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { strongestVerdict } from '#checker';
-import { checkClaims, quorumsArgument } from '#definitions';
+import { type CheckedClaims, checkClaims, quorumsArgument } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { runFiles } from '#harness/run';
 import { examineQuorums, type QuorumSystem } from '#quorums';
-import { checkRunClaims } from '#systems';
+import { readRun } from '#systems';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { askedSystem } from './quorum/asked-system.ts';
 
@@ -42,9 +43,9 @@ async function checked(
   paths: readonly string[],
   quorums: QuorumSystem | null,
   signal: AbortSignal,
-): ReturnType<typeof checkRunClaims> {
+): Promise<CheckedClaims> {
   const [first = ''] = paths;
-  if (paths.length === 1 && existsSync(join(first, 'plan.json'))) return checkRunClaims(first, quorums);
+  if (paths.length === 1 && existsSync(join(first, 'plan.json'))) return readRun(runFiles(first)).checkClaims(quorums);
   if (quorums === null) throw new UsageError('--claims needs the quorums: add --quorums, such as 5/3/3/4.');
   const twice = paths.find((path, place) => paths.findIndex((other) => resolve(other) === resolve(path)) < place);
   if (twice !== undefined) throw new UsageError(`--claims has ${twice} twice; name each file once.`);

@@ -6,6 +6,7 @@ import type { Suite, SuiteTest } from '#harness/nightly';
 import { commandWords } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
+import { systemNamed } from '#systems';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
@@ -53,7 +54,7 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   }
   const options = command.opts<RunCommandOptions>();
   const { system, environment } = options;
-  if (!runsHere && system !== undefined) return;
+  if (!runsHere && systemNamed(system).needsThisMachine) return;
   const [first] = await planRuns(argument, { ...options, seed: '1' });
   if (first === undefined || environment === undefined) return;
   // A simulator has the same faults on every machine. A container engine that is down fails only its own tests.

@@ -1,4 +1,4 @@
-export { auditDefinedClaims, claimQuorums } from './audit/audit-defined.ts';
+export { type CheckedClaims, checkRunClaims } from './audit/check-run-claims.ts';
 export { checkClaims } from './claims/check-claims.ts';
 export type { ClaimFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';

@@ -214,6 +214,8 @@ function planned(
     ...(quorums?.kind === 'zones' && external === null && { zones: quorums.zones }),
     ...(zones !== undefined && { zones }),
     workloads: Object.keys(workloads),
+    noClientAdvice: (workload) =>
+      `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`,
     workloadAliases: Object.fromEntries(Object.entries(usualAliases).filter(([alias]) => !custom.includes(alias))),
     without,
   };

@@ -4,7 +4,7 @@ export { type CertifyOptions, certifiedText, certify } from './certify/certify.t
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
-export { measureNodes } from './measure/measure-nodes.ts';
+export type { MeasurementPlace } from './measure/measure-nodes.ts';
 export {
   type AvailabilityRow,
   type MeasureResults,
@@ -14,3 +14,4 @@ export {
 } from './measure/measure-results.ts';
 export { observeCluster } from './measure/observe-cluster.ts';
 export { planMeasurement } from './measure/plan-measurement.ts';
+export type { RolloutTools } from './rollout-tools.ts';

@@ -1,11 +1,8 @@
-export { checkRunClaims } from './check-run-claims.ts';
 export { findingsVerdict, findingText } from './finding-report.ts';
 export { findingArguments, findings, type PublishedBug } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
 export { loadDefinition } from './load-definition.ts';
-export { loadSystem, systemOptions } from './load-system.ts';
-export { readRun } from './read-run.ts';
-export { repeatableRun } from './repeatable-run.ts';
+export { loadSystem, systemNamed, systemOptions } from './load-system.ts';
+export { readRun, repeatableRun } from './read-run.ts';
 export type { FindingReport } from './reproduce-finding.ts';
-export { testSourceOf } from './test-source-of.ts';
 export { FindingUnavailable, tryFinding } from './try-finding.ts';

@@ -1,14 +1,38 @@
-import { paxos } from '#cluster-node/system';
-import type { LoadedDefinition } from '#definitions';
-import { definitionOptions, systemOf } from '#definitions';
+import { builtInTools, paxos } from '#cluster-node/system';
+import { definitionOptions, type LoadedDefinition, systemOf } from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
+import { definitionTests, planMeasurement, type RolloutTools } from '#rollout';
 import { controller, loadDefinition } from './load-definition.ts';
 
 /** The options of `run` that some system takes. */
 export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definitionOptions, ...paxos.options };
 
+/** A system that is not loaded yet, with the tools that come with it. */
+export type NamedSystem = RolloutTools &
+  Readonly<{
+    /** Starts nothing. @throws UsageError */
+    load(): Promise<TestedSystem>;
+    /** Whether loading may need files, secrets or containers that only this machine has. */
+    needsThisMachine: boolean;
+    /** Whether `hunt` draws scenarios for a simulator of its own, instead of plans for `run`. */
+    huntsScenarios: boolean;
+  }>;
+
+/** The system that `--system` names. Commands ask it for its tools, and never for its name. */
+export function systemNamed(source: string = paxos.name): NamedSystem {
+  if (source === paxos.name)
+    return { ...builtInTools, load: async () => paxos, needsThisMachine: false, huntsScenarios: true };
+  return {
+    load: async () => systemOf(await loadDefinition(source)),
+    needsThisMachine: true,
+    huntsScenarios: false,
+    testSource: async (candidate, options) =>
+      definitionTests(await loadDefinition(source), candidate, { ...options, system: source }),
+    planMeasurement: async (request) => planMeasurement(await loadDefinition(source), request),
+  };
+}
+
 /** The system that `--system` names, or that a definition describes. Starts nothing. @throws UsageError */
-export async function loadSystem(source: string | LoadedDefinition = paxos.name): Promise<TestedSystem> {
-  if (source === paxos.name) return paxos;
-  return systemOf(typeof source === 'string' ? await loadDefinition(source) : { ...source, controller });
+export function loadSystem(source?: string | LoadedDefinition): Promise<TestedSystem> {
+  return typeof source === 'object' ? systemOf({ ...source, controller }) : systemNamed(source).load();
 }

@@ -1,18 +1,78 @@
-import { paxosProfile, withCurrentFields } from '#cluster-node/system';
-import type { DefinedRunPlan } from '#definitions';
-import { customWorkloadsOf, definedProfile } from '#definitions';
+import { realpathSync } from 'node:fs';
+import {
+  checkJournals,
+  type PaxosRunPlan,
+  paxosProfile,
+  repeatablePaxosRun,
+  withCurrentFields,
+} from '#cluster-node/system';
+import {
+  type CheckedClaims,
+  checkRunClaims,
+  customWorkloadsOf,
+  type DefinedRunPlan,
+  definedProfile,
+} from '#definitions';
 import type { JudgedRun } from '#harness/judge';
-import { type RunFiles, readPlan } from '#harness/run';
+import type { RunPlan, TestedSystem } from '#harness/plan';
+import { type RunFiles, readPlan, runFiles } from '#harness/run';
+import { isSupervised } from '#harness/runner';
+import type { RepeatableRun } from '#harness/search';
+import type { QuorumSystem } from '#quorums';
 import { controller, loadDefinition } from './load-definition.ts';
+import { loadSystem } from './load-system.ts';
 
-/** A stored run with its system. A plan that names no system is one of the default system. @throws OperatingError RUN_UNREADABLE */
-export function readRun(files: RunFiles): JudgedRun {
+/** A stored run, with the tools that its system has for it. */
+export type RunWithTools = JudgedRun &
+  Readonly<{
+    /** Checks only the promises, votes and choices of the nodes. `asked` null: against the quorums of the run. @throws UsageError */
+    checkClaims(asked: QuorumSystem | null): Promise<CheckedClaims>;
+    /** The run, if `command` works on its plan. Null: the system has a more exact way. */
+    repeatable(command: 'replay' | 'shrink'): RepeatableRun | null;
+    /** The plan with the rules and variants of the protocol, as the specification needs them; absent: they are unknown. */
+    protocolPlan?: PaxosRunPlan;
+  }>;
+
+/** Reads a stored run. A plan that names no system is one of the built-in node. @throws OperatingError RUN_UNREADABLE */
+export function readRun(files: RunFiles): RunWithTools {
   const stored = readPlan(files);
-  if (!('system' in stored)) {
-    const plan = withCurrentFields(stored);
-    return { files, plan, profile: paxosProfile(plan) };
-  }
-  const plan = stored as DefinedRunPlan;
-  const custom = async () => customWorkloadsOf((await loadDefinition(plan.system.source)).definition);
-  return { files, plan, profile: definedProfile(plan, custom, controller) };
+  if ('system' in stored) return definedRun(files, stored as DefinedRunPlan);
+  const plan = withCurrentFields(stored);
+  return {
+    files,
+    plan,
+    profile: paxosProfile(plan),
+    checkClaims: (asked) => checkJournals(files, plan, asked),
+    repeatable: (command) => repeatablePaxosRun(files, plan, command),
+    protocolPlan: plan,
+  };
+}
+
+/** The stored run in `directory`, if `command` works on its plan. @throws OperatingError RUN_UNREADABLE */
+export function repeatableRun(directory: string, command: 'replay' | 'shrink'): RepeatableRun | null {
+  return readRun(runFiles(realpathSync(directory))).repeatable(command); // a link such as `latest` may move
+}
+
+function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
+  const { source, quorums, isForeign } = plan.system;
+  const profile = definedProfile(
+    plan,
+    async () => customWorkloadsOf((await loadDefinition(source)).definition),
+    controller,
+  );
+  let system: Promise<TestedSystem> | undefined;
+  const open = async (one: RunPlan) => {
+    system ??= loadSystem(source);
+    return (await system).open(one);
+  };
+  // Declared quorums and external containers fix the number of nodes.
+  const resize = (one: RunPlan, count: number) =>
+    quorums !== undefined || isForeign === true ? null : { ...one, nodes: one.nodes.slice(0, count) };
+  return {
+    files,
+    plan,
+    profile,
+    checkClaims: (asked) => checkRunClaims(files, plan, asked),
+    repeatable: () => ({ files, plan, open, resize, isSupervised: isSupervised({ plan, profile }) }),
+  };
 }

@@ -1,6 +1,6 @@
 import { exitStatus } from '#harness/judge';
 import { type CertifyOptions, certifiedText, certify } from '#rollout';
-import { testSourceOf } from '#systems';
+import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
@@ -13,7 +13,7 @@ export type CertifyCommandOptions = AskedCircumstances & CertifyOptions & Readon
 export async function certifyCommand(file: string, options: CertifyCommandOptions): Promise<number> {
   const candidate = askedSystem(file, {});
   const circumstances = askedCircumstances(options, [candidate]);
-  const source = await testSourceOf(candidate, options);
+  const source = await systemNamed(options.system).testSource(candidate, options);
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
   const certified = await certify({ candidate, file, circumstances, options, source, signal: interrupts.stop, say });
   const text = certifiedText(certified);

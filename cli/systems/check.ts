@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { canRunInContainers } from '#definitions';
+import { testedDefinition } from '#definitions';
 import { shellQuoted, UsageError } from '#foundation';
-import { type PlannedTest, type RunRequest, traitsOf } from '#harness/plan';
+import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
 import type { CheckFinding } from '#harness/trial';
@@ -28,9 +28,9 @@ export async function checkSystemCommand(
   source: string,
   { environment: asked, workload: named, set, store, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
-  const { definition } = await loadDefinition(source);
-  const name = asked ?? (canRunInContainers(definition) ? 'docker' : 'process');
-  const workload = named ?? Object.keys(definition.workloads)[0] ?? 'register';
+  const loaded = await loadDefinition(source);
+  const name = asked ?? usualEnvironment(testedDefinition(loaded));
+  const workload = named ?? Object.keys(loaded.definition.workloads)[0] ?? 'register';
   const planned = async (options: RunRequest): Promise<PlannedTest> => {
     const given = { system: source, workload, ...(set !== undefined && { set }), ...quorumOptions };
     const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store, testCount: '1' });

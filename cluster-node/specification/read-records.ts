@@ -7,7 +7,6 @@ import {
   wholeJournal,
   wholeTrace,
 } from '#cluster-node';
-import { type PaxosRunPlan } from '#cluster-node/system';
 import { isObject, jsonOrNull, OperatingError, UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/run';
 import type { CollectedNode } from '#interfaces';
@@ -32,11 +31,11 @@ export type RunRecords = Readonly<{
  */
 export async function readRecords(directory: string): Promise<RunRecords> {
   const files = runFiles(directory);
-  const { plan } = readRun(files);
+  const { protocolPlan: plan } = readRun(files);
   const uncovered = (what: string): UsageError =>
     new UsageError(`the specification does not cover ${directory}: ${what}. Use "ballotproof check" for this run.`);
-  if ('system' in plan) throw uncovered('it is not a run of the built-in node');
-  const { quorums, variants, nodes: names } = plan as PaxosRunPlan;
+  if (plan === undefined) throw uncovered('it is not a run of the built-in node');
+  const { quorums, variants, nodes: names } = plan;
   if (quorums.kind !== 'cardinality') throw uncovered('its quorums are not given by sizes');
   if (quorums.nodes > nodesMax) throw uncovered(`it has more than ${nodesMax} nodes`);
   if (variants.recovery === 'uncoordinated') throw uncovered('it has --recovery uncoordinated');

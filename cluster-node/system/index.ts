@@ -1,5 +1,6 @@
+export { checkJournals } from './audit/check-journals.ts';
 export type { PaxosFacts } from './audit/paxos-facts.ts';
-export { builtInTests } from './certify/built-in-tests.ts';
+export { builtInTools } from './built-in-tools.ts';
 export { rowsDefault } from './diagram/diagram-options.ts';
 export { explorationVerdicts, exploreWithin } from './explore/explore-within.ts';
 export { exploredNodesMax, planExploration, type ScopeOptions } from './explore/plan-exploration.ts';
@@ -31,6 +32,7 @@ export { scenarioWorkloads } from './replay/near-run/scenario-near-run.ts';
 export { mutantsOnCluster } from './replay/play/mutants-on-cluster.ts';
 export { playOnCluster, refuseUnplayable, triesText } from './replay/play/play-on-cluster.ts';
 export { playedText } from './replay/play/played-report.ts';
+export { repeatablePaxosRun } from './replay/repeatable-paxos-run.ts';
 export { type ReplayOptions, replay } from './replay/replay.ts';
 export { shrinkRun } from './shrink/shrink-run.ts';
 export { shrunkReport, shrunkSvg, shrunkText, sizeText } from './shrink/shrunk-report.ts';

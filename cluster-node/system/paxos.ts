@@ -53,6 +53,7 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       ...(isSimulated && { nodesMax: simNodesMax }),
       ...(own.quorums.kind === 'zones' && { zones: own.quorums.zones }),
       workloads: offeredWorkloads(),
+      noClientAdvice: () => 'Choose another system with --system; "ballotproof systems" lists their workloads.',
       workloadAliases,
       defaults: defaultsFor(given.workload),
     };

@@ -69,17 +69,3 @@ export function requireCapabilities({ name, can }: CapableSystem, needed: readon
   const [lack, remedy] = capabilities[missing];
   throw new UsageError(`${what}: ${name} ${lack}. ${remedy ?? 'No key of a definition supplies that; leave it out'}.`);
 }
-
-/** The refusal of a workload. `workloads`: those for which the system has clients. @throws UsageError unless `hasClient` */
-export function requireClient(
-  { name, workloads, can }: Readonly<{ name: string; workloads: readonly string[]; can: ReadonlySet<Capability> }>,
-  workload: string,
-  hasClient: boolean,
-): void {
-  if (hasClient) return;
-  // Only the built-in node reports its rounds, and it has no definition.
-  const advice = can.has('rounds')
-    ? 'Choose another system with --system; "ballotproof systems" lists their workloads.'
-    : `Add "${workload}" to "workloads" in its definition; in YAML that needs a "client" program.`;
-  throw new UsageError(`--workload ${workload}: ${name} has clients only for ${workloads.join(', ')}. ${advice}`);
-}

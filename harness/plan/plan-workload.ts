@@ -1,7 +1,6 @@
 import { consistencyModel, ModelError } from '#checker';
 import { oneOf, suggestion, UsageError } from '#foundation';
 import { bundledWorkload, bundledWorkloads, usualAliases } from '#workloads';
-import { requireClient } from './capabilities.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
@@ -16,7 +15,10 @@ export function workloadNamed(text: string, system: SystemPlan<unknown>): RunPla
       throw new UsageError(`--workload ${text}: "${name}" is unknown; ${suggestion(name, known)}`);
     if (names.map(fullName).indexOf(fullName(name)) < place)
       throw new UsageError(`--workload ${text} names ${name} twice.`);
-    requireClient(system, name, offered.map(fullName).includes(fullName(name)));
+    if (offered.map(fullName).includes(fullName(name))) continue;
+    throw new UsageError(
+      `--workload ${name}: ${system.name} has clients only for ${offered.join(', ')}. ${system.noClientAdvice(name)}`,
+    );
   }
   return text;
 }

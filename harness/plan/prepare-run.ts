@@ -1,5 +1,5 @@
 import { suggestion, UsageError } from '#foundation';
-import { traitsOf } from './environment-traits.ts';
+import { environmentNames, traitsOf, usualEnvironment } from './environment-traits.ts';
 import { type Preset, presets } from './presets.ts';
 import { type OptionContext, type OptionFields, type OptionName, type RunRequest, runOptions } from './run-options.ts';
 import type { RunPlan } from './run-plan.ts';
@@ -29,7 +29,8 @@ export function prepareRun<Asked, Own extends object>(
   const preset = presetOf(presetName, asked.workload, [...presets, ...tested.presets]);
   const defined = Object.fromEntries(Object.entries(asked).filter(([, value]) => value !== undefined)) as typeof asked;
   refuseUnknownOptions(Object.keys(defined), tested);
-  const given = { environment: tested.runsIn('process') ? 'process' : 'docker', ...preset.options, ...defined };
+  const withoutEngine = environmentNames.find((name) => !traitsOf(name).hasContainers && tested.runsIn(name));
+  const given = { environment: withoutEngine ?? usualEnvironment(tested), ...preset.options, ...defined };
   const system = tested.plan(given, preset.name);
   const isAlongQuorums = given.nemesis?.split(',').every((entry) => /^\s*quorum(:|\s*$)/.test(entry)) === true;
   const request: RunRequest = { ...system.defaults, ...(isAlongQuorums && quorumFaultDefaults(system)), ...given };

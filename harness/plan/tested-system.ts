@@ -68,6 +68,8 @@ export type SystemPlan<Own> = Readonly<{
   triesClients?: boolean;
   /** The workloads for which there are clients. */
   workloads: readonly string[];
+  /** What to do about another workload, as a sentence. */
+  noClientAdvice(workload: string): string;
   workloadAliases: SystemProfile['workloadAliases'];
   /** Unsupported operations, such as `cas` (default: none). */
   without?: readonly string[];

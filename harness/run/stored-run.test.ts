@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readRun } from '#systems';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { readPaxosPlan } from '../../cluster-node/system/plan/stored-paxos-plan.ts';
+import { withCurrentFields } from '../../cluster-node/system/plan/with-current-fields.ts';
 import { runFiles, writeJson } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 
@@ -39,7 +39,7 @@ test('a message schedule in an old plan is read as the equivalent scenario', () 
   const { system: kind, ...sizes } = schedule.system;
   const plan = preparePaxosRun('register', { seed: '7' });
   writeJson(runFiles(directory).plan, { ...plan, messages: { ...schedule, system: { kind, ...sizes } } });
-  const { messages } = readPaxosPlan(runFiles(directory));
+  const { messages } = withCurrentFields(readPlan(runFiles(directory)));
   expect(messages).toMatchObject({
     version: 1,
     system: { kind, ...sizes },

@@ -30,6 +30,7 @@ const certificate: Certificate = {
   isInterrupted: false,
   takesQuorums: true,
   isBuiltIn: true,
+  controlsIntro: 'The same random clusters with a deliberate bug:',
   paths: [],
   missing: [],
   contestedPicks: null,

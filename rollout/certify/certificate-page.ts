@@ -100,13 +100,13 @@ function pathsSection({ paths }: Certificate): string {
 ${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [path, outcome, sentence])], '')}`;
 }
 
-function controlsSection({ controls, isBuiltIn }: Certificate): string {
+function controlsSection({ controls, controlsIntro }: Certificate): string {
   const rows = controls.map(({ what, seeds, convicted, sentence = '' }) => {
     const isRare = convicted > 0 && convicted < seeds * rareFraction;
     return [what, `${convicted} of ${seeds} clusters${isRare ? ': rarely, so longer tests would help' : ''}`, sentence];
   });
   return `<h2>Would these tests detect a bug?</h2>
-<p>${isBuiltIn ? 'The same random clusters with a deliberate bug:' : 'The same tests on the same code, with quorums that are too small:'}</p>
+<p>${controlsIntro}</p>
 ${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}`;
 }
 

@@ -9,7 +9,7 @@ const good = {
   trials: [trial],
   controls: [control],
   isInterrupted: false,
-  isBuiltIn: true,
+  passedText: 'the tests found nothing wrong',
   missing: [],
   change: null,
 } as const;

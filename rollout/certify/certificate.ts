@@ -71,8 +71,10 @@ export type Certificate = Readonly<{
   isInterrupted: boolean;
   /** Whether the system can be given quorums. Only then its nodes are tested. */
   takesQuorums: boolean;
-  /** Whether the system is the built-in node. */
+  /** Whether the system is the built-in node. Only for readers of `certificate.json`. */
   isBuiltIn: boolean;
+  /** What the controls are, as the words before their table. */
+  controlsIntro: string;
   /** Which nodes were tested, as a sentence. */
   nodes: string;
   /** Null: the candidate is not safe. */
@@ -89,14 +91,16 @@ export type Answer = Readonly<{
   reason: string;
 }>;
 
+/** `passedText`: the reason if nothing speaks against the change. */
 type Judged = Pick<
   Certificate,
-  'safety' | 'objection' | 'trials' | 'controls' | 'missing' | 'change' | 'isInterrupted' | 'isBuiltIn'
->;
+  'safety' | 'objection' | 'trials' | 'controls' | 'missing' | 'change' | 'isInterrupted'
+> &
+  Readonly<{ passedText: string }>;
 
 /** The answer to the change request, with the strongest reason. Pure. `lostText` names the paths that the loss of a zone stops. */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
-  const { safety, objection, trials, controls, missing, change, isInterrupted, isBuiltIn } = certificate;
+  const { safety, objection, trials, controls, missing, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
   const doNot = (reason: string): Answer => ({ verdict: 'invalid', words: 'DO NOT', reason });
   const notEnough = (reason: string): Answer => ({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
@@ -120,11 +124,5 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   if (trials.length === 0 || controls.length === 0)
     return notEnough('there was not enough time for all tests; give a longer --time-limit');
   if (ofChange !== null) return notEnough(ofChange.reason);
-  return {
-    verdict: 'valid',
-    words: 'NO OBJECTION FOUND',
-    reason: isBuiltIn
-      ? `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`
-      : `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what))}`,
-  };
+  return { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: passedText };
 }

@@ -109,13 +109,12 @@ export async function certify({
     delaysFrom: options.latency ?? null,
     environment,
     isInterrupted: signal.aborted,
-    takesQuorums: source.takesQuorums,
-    isBuiltIn: source.isBuiltIn,
+    ...source.about,
     change,
     changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
     notCovered: [...notSpecified(options), ...tests.notCovered],
   };
-  const answer = answerOf(certificate, lost);
+  const answer = answerOf({ ...certificate, passedText: source.passedText(tests.controls) }, lost);
   const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));

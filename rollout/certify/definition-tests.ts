@@ -5,6 +5,7 @@ import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { type Control } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
@@ -31,8 +32,12 @@ export async function definitionTests(
   const target: RunTarget | null = system && { ...options, tested: system, workload, firstSeed };
   if (target !== null) planOf(target, candidate, { nemesis: 'none' });
   return {
-    isBuiltIn: false,
-    takesQuorums,
+    about: {
+      takesQuorums,
+      isBuiltIn: false,
+      controlsIntro: 'The same tests on the same code, with quorums that are too small:',
+    },
+    passedText,
     changeMethod: definition.changeQuorums ?? 'unknown',
     obstacle: obstacleOf(definition, options),
     defaultTimeLimit: '10m',
@@ -46,6 +51,12 @@ export async function definitionTests(
       return perform({ ...target, environment: request.environment }, definition, request);
     },
   };
+}
+
+/** What the tests of a definition have shown, if they found nothing wrong. */
+export function passedText(controls: readonly Control[]): string {
+  const convicted = new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what));
+  return `your nodes behaved like these quorums, and the tests found nothing wrong. On the same code they convicted ${convicted}`;
 }
 
 function obstacleOf(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { answerOf, type PathResult } from './certificate.ts';
+import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence } from './evidence.ts';
 import { type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
@@ -64,7 +65,7 @@ async function certified({
     objection: null,
     change: null,
     isInterrupted: false,
-    isBuiltIn: false,
+    passedText: passedText(evidence.controls.map(controlOf)),
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
     controls: evidence.controls.map(controlOf),
     missing: missingEvidence(evidence, rules),

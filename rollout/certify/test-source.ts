@@ -1,12 +1,13 @@
 import type { QuorumSystem } from '#quorums';
 import type { Circumstances } from '#quorums/report';
-import type { Certificate } from './certificate.ts';
+import type { Certificate, Control } from './certificate.ts';
 import type { ChangeMethod } from './change-over.ts';
 
 /** The tests of one system: the built-in node or a definition. */
 export type TestSource = Readonly<{
-  isBuiltIn: boolean;
-  takesQuorums: boolean;
+  about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro'>;
+  /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
+  passedText(controls: readonly Control[]): string;
   changeMethod: ChangeMethod;
   /** Why its nodes cannot be tested, with the remedy; null: they can. */
   obstacle: string | null;

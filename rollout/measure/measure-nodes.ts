@@ -8,10 +8,11 @@ import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmea
 import type { ObservedRow } from './observe-paths.ts';
 
 /** `test`: a planned run of a definition, with the quorums `system`. Its faults and its time limit are not used. */
-export type NodesMeasurement = Readonly<{
-  test: PlannedTest;
-  system: QuorumSystem;
-  environment: Environment;
+type NodesMeasurement = MeasurementPlace &
+  Readonly<{ test: PlannedTest; system: QuorumSystem; environment: Environment }>;
+
+/** Where a measurement stores its runs and reports its progress. */
+export type MeasurementPlace = Readonly<{
   storeDirectory: string;
   /** For the names of directories, for example `20261122T014915`. */
   startedAt: string;

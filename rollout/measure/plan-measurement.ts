@@ -1,48 +1,41 @@
-import type { LoadedDefinition } from '#definitions';
 import {
   capabilitiesOf,
   type DefinedRunPlan,
-  type DefinitionOptions,
   declaredQuorums,
+  type LoadedDefinition,
   quorumsArgument,
   systemOf,
 } from '#definitions';
 import { UsageError } from '#foundation';
 import { type PlannedTest, requireCapabilities } from '#harness/plan';
-import { environmentNamed, prepareTests, type TestRequest } from '#harness/runner';
-import type { QuorumSystem } from '#quorums';
-import type { NodesMeasurement } from './measure-nodes.ts';
+import { environmentNamed, prepareTests } from '#harness/runner';
+import { type QuorumSystem, systemText } from '#quorums';
+import type { MeasurementRequest, RolloutTools } from '../rollout-tools.ts';
+import { measureNodes } from './measure-nodes.ts';
 
-/** `quorums`: null for those of the definition. */
-export type MeasurementRequest = Pick<TestRequest, 'environment' | 'seed'> &
-  Partial<Pick<DefinitionOptions, 'set' | 'image'>> &
-  Readonly<{ loaded: LoadedDefinition; quorums: QuorumSystem | null; store: string; say: (line: string) => void }>;
-
-/** Plans the measurement of a definition. Starts nothing. @throws UsageError */
-export async function planMeasurement({
-  loaded,
-  quorums,
-  store,
-  say,
-  ...options
-}: MeasurementRequest): Promise<Pick<NodesMeasurement, 'test' | 'system' | 'environment'>> {
+/** Plans the measurement of a definition, by default with its own quorums. Starts nothing. @throws UsageError */
+export async function planMeasurement(
+  loaded: LoadedDefinition,
+  { options: { store, ...options }, namesQuorums, quorums, zonesOf, say }: MeasurementRequest,
+): ReturnType<RolloutTools['planMeasurement']> {
   const { name, source, definition } = loaded;
-  const can = capabilitiesOf(definition, options.environment ?? 'process'); // these two are the same everywhere
-  requireCapabilities({ name, can }, ['known-quorums', 'leader'], 'quorum measure');
   const workloads = Object.keys(definition.workloads);
   const request = {
     ...options,
-    ...(quorums !== null && { quorums: quorumsArgument(quorums) }),
+    ...(namesQuorums && { quorums: quorumsArgument(quorums()) }),
     workload: workloads.includes('register') ? 'register' : (workloads[0] ?? 'register'),
     nemesis: 'none',
   };
+  const can = capabilitiesOf(definition, options.environment ?? 'process'); // these two are the same everywhere
+  requireCapabilities({ name, can }, ['known-quorums', 'leader'], 'quorum measure');
   const [test] = await prepareTests(await systemOf(loaded), request, { store, say });
   if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
-  return {
-    test,
-    system: quorumsOf(test),
-    environment: await environmentNamed(test.plan.environment, ['kill'], test.profile),
-  };
+  const { plan, profile } = test;
+  const environment = await environmentNamed(plan.environment, ['kill'], profile);
+  const system = quorumsOf(test);
+  const zones = zonesOf(system);
+  say(`availability of ${systemText(system)} with ${profile.name}, on ${plan.environment}, seed ${plan.seed}`);
+  return async (place) => ({ ...(await measureNodes({ test, system, environment, ...place })), zones });
 }
 
 /** The declared quorums, or else majorities. */

@@ -2,6 +2,7 @@ import { OperatingError } from '#foundation';
 import { openRun, writeJson } from '#harness/run';
 import type { Environment } from '#interfaces';
 import { type CrashTolerance, crashTolerance, type QuorumPath, type QuorumSystem, withoutFast } from '#quorums';
+import { type MeasurementPlace } from '#rollout';
 import { paxosSystem } from '../paxos-system.ts';
 import { preparePaxosRun } from '../plan/prepare-paxos-run.ts';
 import { type KillPlan, killPlan } from './kill-plan.ts';
@@ -9,19 +10,14 @@ import { measurePath, type PathSightings } from './measure-path.ts';
 
 export type Predictions = Readonly<Record<QuorumPath, CrashTolerance | null>>;
 
-export type AvailabilityRequest = Readonly<{
-  system: QuorumSystem;
-  environment: Environment;
-  seed: number;
-  storeDirectory: string;
-  /** For the names of directories, for example `20261122T014915`. */
-  startedAt: string;
-  /** The predictions to compare with (default: computed from the quorums). */
-  predictions?: Predictions;
-  signal: AbortSignal;
-  /** Receives progress lines. */
-  say: (line: string) => void;
-}>;
+export type AvailabilityRequest = MeasurementPlace &
+  Readonly<{
+    system: QuorumSystem;
+    environment: Environment;
+    seed: number;
+    /** The predictions to compare with (default: computed from the quorums). */
+    predictions?: Predictions;
+  }>;
 
 /** The prediction and the measurement of a path. `sightings` is null when the measurement failed, for the reason `problem`. */
 export type MeasuredPath = Readonly<{

@@ -1,12 +1,12 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/run';
+import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/run';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { drawDiagram } from '../diagram/draw-diagram.ts';
 import { realRunEvents } from '../diagram/real-run-events.ts';
 import { type PaxosRunPlan } from '../plan/paxos-run-plan.ts';
-import { readPaxosPlan } from '../plan/stored-paxos-plan.ts';
+import { withCurrentFields } from '../plan/with-current-fields.ts';
 import { replayRun } from './nodes/replay-run.ts';
 import { replayText } from './nodes/replay-text.ts';
 import { type Replayed } from './replayed.ts';
@@ -22,7 +22,7 @@ export async function replayStoredRun(
   openRunner: OpenRunner,
 ): Promise<Replayed> {
   const before = runFiles(directory);
-  const plan = readPaxosPlan(before);
+  const plan = withCurrentFields(readPlan(before));
   if (traitsOf(plan.environment).isVirtual) {
     return replaySimulatedRun({ before, plan }, parseDiagramOptions(options, plan.nodes), openRunner);
   }

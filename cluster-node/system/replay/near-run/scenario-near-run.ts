@@ -1,8 +1,8 @@
 import { readHistory } from '#checker';
 import { isObject, OperatingError, UsageError } from '#foundation';
-import { readJson, runFiles, workloadOf } from '#harness/run';
+import { readJson, readPlan, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#interfaces';
-import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
+import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';
 import { resentCommands } from './resent-commands.ts';
 import { scenarioOfRun } from './scenario-of-run.ts';
@@ -31,7 +31,7 @@ const convictingRows: ReadonlySet<unknown> = new Set(['a checker objects', 'alar
 export async function scenarioNearRun(request: NearRunRequest): Promise<FailingScenario | null> {
   const { directory, observe } = request;
   const files = runFiles(directory);
-  const plan = readPaxosPlan(files);
+  const plan = withCurrentFields(readPlan(files));
   if (plan.messages !== null) {
     throw new OperatingError(
       'RUN_UNREADABLE',

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Shrunk } from '#cluster-node/simulator';
 import { SystemClock } from '#foundation';
+import { readPlan } from '#harness/run';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
-import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
+import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { shrinkNearRun } from '../near-run/shrink-near-run.ts';
 import { replayRun } from './replay-run.ts';
 import { replayText } from './replay-text.ts';
@@ -21,7 +22,7 @@ afterEach(() => {
 
 test('a run of a broken protocol replays with that protocol, and shrinks to a few simulator events', async () => {
   const files = await torturedRun(store, '--seed', '8', '--nemesis', 'kill', '--mutant', 'amnesia', '--rate', '50');
-  const replay = replayRun(files, readPaxosPlan(files));
+  const replay = replayRun(files, withCurrentFields(readPlan(files)));
   expect(replay.isSame, replayText(replay)).toBe(true);
 
   const { status, stdout } = await startBallotproof(

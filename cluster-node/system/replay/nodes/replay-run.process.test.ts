@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { decodeInputs, encodeInputFrame, lineSeparator, mutants } from '#cluster-node';
+import { readPlan } from '#harness/run';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
 import { nodeFiles } from '../../../../harness/run/run-observations.ts';
 import type { RunFiles } from '../../../../harness/run/run-store.ts';
 import { readObservations } from '../../../../harness/run/stored-run.ts';
 import { drawPaxosViolation } from '../../diagram/draw-violation.ts';
 import { readPaxosFiles } from '../../paxos-files.ts';
-import { readPaxosPlan } from '../../plan/stored-paxos-plan.ts';
+import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { replayRun } from './replay-run.ts';
 import { replayText } from './replay-text.ts';
 import { torturedRun } from './testing/tortured-run.ts';
@@ -42,7 +43,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('is replayed bit for bit, across all restarts of every node', () => {
-    const replay = replayRun(files, readPaxosPlan(files));
+    const replay = replayRun(files, withCurrentFields(readPlan(files)));
     expect(replay.isSame, replayText(replay)).toBe(true);
     const lives = replay.nodes.flatMap((node) => node.lives);
     expect(lives.length).toBeGreaterThan(3);
@@ -54,7 +55,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('lists the messages of an instance in causal order', async () => {
-    const plan = readPaxosPlan(files);
+    const plan = withCurrentFields(readPlan(files));
     const { ops } = await readHistory(files.history);
     const nodes = nodeFiles(files, plan.nodes, readObservations(files));
     const { traces } = await readPaxosFiles(nodes);
@@ -87,7 +88,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('differs when replayed with different protocol rules', () => {
-    const replay = replayRun(files, readPaxosPlan(files), mutants.get('amnesia')?.rules);
+    const replay = replayRun(files, withCurrentFields(readPlan(files)), mutants.get('amnesia')?.rules);
     expect(replay.isSame).toBe(false);
     expect(replayText(replay)).toContain('DIFFERS at step 0, in its journal');
   });
@@ -99,7 +100,7 @@ describe('a run with kills and pauses on processes', () => {
     const before = readFileSync(file);
     rewrite(file, (text) => text.replaceAll('"command","value":"[', '"command","value":" ['));
     expect(decodeInputs(readFileSync(file))?.end).toBe('whole');
-    const replay = replayRun(files, readPaxosPlan(files));
+    const replay = replayRun(files, withCurrentFields(readPlan(files)));
     writeFileSync(file, before);
     expect(replay.isSame).toBe(false);
     const text = replayText(replay);
@@ -109,7 +110,7 @@ describe('a run with kills and pauses on processes', () => {
   test('cannot be replayed without its inputs', () => {
     const directory = join(files.nodes, 'n2', 'data', 'inputs');
     rmSync(join(directory, '1'));
-    const replay = replayRun(files, readPaxosPlan(files));
+    const replay = replayRun(files, withCurrentFields(readPlan(files)));
     expect(replay.isSame).toBe(false);
     expect(replayText(replay)).toContain('n2: the inputs of life 1 are missing');
   });

@@ -1,0 +1,34 @@
+import { UsageError } from '#foundation';
+import { nodeFiles, type RunFiles, readObservations } from '#harness/run';
+import type { NamedVerdict } from '#interfaces';
+import { nodeNames, type QuorumSystem } from '#quorums';
+import { type AuditedPlan, auditDefinedClaims, claimQuorums } from './audit-defined.ts';
+
+/** Verdicts on claims, and the quorums that they were checked against. */
+export type CheckedClaims = Readonly<{ verdicts: readonly NamedVerdict[]; quorums: QuorumSystem }>;
+
+/** Checks only the claims of a stored run. `asked` replaces the quorums of its definition. @throws UsageError */
+export async function checkRunClaims(
+  files: RunFiles,
+  plan: AuditedPlan,
+  asked: QuorumSystem | null,
+): Promise<CheckedClaims> {
+  const nodes = nodeFiles(files, plan.nodes, readObservations(files));
+  if (plan.system.claims === undefined) {
+    throw new UsageError(
+      `${files.directory} has no claims, because its definition had no key "claims". Add it, or name the logs in its folder "nodes" after --claims.`,
+    );
+  }
+  const quorums = asked ?? claimQuorums(plan);
+  if (nodeNames(quorums).length !== nodes.length) {
+    throw new UsageError(
+      `the run has ${nodes.length} nodes, but the quorums are defined for ${nodeNames(quorums).length}.`,
+    );
+  }
+  const inOrder = nodeNames(quorums).flatMap((name) => nodes.filter(({ node }) => node === name));
+  const audit = await auditDefinedClaims(plan, inOrder.length === nodes.length ? inOrder : nodes, asked);
+  const gaps = audit.findings.filter(({ verdict }) => verdict === 'unknown').map(({ sentence }) => `${sentence}.`);
+  const reasons = gaps.length === 0 && audit.verdicts.length === 0 ? audit.notJudged : gaps;
+  const open: NamedVerdict = { checker: 'claims', verdict: { kind: 'unknown', reasons } };
+  return { quorums, verdicts: [...audit.verdicts, ...(reasons.length === 0 ? [] : [open])] };
+}
