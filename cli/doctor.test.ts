@@ -39,6 +39,11 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
   const supervisor = missingSupervision() === null ? 'supervisor ok ran a test process' : 'supervisor absent';
   expect(lines).toContainEqual(expect.stringContaining(supervisor));
+  const simulated =
+    missingSupervision() === null ? /^environment sim ok faults: .*power.*disk/ : /^environment sim absent/;
+  expect(lines).toContainEqual(expect.stringMatching(simulated));
+  expect(lines).toContainEqual(expect.stringMatching(/^environment sim, built-in node ok .* No power: /));
+  expect(lines.join('\n')).not.toMatch(/(,|No) own\b/);
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
 });
 

@@ -12,6 +12,7 @@ import {
   isEngine,
   missingTunnels,
   reachContainers,
+  SupervisedEnvironment,
   tryClockPatch,
   tryTracing,
   workingPacketFilter,
@@ -25,9 +26,12 @@ export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'ab
 
 const addresses = 'container addresses';
 
-/** Finds out which environments work on this machine and how to enable the others. `say` receives lines of progress. */
+/**
+ * Finds out which environments work on this machine and how to enable the others. `builtInSimulation`: the simulator of the built-in node.
+ * `say` receives lines of progress.
+ */
 export async function checkMachine(
-  simulation: Environment,
+  builtInSimulation: Environment,
   say: (line: string) => void,
 ): Promise<readonly Requirement[]> {
   const ofEngine = await checkEngine(say);
@@ -40,7 +44,7 @@ export async function checkMachine(
     await checkClockPatch(),
     await checkSupervisor(),
     await checkCompose(),
-    ...(await checkEnvironments(ofEngine, simulation)),
+    ...(await checkEnvironments(ofEngine, builtInSimulation)),
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
   ];
 }
@@ -100,13 +104,13 @@ async function checkAddress({ docker }: Engine, image: string): Promise<Requirem
 
 async function checkEnvironments(
   ofEngine: readonly Requirement[],
-  simulation: Environment,
+  builtInSimulation: Environment,
 ): Promise<readonly Requirement[]> {
   const lacking = ofEngine.find(({ state }) => state !== 'ok');
   return Promise.all(
-    [...environments, simulation].map(async (environment): Promise<Requirement> => {
+    [...environments, new SupervisedEnvironment(), builtInSimulation].map(async (environment): Promise<Requirement> => {
       const { available, remedies, faults, missing } = await environment.capabilities();
-      const what = `environment ${environment.name}`;
+      const what = `environment ${environment.name}${environment === builtInSimulation ? ', built-in node' : ''}`;
       if (available && traitsOf(environment.name).hasContainers && lacking !== undefined) {
         const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
@@ -122,14 +126,19 @@ async function checkEnvironments(
   );
 }
 
+/** A kind of fault as users know it. Custom faults have no common word in `--nemesis`. */
 function faultWord(kind: string): string {
+  if (kind === 'own') return 'custom faults';
   return namedFaults.find((named) => named.kind === kind)?.word ?? kind;
 }
 
 /** Lists the unavailable faults, grouped by reason. */
 function missingText(missing: Readonly<Record<string, string>>): readonly string[] {
   const byReason = Map.groupBy(Object.entries(missing), ([, reason]) => reason);
-  return Array.from(byReason, ([reason, words]) => `No ${words.map(([word]) => word).join(' and ')}: ${reason}.`);
+  return Array.from(
+    byReason,
+    ([reason, words]) => `No ${words.map(([kind]) => faultWord(kind)).join(' and ')}: ${reason}.`,
+  );
 }
 
 async function checkClockPatch(): Promise<Requirement> {
