@@ -1,7 +1,7 @@
-import { escapedXml } from '#foundation';
+import { htmlPage, htmlRow, htmlTable, markup, trusted } from '#foundation';
 import { contents, cycleSvg, header } from './cycle-svg.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
-import { htmlPage } from './page.ts';
+import { pageStyle } from './page-style.ts';
 import { transactionsHeadline } from './transactions-headline.ts';
 
 /**
@@ -33,20 +33,16 @@ export function anomalyPage(explanation: TransactionsExplanation, heading?: stri
       : 'These transactions alone show the anomaly.';
   const rows = transactions.map((transaction) => {
     const why = transaction.role === 'blamed' ? 'cannot be left out' : 'wrote a value that another one read';
-    const cells = [header(transaction), contents(transaction), why];
-    return `<tr>${cells.map((cell) => `<td>${escapedXml(cell)}</td>`).join('')}</tr>`;
+    return htmlRow([header(transaction), contents(transaction), why]);
   });
   return htmlPage(
-    `${anomaly} in ${model}`,
-    '',
-    [
-      `<h1>${escapedXml(heading ?? `${anomaly} (${model})`)}</h1>`,
-      `<p class="lead">${escapedXml(transactionsHeadline(explanation))}</p>`,
-      `<p>${lead}</p>`,
-      `<div class="scroll">${cycleSvg(explanation)}</div>`,
-      `<ol>${sentences.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('\n')}</ol>`,
-      `<p>${transactions.length} of ${transactionCount} transactions.</p>`,
-      `<table><caption>Transactions</caption><thead><tr><th>Transaction</th><th>Micro-operations</th><th>Role</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>`,
-    ].join('\n'),
+    { title: `${anomaly} in ${model}`, style: pageStyle },
+    markup`<h1>${heading ?? `${anomaly} (${model})`}</h1>
+<p class="lead">${transactionsHeadline(explanation)}</p>
+<p>${lead}</p>
+<div class="scroll">${trusted(cycleSvg(explanation))}</div>
+<ol>${sentences.map((sentence) => markup`<li>${sentence}</li>`)}</ol>
+<p>${transactions.length} of ${transactionCount} transactions.</p>
+${htmlTable(['Transaction', 'Micro-operations', 'Role'], rows, 'Transactions')}`,
   );
 }

@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup, trusted } from '#foundation';
 import type { ExplainedTransaction, TransactionsExplanation } from './explain-transactions.ts';
 import { shortened } from './shortened.ts';
 import { timelineStyle } from './timeline-svg.ts';
@@ -42,44 +42,37 @@ export function cycleSvg(explanation: TransactionsExplanation): string {
   const heightPx = topPx + boxes.length * (boxPx + gapPx);
   const y = (place: number): number => topPx + place * (boxPx + gapPx);
   const title = `${anomaly}: ${boxes.length} transactions`;
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${escapedXml(title)}" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}">`,
-    `<title>${escapedXml(title)}</title><style>${timelineStyle}</style>`,
-    arrowHead('forth', 'var(--path)'),
-    arrowHead('back', 'var(--bad)'),
-    ...boxes.map((transaction, place) => box(transaction, y(place), widthPx - leftPx - 20)),
-    ...cycle.slice(0, -1).map(({ type, reason }, place) => {
-      const from = y(place) + boxPx;
-      return (
-        `<path class="path" d="M${leftPx + 24} ${from}V${from + gapPx - 8}" marker-end="url(#forth)"/>` +
-        `<text class="number" x="${leftPx + 36}" y="${from + 26}">${escapedXml(type)}</text>` +
-        `<text x="${leftPx + 36}" y="${from + 44}">${escapedXml(shortened(reason, charactersMax))}</text>`
-      );
-    }),
-    backArrow(cycle.at(-1), y(0) + boxPx / 2, y(boxes.length - 1)),
-    '</svg>\n',
-  ].join('\n');
+  const arrows = cycle.slice(0, -1).map(({ type, reason }, place) => {
+    const from = y(place) + boxPx;
+    return markup`<path class="path" d="M${leftPx + 24} ${from}V${from + gapPx - 8}" marker-end="url(#forth)"/>
+<text class="number" x="${leftPx + 36}" y="${from + 26}">${type}</text>
+<text x="${leftPx + 36}" y="${from + 44}">${shortened(reason, charactersMax)}</text>`;
+  });
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${title}" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}">
+<title>${title}</title><style>${trusted(timelineStyle)}</style>
+${[arrowHead('forth', 'var(--path)'), arrowHead('back', 'var(--bad)')]}
+${boxes.map((transaction, place) => box(transaction, y(place), widthPx - leftPx - 20))}
+${arrows}
+${backArrow(cycle.at(-1), y(0) + boxPx / 2, y(boxes.length - 1))}
+</svg>
+`.text;
 }
 
-function backArrow(step: TransactionsExplanation['cycle'][number] | undefined, top: number, bottom: number): string {
-  if (step === undefined) return '';
+function backArrow(step: TransactionsExplanation['cycle'][number] | undefined, top: number, bottom: number): Content {
+  if (step === undefined) return null;
   const start = bottom + boxPx / 2;
   const below = bottom + boxPx;
-  return (
-    `<path d="M${leftPx} ${start}H24V${top}H${leftPx - 8}" fill="none" stroke="var(--bad)" stroke-width="2.5" marker-end="url(#back)"/>` +
-    `<text class="bad" x="24" y="${below + 24}">${escapedXml(step.type)}, and yet</text>` +
-    `<text class="bad" x="24" y="${below + 42}">${escapedXml(shortened(step.reason, charactersMax))}</text>`
-  );
+  return markup`<path d="M${leftPx} ${start}H24V${top}H${leftPx - 8}" fill="none" stroke="var(--bad)" stroke-width="2.5" marker-end="url(#back)"/>
+<text class="bad" x="24" y="${below + 24}">${step.type}, and yet</text>
+<text class="bad" x="24" y="${below + 42}">${shortened(step.reason, charactersMax)}</text>`;
 }
 
-function box(transaction: ExplainedTransaction, y: number, widthPx: number): string {
+function box(transaction: ExplainedTransaction, y: number, widthPx: number): Markup {
   const text = contents(transaction);
-  return (
-    `<g><title>${escapedXml(`${header(transaction)}\n${text}`)}</title>` +
-    `<rect class="box" x="${leftPx}" y="${y}" width="${widthPx}" height="${boxPx}" rx="5"/>` +
-    `<text class="faint" x="${leftPx + 10}" y="${y + 17}">${escapedXml(header(transaction))}</text>` +
-    `<text x="${leftPx + 10}" y="${y + 36}">${escapedXml(shortened(text, charactersMax))}</text></g>`
-  );
+  return markup`<g><title>${[header(transaction), text]}</title>
+<rect class="box" x="${leftPx}" y="${y}" width="${widthPx}" height="${boxPx}" rx="5"/>
+<text class="faint" x="${leftPx + 10}" y="${y + 17}">${header(transaction)}</text>
+<text x="${leftPx + 10}" y="${y + 36}">${shortened(text, charactersMax)}</text></g>`;
 }
 
 /** The transaction's name, process, positions and outcome. */
@@ -103,9 +96,7 @@ export function contents({ input, output, type }: ExplainedTransaction): string 
     .join(', ');
 }
 
-function arrowHead(id: string, colour: string): string {
-  return (
-    `<marker id="${id}" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="8" markerHeight="8" orient="auto">` +
-    `<path d="M0 0L10 5L0 10z" fill="${colour}"/></marker>`
-  );
+function arrowHead(id: string, colour: string): Markup {
+  return markup`<marker id="${id}" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="8" markerHeight="8" orient="auto">
+<path d="M0 0L10 5L0 10z" fill="${colour}"/></marker>`;
 }

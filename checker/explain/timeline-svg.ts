@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup, trusted } from '#foundation';
 import type { ExplainedOperation, LinearizabilityExplanation } from './explain-linearizability.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { shortened } from './shortened.ts';
@@ -48,16 +48,17 @@ export function timelineSvg(
   order: PartialOrder | undefined = explanation.orders[0],
 ): string {
   const drawing = new Drawing(explanation);
-  return `${drawing.open(`<style>${timelineStyle}\n.timeline{background:var(--paper)}</style>`)}\n${drawing.body()}\n${order ? drawing.order(order) : ''}</svg>\n`;
+  const style = markup`<style>${trusted(timelineStyle)}\n.timeline{background:var(--paper)}</style>`;
+  return `${drawing.svg([style, drawing.body(), order !== undefined && drawing.order(order)]).text}\n`;
 }
 
 /** The timeline for a page: each order is a separate group (`order-0`, `order-1`, …), and the page shows one at a time. */
-export function timelineWithOrders(explanation: LinearizabilityExplanation): string {
+export function timelineWithOrders(explanation: LinearizabilityExplanation): Markup {
   const drawing = new Drawing(explanation);
   const groups = explanation.orders.map(
-    (order, number) => `<g class="order order-${number}">${drawing.order(order)}</g>`,
+    (order, number) => markup`<g class="order order-${number}">${drawing.order(order)}</g>`,
   );
-  return `${drawing.open('')}\n${drawing.body()}\n${groups.join('\n')}</svg>`;
+  return drawing.svg([drawing.body(), groups]);
 }
 
 class Drawing {
@@ -84,39 +85,34 @@ class Drawing {
     this.#heightPx = topPx + processes.length * rowPx + 34;
   }
 
-  open(inside: string): string {
+  svg(inside: Content): Markup {
     const title = `${this.#explanation.operations.length} operations that have no legal order`;
     const box = `0 0 ${this.#widthPx} ${this.#heightPx}`;
-    return (
-      `<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${escapedXml(title)}" ` +
-      `width="${this.#widthPx}" height="${this.#heightPx}" viewBox="${box}">\n<title>${escapedXml(title)}</title>${inside}`
-    );
+    return markup`<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${title}" width="${this.#widthPx}" height="${this.#heightPx}" viewBox="${box}">\n<title>${title}</title>${inside}</svg>`;
   }
 
   /** Rows, times and boxes. */
-  body(): string {
+  body(): Content {
     const { processes, boxes, moments } = this.#layout;
     const rows = processes.map((name, row) => {
       const y = this.#y(row);
-      return (
-        `<line class="grid" x1="${this.#leftPx - 8}" y1="${y}" x2="${this.#widthPx - 8}" y2="${y}"/>` +
-        `<text x="12" y="${y + 4}">${escapedXml(name)}</text>`
-      );
+      return markup`<line class="grid" x1="${this.#leftPx - 8}" y1="${y}" x2="${this.#widthPx - 8}" y2="${y}"/>
+<text x="12" y="${y + 4}">${name}</text>`;
     });
     const ticks = moments.map((moment, column) => {
       const x = px(this.#x(column));
       const bottom = this.#heightPx - 26;
       const label =
         column % this.#tickEvery === 0
-          ? `<text class="faint" x="${x}" y="${bottom + 16}" text-anchor="middle">${escapedXml(moment)}</text>`
+          ? markup`<text class="faint" x="${x}" y="${bottom + 16}" text-anchor="middle">${moment}</text>`
           : '';
-      return `<line class="grid" x1="${x}" y1="${topPx - 12}" x2="${x}" y2="${bottom}" stroke-dasharray="1 5"/>${label}`;
+      return markup`<line class="grid" x1="${x}" y1="${topPx - 12}" x2="${x}" y2="${bottom}" stroke-dasharray="1 5"/>${label}`;
     });
-    return [...ticks, ...rows, ...boxes.map((box) => this.#box(box, ''))].join('\n');
+    return [ticks, rows, boxes.map((box) => this.#box(box, ''))];
   }
 
   /** One order: a line through its numbered points, the misfit in red. */
-  order(order: PartialOrder): string {
+  order(order: PartialOrder): Content {
     const columns = stepColumns(order, this.#layout);
     const points = order.steps.flatMap(({ operation, before, after }, place) => {
       const box = this.#boxOf(operation);
@@ -127,16 +123,16 @@ class Drawing {
     const path = points.map(({ x, y }) => `${px(x)},${y}`).join(' ');
     const marks = points.map(
       ({ x, y, number, hover, after }) =>
-        `<g><title>${escapedXml(hover)}</title><circle class="step" cx="${px(x)}" cy="${y + boxPx / 2}" r="8"/>` +
-        `<text class="number" x="${px(x)}" y="${y + boxPx / 2 + 4}" text-anchor="middle">${number}</text>` +
-        `<text class="state" x="${px(x + 12)}" y="${y + boxPx / 2 + 14}">${escapedXml(shortened(after, stateLengthMax))}</text></g>`,
+        markup`<g><title>${hover}</title><circle class="step" cx="${px(x)}" cy="${y + boxPx / 2}" r="8"/>
+<text class="number" x="${px(x)}" y="${y + boxPx / 2 + 4}" text-anchor="middle">${number}</text>
+<text class="state" x="${px(x + 12)}" y="${y + boxPx / 2 + 14}">${shortened(after, stateLengthMax)}</text></g>`,
     );
     const line =
-      points.length < 2 ? '' : `<polyline class="path" points="${path}" transform="translate(0 ${boxPx / 2})"/>`;
-    return `${this.#misfit(order)}${line}${marks.join('')}`;
+      points.length < 2 ? '' : markup`<polyline class="path" points="${path}" transform="translate(0 ${boxPx / 2})"/>`;
+    return [this.#misfit(order), line, marks];
   }
 
-  #misfit({ misfit, trials }: PartialOrder): string {
+  #misfit({ misfit, trials }: PartialOrder): Content {
     const box = this.#boxOf(misfit);
     if (box === undefined) return '';
     const last = trials.at(-1)?.state ?? '';
@@ -144,11 +140,11 @@ class Drawing {
     const y = this.#y(box.row) - boxPx / 2 - 5;
     const x = this.#x(box.from);
     const isNearTheEdge = x + words.length * characterPx > this.#widthPx - 8;
-    const place = isNearTheEdge ? `x="${this.#widthPx - 12}" text-anchor="end"` : `x="${px(x)}"`;
-    return `${this.#box(box, ' misfit')}<text class="bad" ${place} y="${y}">${escapedXml(words)}</text>`;
+    const place = isNearTheEdge ? markup`x="${this.#widthPx - 12}" text-anchor="end"` : markup`x="${px(x)}"`;
+    return markup`${this.#box(box, ' misfit')}<text class="bad" ${place} y="${y}">${words}</text>`;
   }
 
-  #box(box: Box, more: string): string {
+  #box(box: Box, more: string): Markup {
     const operation = this.#operation(box.operation);
     const x = this.#x(box.from);
     const y = this.#y(box.row) - boxPx / 2;
@@ -156,11 +152,11 @@ class Drawing {
     const role = operation?.role === 'origin' ? ' origin' : '';
     const shape =
       box.to === null
-        ? `<path class="box open${more}" d="M${px(end)} ${y}H${px(x)}V${y + boxPx}H${px(end)}"/><text class="faint" x="${px(end - 4)}" y="${y + 12}" text-anchor="end">no answer →</text>`
-        : `<rect class="box${role}${more}" x="${px(x)}" y="${y}" width="${px(end - x)}" height="${boxPx}" rx="4"/>`;
+        ? markup`<path class="box open${more}" d="M${px(end)} ${y}H${px(x)}V${y + boxPx}H${px(end)}"/><text class="faint" x="${px(end - 4)}" y="${y + 12}" text-anchor="end">no answer →</text>`
+        : markup`<rect class="box${role}${more}" x="${px(x)}" y="${y}" width="${px(end - x)}" height="${boxPx}" rx="4"/>`;
     const lengthMax = Math.max(3, Math.floor((end - x - 10) / characterPx));
-    const text = `<text x="${px(x + 7)}" y="${y + 15}">${escapedXml(shortened(this.#label(box), lengthMax))}</text>`;
-    return `<g class="operation operation-${box.operation}"><title>${escapedXml(operation ? hoverText(operation) : '')}</title>${shape}${text}</g>`;
+    const text = markup`<text x="${px(x + 7)}" y="${y + 15}">${shortened(this.#label(box), lengthMax)}</text>`;
+    return markup`<g class="operation operation-${box.operation}"><title>${operation ? hoverText(operation) : ''}</title>${shape}${text}</g>`;
   }
 
   #label(box: Box): string {

@@ -1,8 +1,8 @@
-import { escapedXml } from '#foundation';
+import { htmlPage, htmlRow, htmlTable, type Markup, markup } from '#foundation';
 import type { LinearizabilityExplanation } from './explain-linearizability.ts';
 import { explanationSentences } from './explanation-sentences.ts';
 import { headline } from './headline.ts';
-import { htmlPage } from './page.ts';
+import { pageStyle } from './page-style.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { processName } from './timeline-layout.ts';
 import { timelineStyle, timelineWithOrders } from './timeline-svg.ts';
@@ -33,38 +33,34 @@ export function violationPage(explanations: readonly LinearizabilityExplanation[
       return `${chosen}{display:revert}`;
     }),
   );
-  const style = `${timelineStyle}\n.order{display:none}\n${rules.join('\n')}`;
-  return htmlPage('Not linearizable', style, sections.join('\n'));
+  const style = `${pageStyle}${timelineStyle}\n.order{display:none}\n${rules.join('\n')}`;
+  return htmlPage({ title: 'Not linearizable', style }, sections);
 }
 
-function section(explanation: LinearizabilityExplanation, id: string, heading: string | undefined): string {
+function section(explanation: LinearizabilityExplanation, id: string, heading: string | undefined): Markup {
   const { model, orders } = explanation;
   const [why, size] = explanationSentences(explanation).sentences;
   const choices = orders.map((order, number) => {
     const checked = number === 0 ? ' checked' : '';
-    return `<label><input type="radio" name="${id}" id="${id}-${number}"${checked}> ${escapedXml(orderName(order, number, explanation))}</label>`;
+    return markup`<label><input type="radio" name="${id}" id="${id}-${number}"${checked}> ${orderName(order, number, explanation)}</label>`;
   });
-  return [
-    `<section id="${id}">`,
-    `<h1>${escapedXml(heading ?? `Not linearizable as ${model}`)}</h1>`,
-    `<p class="lead">${escapedXml(headline(explanation))}</p>`,
-    `<p>${escapedXml(why ?? '')}</p>`,
-    choices.length > 1
-      ? `<fieldset><legend>Longest legal orders</legend>${choices.join('\n')}</fieldset>`
-      : `<div hidden>${choices.join('')}</div>`,
-    `<div class="scroll">${timelineWithOrders(explanation)}</div>`,
-    legend,
-    `<p>${escapedXml(size ?? '')}</p>`,
-    ...orders.map((order, number) => orderTable(order, number, explanation)),
-    operationsTable(explanation),
-    '</section>',
-  ].join('\n');
+  return markup`<section id="${id}">
+<h1>${heading ?? `Not linearizable as ${model}`}</h1>
+<p class="lead">${headline(explanation)}</p>
+<p>${why ?? ''}</p>
+${choices.length > 1 ? markup`<fieldset><legend>Longest legal orders</legend>${choices}</fieldset>` : markup`<div hidden>${choices}</div>`}
+<div class="scroll">${timelineWithOrders(explanation)}</div>
+<p class="legend">${legend}</p>
+<p>${size ?? ''}</p>
+${orders.map((order, number) => orderTable(order, number, explanation))}
+${operationsTable(explanation)}
+</section>`;
 }
 
 const legend =
-  '<p class="legend">Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
+  'Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
   'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, but is not legal at ' +
-  'any point in that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.</p>';
+  'any point in that order. A box that stays open never returned. A dotted box marks an operation whose value another one read.';
 
 function orderName(
   { steps, misfit }: PartialOrder,
@@ -78,28 +74,25 @@ function orderTable(
   { steps, misfit, trials }: PartialOrder,
   number: number,
   { operations }: LinearizabilityExplanation,
-): string {
-  const rows = steps.map(({ operation, before, after }, place) => {
-    const label = operations[operation]?.label ?? '';
-    return `<tr><td>${place + 1}</td><td>${escapedXml(label)}</td><td><code>${escapedXml(before)}</code></td><td><code>${escapedXml(after)}</code></td></tr>`;
-  });
-  const label = operations[misfit]?.label ?? '';
+): Markup {
+  const code = (state: string): Markup => markup`<code>${state}</code>`;
+  const rows = steps.map(({ operation, before, after }, place) =>
+    htmlRow([place + 1, operations[operation]?.label ?? '', code(before), code(after)]),
+  );
   const tried = trials.map(({ afterSteps, state }) => {
     const where = afterSteps === 0 ? 'at the beginning' : `after step ${afterSteps}`;
-    return `<tr class="wrong"><td>✗</td><td>${escapedXml(label)}</td><td><code>${escapedXml(state)}</code></td><td>not legal (tried ${where})</td></tr>`;
+    return htmlRow(['✗', operations[misfit]?.label ?? '', code(state), `not legal (tried ${where})`], 'wrong');
   });
-  return (
-    `<table class="order order-${number}"><caption>Order ${number + 1} and its states</caption>` +
-    `<thead><tr><th>Step</th><th>Operation</th><th>State before</th><th>State after</th></tr></thead><tbody>${[...rows, ...tried].join('\n')}</tbody></table>`
-  );
+  const head = ['Step', 'Operation', 'State before', 'State after'];
+  return markup`<div class="order order-${number}">${htmlTable(head, [...rows, ...tried], `Order ${number + 1} and its states`)}</div>`;
 }
 
-function operationsTable({ operations }: LinearizabilityExplanation): string {
+function operationsTable({ operations }: LinearizabilityExplanation): Markup {
   const rows = operations.map((operation) => {
     const { label, invokeIndex, completeIndex, invokeNs, completeNs, type, error, role } = operation;
     const time = (position: number | null, ns: number | null): string =>
       position === null ? 'never' : `${position}${ns === null || ns === position ? '' : ` (${ns} ns)`}`;
-    const cells = [
+    return htmlRow([
       label,
       processName(operation),
       time(invokeIndex, invokeNs === invokeIndex ? null : invokeNs),
@@ -107,9 +100,8 @@ function operationsTable({ operations }: LinearizabilityExplanation): string {
       type,
       error ?? '',
       role === 'blamed' ? 'cannot be left out' : 'wrote a value that was read',
-    ];
-    return `<tr>${cells.map((cell) => `<td>${escapedXml(cell)}</td>`).join('')}</tr>`;
+    ]);
   });
   const heads = ['Operation', 'Process', 'Invoked at position', 'Returned at position', 'Ended', 'Error', 'Role'];
-  return `<table><caption>Operations</caption><thead><tr>${heads.map((head) => `<th>${head}</th>`).join('')}</tr></thead><tbody>${rows.join('\n')}</tbody></table>`;
+  return htmlTable(heads, rows, 'Operations');
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { escapedXml, visibleText } from '#foundation';
+import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
-import { htmlPage } from '../report/page/html-page.ts';
+import { pageStyle } from '../report/page/page-style.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -12,36 +12,35 @@ import { testedSystems } from './tested-systems.ts';
 export function junitXml({ records, startedAt, tookMs, findings }: NightSummary): string {
   const known = new Set(findings.filter(({ state }) => state === 'known').map(({ fingerprint }) => fingerprint));
   const cases = records.map((record) => testCase(record, known));
-  const count = (element: string): number => cases.filter((text) => text.includes(`<${element}`)).length;
-  const counts = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
+  const count = (element: string): number => cases.filter(({ text }) => text.includes(`<${element}`)).length;
+  const counts = markup`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
   const properties = Array.from(
     testedSystems(records),
-    ([name, versions]) => `<property name="system ${escapedXml(name)}" value="${escapedXml(versions)}"/>`,
+    ([name, versions]) => markup`<property name="system ${name}" value="${versions}"/>`,
   );
-  return `<?xml version="1.0" encoding="UTF-8"?>
+  return markup`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
 <testsuite id="0" package="ballotproof" name="Ballotproof" ${counts} timestamp="${startedAt.slice(0, 19)}" hostname="localhost">
-${properties.length === 0 ? '<properties/>' : `<properties>${properties.join('')}</properties>`}
-${cases.join('\n')}
+${properties.length === 0 ? markup`<properties/>` : markup`<properties>${properties}</properties>`}
+${cases}
 <system-out/>
 <system-err/>
 </testsuite>
 </testsuites>
-`;
+`.text;
 }
 
-function testCase(record: NightRecord, known: ReadonlySet<string>): string {
+function testCase(record: NightRecord, known: ReadonlySet<string>): Markup {
   const { kind, command, seed, verdict, sentence, fingerprint, reproduce, tookMs } = record;
-  const open = `<testcase classname="${kind}" name="${escapedXml(`${command} --seed ${seed}`)}" time="${seconds(tookMs)}"`;
-  const message = escapedXml(sentence);
+  const open = markup`<testcase classname="${kind}" name="${command} --seed ${seed}" time="${seconds(tookMs)}"`;
   const isExpected = verdict === 'valid' || (kind === 'control' && verdict === 'invalid');
-  if (isExpected && !(kind === 'control' && verdict === 'valid')) return `${open}/>`;
+  if (isExpected && !(kind === 'control' && verdict === 'valid')) return markup`${open}/>`;
   if (verdict === 'failed')
-    return `${open}><error message="${message}" type="failed">${escapedXml(reproduce)}</error></testcase>`;
+    return markup`${open}><error message="${sentence}" type="failed">${reproduce}</error></testcase>`;
   if (verdict === 'unknown' || known.has(fingerprint ?? ''))
-    return `${open}><skipped message="${message}"/></testcase>`;
-  const why = kind === 'control' ? 'the control was not detected' : message;
-  return `${open}><failure message="${why}" type="${fingerprint ?? verdict}">${escapedXml(reproduce)}</failure></testcase>`;
+    return markup`${open}><skipped message="${sentence}"/></testcase>`;
+  const why = kind === 'control' ? 'the control was not detected' : sentence;
+  return markup`${open}><failure message="${why}" type="${fingerprint ?? verdict}">${reproduce}</failure></testcase>`;
 }
 
 /** The summary for a CI job's log, which may be the only output that is kept. */
@@ -97,37 +96,32 @@ export function summaryMarkdown(summary: NightSummary): string {
 
 /** All nights of a store as one page, newest first. */
 export function indexOfNights(nights: readonly NightSummary[]): string {
-  return htmlPage('Nights', ['<h1>Nights</h1>', ...nights.map(nightSection)]);
+  return htmlPage({ title: 'Nights', style: pageStyle }, [markup`<h1>Nights</h1>`, nights.map(nightSection)]);
 }
 
-function nightSection({
-  startedAt,
-  verdict,
-  reasons,
-  notes = [],
-  findings,
-  gone,
-  records,
-  tookMs,
-}: NightSummary): string {
-  return `<section><h2>${escapedXml(minuteOf(startedAt))}</h2>
+function nightSection(night: NightSummary): Markup {
+  const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
+  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Repeat'], findings.map(findingRow));
+  return markup`<section><h2>${minuteOf(startedAt)}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records)}.</p>
-${list([...testedLines(records), ...reasons].map(escapedXml))}
-${findings.length === 0 ? '' : `<div class="scroll"><table><thead><tr><th>State</th><th>Finding</th><th>Times</th><th>Page</th><th>Repeat</th></tr></thead><tbody>${findings.map(findingRow).join('\n')}</tbody></table></div>`}
-${gone.length === 0 ? '' : `<p>Gone since the previous night: ${escapedXml(gone.join(', '))}.</p>`}
-${list(notes.map(escapedXml))}
+${htmlList([...testedLines(records), ...reasons])}
+${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
+${gone.length > 0 && markup`<p>Gone since the previous night: ${gone.join(', ')}.</p>`}
+${htmlList(notes)}
 </section>`;
 }
 
-function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: NightlyFailure): string {
+function findingRow({ state, ticket, sentence, fingerprint, times, first, shrunk }: NightlyFailure): Markup {
   const path = pageOf(first);
-  const page = path === null ? '' : `<a href="../${escapedXml(encodeURI(path))}">open</a>`;
-  const texts = [`${state}${ticket === null ? '' : ` (${ticket})`}`, `${sentence} (${fingerprint})`, String(times)];
-  return `<tr>${texts.map((text) => `<td>${escapedXml(text)}</td>`).join('')}<td>${page}</td><td><code>${escapedXml(shrunk ?? first.reproduce)}</code></td></tr>`;
-}
-
-function list(items: readonly string[]): string {
-  return items.length === 0 ? '' : `<ul>${items.map((item) => `<li>${item}</li>`).join('\n')}</ul>`;
+  const page = path !== null && markup`<a href="../${encodeURI(path)}">open</a>`;
+  const repeat = markup`<code>${shrunk ?? first.reproduce}</code>`;
+  return htmlRow([
+    ticket === null ? state : `${state} (${ticket})`,
+    `${sentence} (${fingerprint})`,
+    times,
+    page,
+    repeat,
+  ]);
 }
 
 function testedLines(records: readonly NightRecord[]): readonly string[] {

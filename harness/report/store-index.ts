@@ -1,8 +1,8 @@
 import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { escapedXml, jsonOrNull } from '#foundation';
-import { htmlPage } from './page/html-page.ts';
+import { htmlPage, htmlRow, htmlTable, jsonOrNull, markup } from '#foundation';
+import { pageStyle } from './page/page-style.ts';
 import type { RunResults } from './write-report.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */
@@ -54,18 +54,16 @@ function indexedRuns(store: string): readonly IndexedRun[] {
 /** All runs of a store as one page. Only the search needs a script. */
 export function indexPage(runs: readonly IndexedRun[]): string {
   const rows = runs.map(({ directory, verdict, sentence, what, seed, commit }) => {
-    const link = `<a href="${escapedXml(encodeURI(`${directory}/report.html`))}">${escapedXml(directory)}</a>`;
-    const cells = [what, String(seed), sentence, commit ?? ''].map((cell) => `<td>${escapedXml(cell)}</td>`).join('');
-    return `<tr class="${verdict}"><td><strong>${verdict.toUpperCase()}</strong></td><td>${link}</td>${cells}</tr>`;
+    const link = markup`<a href="${encodeURI(`${directory}/report.html`)}">${directory}</a>`;
+    return htmlRow([markup`<strong>${verdict.toUpperCase()}</strong>`, link, what, seed, sentence, commit], verdict);
   });
   const count = (verdict: VerdictKind): number => runs.filter((run) => run.verdict === verdict).length;
-  return htmlPage('Runs', [
-    `<h1>Runs</h1>
+  return htmlPage(
+    { title: 'Runs', style: pageStyle },
+    markup`<h1>Runs</h1>
 <p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.</p>
 <p class="tools"><label>Search <input id="search" type="search"></label></p>
-<div class="scroll"><table><thead><tr><th>Verdict</th><th>Run</th><th>What</th><th>Seed</th><th>Result</th><th>Ballotproof commit</th></tr></thead><tbody>
-${rows.join('\n')}
-</tbody></table></div>
+<div class="scroll">${htmlTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}</div>
 <script>
 const rows = [...document.querySelectorAll('tbody tr')];
 document.getElementById('search').addEventListener('input', ({ target }) => {
@@ -73,5 +71,5 @@ document.getElementById('search').addEventListener('input', ({ target }) => {
   for (const row of rows) row.hidden = !words.every((word) => row.textContent.toLowerCase().includes(word));
 });
 </script>`,
-  ]);
+  );
 }

@@ -79,7 +79,7 @@ export async function writeReport(
     files.report.html,
     reportPage({ judgement, data, logs, faults, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
   );
-  writeFileSync(files.report.svg, overviewSvg(data));
+  writeFileSync(files.report.svg, overviewSvg(data).text);
   const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation, faults });
   writeJson(files.results, results);
   writeFileSync(files.summary, summary);

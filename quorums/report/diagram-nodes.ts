@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, markup } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 
 /** A node of a diagram: its name, the label above its column, and its row or zone. */
@@ -53,31 +53,27 @@ export function namesHeightPx(nodes: readonly DrawnNode[]): number {
 }
 
 /** The labels above the columns, each with a line down through the lanes, which are `lanesPx` high. */
-export function nodeNamesSvg(nodes: readonly DrawnNode[], lanesPx: number): string {
+export function nodeNamesSvg(nodes: readonly DrawnNode[], lanesPx: number): Content {
   const baseline = namesHeightPx(nodes) - 8;
   const names = nodes.map((node) => {
     const x = columnX(nodes, node);
     const place = isSlanted(nodes)
-      ? `transform="translate(${x} ${baseline}) rotate(-45)"`
-      : `x="${x}" y="${baseline}" text-anchor="middle"`;
-    return (
-      `<line x1="${x}" y1="${baseline + 6}" x2="${x}" y2="${baseline + 8 + lanesPx}" stroke="#cccccc"/>` +
-      `<text ${place}>${escapedXml(node.label)}</text>`
-    );
+      ? markup`transform="translate(${x} ${baseline}) rotate(-45)"`
+      : markup`x="${x}" y="${baseline}" text-anchor="middle"`;
+    return markup`<line x1="${x}" y1="${baseline + 6}" x2="${x}" y2="${baseline + 8 + lanesPx}" stroke="#cccccc"/>
+<text ${place}>${node.label}</text>`;
   });
-  return [...names, ...groupsSvg(nodes)].join('\n');
+  return [names, groupsSvg(nodes)];
 }
 
-function groupsSvg(nodes: readonly DrawnNode[]): readonly string[] {
+function groupsSvg(nodes: readonly DrawnNode[]): Content {
   if (!hasGroups(nodes)) return [];
   const groups = [...new Set(nodes.map(({ group }) => group))];
   return groups.map((group) => {
     const xs = nodes.filter((node) => node.group === group).map((node) => columnX(nodes, node));
     const [left, right] = [Math.min(...xs) - 12, Math.max(...xs) + 12];
-    return (
-      `<path d="M${left} 18 V14 H${right} V18" fill="none" stroke="black"/>` +
-      `<text x="${(left + right) / 2}" y="10" text-anchor="middle" font-style="italic">${escapedXml(group ?? '')}</text>`
-    );
+    return markup`<path d="M${left} 18 V14 H${right} V18" fill="none" stroke="black"/>
+<text x="${(left + right) / 2}" y="10" text-anchor="middle" font-style="italic">${group}</text>`;
   });
 }
 

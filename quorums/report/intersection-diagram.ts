@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, ReportedRequirement } from './check-report.ts';
 import { columnX, type DrawnNode, drawnNodes, namesHeightPx, nodeNamesSvg, nodesRightPx } from './diagram-nodes.ts';
@@ -34,39 +34,39 @@ export function intersectionSvg(system: QuorumSystem, report: CheckReport): stri
   const panels = report.requirements.map((requirement) => panel(requirement, heading(system, requirement), nodes));
   let bottomPx = titlePx;
   const placed = panels.map(({ svg, heightPx }) => {
-    const group = `<g transform="translate(0 ${bottomPx})">\n${svg}\n</g>`;
+    const group = markup`<g transform="translate(0 ${bottomPx})">\n${svg}\n</g>`;
     bottomPx += heightPx;
     return group;
   });
   const texts = [title, ...report.requirements.map((requirement) => heading(system, requirement))];
   const textsPx = Math.max(...texts.map((text) => text.length * characterPx)) + 2 * marginPx;
   const widthPx = Math.ceil(Math.max(nodesRightPx(nodes) + marginPx, textsPx));
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${bottomPx}" viewBox="0 0 ${widthPx} ${bottomPx}" font-family="sans-serif" font-size="13">`,
-    `<title>${escapedXml(title)}</title>`,
-    `<defs>${hatch('rising', 'M0 8 L8 0')}${hatch('falling', 'M0 0 L8 8')}</defs>`,
-    '<rect width="100%" height="100%" fill="white"/>',
-    `<text x="${marginPx}" y="32" font-size="17" font-weight="bold">${escapedXml(title)}</text>`,
-    ...placed,
-    '</svg>\n',
-  ].join('\n');
+  const parts = [
+    markup`<title>${title}</title>`,
+    markup`<defs>${hatch('rising', 'M0 8 L8 0')}${hatch('falling', 'M0 0 L8 8')}</defs>`,
+    markup`<rect width="100%" height="100%" fill="white"/>`,
+    markup`<text x="${marginPx}" y="32" font-size="17" font-weight="bold">${title}</text>`,
+    placed,
+  ];
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${bottomPx}" viewBox="0 0 ${widthPx} ${bottomPx}" font-family="sans-serif" font-size="13">
+${parts}
+</svg>
+`.text;
 }
 
-function hatch(id: string, line: string): string {
-  return (
-    `<pattern id="${id}" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="8" fill="white"/>` +
-    `<path d="${line}" stroke="#888888" stroke-width="1"/></pattern>`
-  );
+function hatch(id: string, line: string): Markup {
+  return markup`<pattern id="${id}" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="8" fill="white"/>
+<path d="${line}" stroke="#888888" stroke-width="1"/></pattern>`;
 }
 
-type Panel = Readonly<{ svg: string; heightPx: number }>;
+type Panel = Readonly<{ svg: Content; heightPx: number }>;
 
 /** Draws one requirement: its numbers, the nodes, a lane for each quorum, and the shared nodes. */
 function panel({ name, closest }: ReportedRequirement, title: string, nodes: readonly DrawnNode[]): Panel {
-  const headingSvg = `<text x="${marginPx}" y="22">${escapedXml(title)}</text>`;
+  const headingSvg = markup`<text x="${marginPx}" y="22">${title}</text>`;
   if (closest === null) {
-    const text = `<text x="${marginPx}" y="${headingPx}">There are too many quorums to find the smallest intersection.</text>`;
-    return { svg: `${headingSvg}\n${text}`, heightPx: headingPx + answerPx };
+    const text = markup`<text x="${marginPx}" y="${headingPx}">There are too many quorums to find the smallest intersection.</text>`;
+    return { svg: [headingSvg, text], heightPx: headingPx + answerPx };
   }
   const common = nodes.map(({ name: node }) => node).filter((node) => closest.every((quorum) => quorum.includes(node)));
   const lanesTopPx = headingPx + namesHeightPx(nodes);
@@ -74,7 +74,7 @@ function panel({ name, closest }: ReportedRequirement, title: string, nodes: rea
   return {
     svg: [
       headingSvg,
-      `<g transform="translate(0 ${headingPx})">${nodeNamesSvg(nodes, lanesPx)}</g>`,
+      markup`<g transform="translate(0 ${headingPx})">${nodeNamesSvg(nodes, lanesPx)}</g>`,
       ...closest.map((quorum, index) =>
         lane({
           label: lanesOf[name][index] ?? '',
@@ -86,7 +86,7 @@ function panel({ name, closest }: ReportedRequirement, title: string, nodes: rea
         }),
       ),
       commonSvg(common, closest.length, lanesTopPx + lanesPx + 20),
-    ].join('\n'),
+    ],
     heightPx: lanesTopPx + lanesPx + answerPx,
   };
 }
@@ -98,13 +98,13 @@ function heading(system: QuorumSystem, requirement: ReportedRequirement): string
   return sums === null ? words : `${words} ${sums}`;
 }
 
-function commonSvg(common: readonly string[], quorums: number, y: number): string {
+function commonSvg(common: readonly string[], quorums: number, y: number): Markup {
   const all = quorums === 2 ? 'both' : 'all three';
   const text =
     common.length === 0
       ? `In ${all}: no node`
       : `In ${all}: ${countOf(common.length, 'node')}, drawn in black: ${namesText(common)}`;
-  return `<text x="${marginPx}" y="${y}" font-weight="bold">${escapedXml(text)}</text>`;
+  return markup`<text x="${marginPx}" y="${y}" font-weight="bold">${text}</text>`;
 }
 
 type Lane = Readonly<{
@@ -117,31 +117,31 @@ type Lane = Readonly<{
 }>;
 
 /** A quorum as a line through capsules around its members. */
-function lane({ label, pattern, quorum, common, nodes, y }: Lane): string {
+function lane({ label, pattern, quorum, common, nodes, y }: Lane): Content {
   const members = nodes.filter(({ name }) => quorum.includes(name));
   const xs = members.map((node) => columnX(nodes, node));
   const first = xs[0] ?? 0;
   const last = xs.at(-1) ?? 0;
   return [
-    `<text x="${marginPx}" y="${y + 4}">${label} (${members.length})</text>`,
-    `<line x1="${first}" y1="${y}" x2="${last}" y2="${y}" stroke="black"/>`,
+    markup`<text x="${marginPx}" y="${y + 4}">${label} (${members.length})</text>`,
+    markup`<line x1="${first}" y1="${y}" x2="${last}" y2="${y}" stroke="black"/>`,
     ...runsOf(members, nodes).map(([from, to]) => {
       const left = columnX(nodes, from) - capsulePx / 2;
       const width = columnX(nodes, to) - columnX(nodes, from) + capsulePx;
       const fill = pattern === 'plain' ? '#eeeeee' : `url(#${pattern})`;
-      return `<rect x="${left}" y="${y - capsulePx / 2}" width="${width}" height="${capsulePx}" rx="${capsulePx / 2}" fill="${fill}" stroke="black"/>`;
+      return markup`<rect x="${left}" y="${y - capsulePx / 2}" width="${width}" height="${capsulePx}" rx="${capsulePx / 2}" fill="${fill}" stroke="black"/>`;
     }),
     ...members.map((node) => memberSvg(node, columnX(nodes, node), y, common.includes(node.name))),
-  ].join('');
+  ];
 }
 
-function memberSvg({ name }: DrawnNode, x: number, y: number, isCommon: boolean): string {
+function memberSvg({ name }: DrawnNode, x: number, y: number, isCommon: boolean): Markup {
   const [fill, ink] = isCommon ? ['black', 'white'] : ['white', 'black'];
   const inside =
     name.length > 3
       ? ''
-      : `<text x="${x}" y="${y + 4}" text-anchor="middle" font-size="11" fill="${ink}">${escapedXml(name)}</text>`;
-  return `<circle cx="${x}" cy="${y}" r="${radiusPx}" fill="${fill}" stroke="black"/>${inside}`;
+      : markup`<text x="${x}" y="${y + 4}" text-anchor="middle" font-size="11" fill="${ink}">${name}</text>`;
+  return markup`<circle cx="${x}" cy="${y}" r="${radiusPx}" fill="${fill}" stroke="black"/>${inside}`;
 }
 
 /** Rows and zones are drawn apart. */

@@ -92,5 +92,5 @@ test('pictures of gains and losses come before the table', () => {
   const page = certificatePage({ ...certificate, comparison: flexible }, { verdict: 'valid', words: '', reason: '' });
   const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
   expect(picture).toContain('Crashes survived. classic path: today 2, new 3; leader change: today 2, new 1');
-  expect(picture).toMatch(/>classic path<.*▲ gain.*\n.*>leader change<.*▼ loss/);
+  expect(picture).toMatch(/>classic path<.*\n.*▲ gain[^]*>leader change<.*\n.*▼ loss/);
 });

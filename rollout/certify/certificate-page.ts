@@ -1,6 +1,6 @@
-import { escapedXml } from '#foundation';
+import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { htmlPage } from '#harness/report';
+import { pageStyle } from '#harness/report';
 import { zonesText } from '#quorums/report';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
@@ -15,38 +15,38 @@ const rareFraction = 0.05;
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
   const { proof, counterexample, contestedPicks } = certificate;
-  const title = `${today} → ${candidate}`;
-  return htmlPage(title, [
-    `<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${escapedXml(reason)}.</h1>
-${contestedPicks === null ? '' : `<p>${escapedXml(contestedPicks.sentence)}</p>`}
-<p class="faint">Change of the quorums from ${escapedXml(today)} to ${escapedXml(candidate)}, examined on ${escapedXml(startedAt.slice(0, 10))}</p></header>
-${counterexample.length === 0 ? '' : `<h2>Counterexample</h2>${preformatted(counterexample)}`}
+  return htmlPage(
+    { title: `${today} → ${candidate}`, style: pageStyle },
+    markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
+${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
+<p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
+${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
-<p>${escapedXml(changeOver)}</p>
+<p>${changeOver}</p>
 ${measuredSection(certificate)}
 ${throughputSection(certificate)}
 <h2>Proof and margins</h2>
-<p>New: ${escapedXml(candidate)}</p>${preformatted(proof.candidate)}
-<p>Today: ${escapedXml(today)}</p>${preformatted(proof.today)}
+<p>New: ${candidate}</p>${preformatted(proof.candidate)}
+<p>Today: ${today}</p>${preformatted(proof.today)}
 ${pathsSection(certificate)}
 <h2>Tests performed</h2>
-<p>${escapedXml(nodes)}</p>
+<p>${nodes}</p>
 ${table([['Test', 'Result', '', 'Run'], ...trials.map(({ what, verdict: result, sentence, directory = '' }) => [what, result, sentence, directory])], 'None.')}
 ${tightEvents(certificate)}
 ${controlsSection(certificate)}
 <h2>Not covered</h2>
-<ul>${notCovered.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
+${htmlList(notCovered)}
 <h2>Repeat it</h2>
-<p class="command"><code>${escapedXml(command)}</code></p>
+<p class="command"><code>${command}</code></p>
 ${list([...trials, ...controls].map((one) => one.command))}`,
-  ]);
+  );
 }
 
 /** Both settings side by side; the better value of each row is named. */
-function comparisonSection({ comparison, candidate, today, measured }: Certificate): string {
+function comparisonSection({ comparison, candidate, today, measured }: Certificate): Content {
   const rows = comparison.rows.map(({ name, texts, better }): readonly Cell[] => [
     name,
     ...texts,
@@ -56,13 +56,11 @@ function comparisonSection({ comparison, candidate, today, measured }: Certifica
     ...gainsAndLosses(comparison.a.price, comparison.b.price),
     ...measuredSentences({ measured, today, candidate }),
   ];
-  return `<h2>What you gain and lose</h2>
+  return markup`<h2>What you gain and lose</h2>
 ${gainsSvg(comparison)}
-<ul>${inShort.map((sentence) => `<li>${escapedXml(sentence)}</li>`).join('')}</ul>
+${htmlList(inShort)}
 ${table([['', `Today: ${today}`, `New: ${candidate}`, 'Better'], ...rows], '')}
-${pathNotes(comparison.b.price)
-  .map((note) => `<p class="faint">${escapedXml(note)}</p>`)
-  .join('\n')}`;
+${pathNotes(comparison.b.price).map((note) => markup`<p class="faint">${note}</p>`)}`;
 }
 
 /** Explains the table for readers who do not know the protocol. */
@@ -87,40 +85,40 @@ function pathNotes({
   ];
 }
 
-function missingSection({ missing }: Certificate): string {
-  if (missing.length < 2) return ''; // the answer has the first
-  return `<h2>Missing evidence</h2>
-<ul>${missing.map((sentence) => `<li>${escapedXml(sentence)}.</li>`).join('')}</ul>`;
+function missingSection({ missing }: Certificate): Content {
+  if (missing.length < 2) return null; // the answer has the first
+  return markup`<h2>Missing evidence</h2>
+${htmlList(missing.map((sentence) => `${sentence}.`))}`;
 }
 
-function pathsSection({ paths }: Certificate): string {
-  if (paths.length === 0) return '';
-  return `<h2>Do the nodes use these quorums?</h2>
+function pathsSection({ paths }: Certificate): Content {
+  if (paths.length === 0) return null;
+  return markup`<h2>Do the nodes use these quorums?</h2>
 <p>Each path has to make progress with as many crashes as it should survive, and none with one more.</p>
 ${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [path, outcome, sentence])], '')}`;
 }
 
-function controlsSection({ controls, controlsIntro }: Certificate): string {
+function controlsSection({ controls, controlsIntro }: Certificate): Content {
   const rows = controls.map(({ what, seeds, convicted, sentence = '' }) => {
     const isRare = convicted > 0 && convicted < seeds * rareFraction;
     return [what, `${convicted} of ${seeds} clusters${isRare ? ': rarely, so longer tests would help' : ''}`, sentence];
   });
-  return `<h2>Would these tests detect a bug?</h2>
+  return markup`<h2>Would these tests detect a bug?</h2>
 <p>${controlsIntro}</p>
 ${table([['Deliberate bug', 'Detected in', ''], ...rows], 'Not tried.')}`;
 }
 
-function zonesSection({ zones, comparison }: Certificate): string {
-  if (zones === null) return '';
+function zonesSection({ zones, comparison }: Certificate): Content {
+  if (zones === null) return null;
   const paths = (['fast', 'classic', 'leaderChange', 'collisionRecovery'] as const).filter(
     (path) => comparison.b.price.paths[path] !== null,
   );
   const [, heading = '', ...lines] = zonesText(zones, paths);
-  return `<h2>${escapedXml(heading)}</h2>${preformatted(lines.map((line) => line.slice(2)))}`;
+  return markup`<h2>${heading}</h2>${preformatted(lines.map((line) => line.slice(2)))}`;
 }
 
-function measuredSection({ measured, delaysFrom, environment }: Certificate): string {
-  if (measured.length === 0) return '';
+function measuredSection({ measured, delaysFrom, environment }: Certificate): Content {
+  if (measured.length === 0) return null;
   const rows = measured.map((time): readonly Cell[] => [
     time.setting,
     `${time.path} path`,
@@ -132,34 +130,34 @@ function measuredSection({ measured, delaysFrom, environment }: Certificate): st
       : `${(time.medianMs / time.predictedMs).toFixed(2)}${time.agrees === true ? ': agrees' : ''}`,
     time.reason ?? '',
   ]);
-  return `<h2>Answer times</h2>
+  return markup`<h2>Answer times</h2>
 <p>Median answer time of one client at a time on ${environment !== null && traitsOf(environment).isVirtual ? 'simulated nodes, in virtual time' : 'this machine'}, alternating between the settings, with all nodes up.
-${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${escapedXml(delaysFrom)}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
+${delaysFrom === null ? 'With --latency, the nodes get your delays, and the times are predicted.' : `Messages had your network delays, as described in ${delaysFrom}. The prediction counts only these delays. It agrees if it differs by at most 20 %.`}</p>
 ${table([['Setting', 'Path', 'Predicted', 'Measured', 'All runs', 'Ratio', 'Why they differ'], ...rows], '')}`;
 }
 
-function throughputSection({ measured }: Certificate): string {
-  if (measured.length === 0) return '';
+function throughputSection({ measured }: Certificate): Content {
+  if (measured.length === 0) return null;
   const rows = measured.map(({ setting, path, runs, writesPerSecond: { median, least, most } }): readonly Cell[] => [
     setting,
     `${path} path`,
     Math.round(median),
     runs === 1 ? '-' : `${Math.round(least)} to ${Math.round(most)}`,
   ]);
-  return `<h2>Throughput</h2>
+  return markup`<h2>Throughput</h2>
 <p>The same clusters with many concurrent clients, spread over the nodes. Clients near a quorum write more often than the median one. On the fast path their writes may collide.</p>
 ${table([['Setting', 'Path', 'Writes per second', 'All runs'], ...rows], '')}`;
 }
 
-function tightEvents({ trials }: Certificate): string {
+function tightEvents({ trials }: Certificate): Content {
   const counts = trials.flatMap(({ tight }) => tight ?? []);
-  if (counts.length === 0) return '';
+  if (counts.length === 0) return null;
   const total = (kind: 'classic' | 'fast'): number => counts.reduce((sum, count) => sum + count[kind], 0);
-  return `<p>Tight events: ${total('classic')} on the classic path, ${total('fast')} on the fast path. In each, a minimal quorum decided, and a new leader had to recover that decision from a minimal quorum. Wrong quorums lose writes there.</p>`;
+  return markup`<p>Tight events: ${total('classic')} on the classic path, ${total('fast')} on the fast path. In each, a minimal quorum decided, and a new leader had to recover that decision from a minimal quorum. Wrong quorums lose writes there.</p>`;
 }
 
-function preformatted(lines: readonly string[]): string {
-  return `<pre class="scroll">${lines.map(escapedXml).join('\n')}</pre>`;
+function preformatted(lines: readonly string[]): Markup {
+  return markup`<pre class="scroll">${lines.join('\n')}</pre>`;
 }
 
 function inMs(value: number): string {
@@ -167,16 +165,15 @@ function inMs(value: number): string {
 }
 
 /** Leaves out empty columns. `otherwise`: the text if there are no rows. */
-function table([head = [], ...rows]: readonly (readonly Cell[])[], otherwise: string): string {
-  if (rows.length === 0) return `<p>${escapedXml(otherwise)}</p>`;
+function table([head = [], ...rows]: readonly (readonly Cell[])[], otherwise: string): Markup {
+  if (rows.length === 0) return markup`<p>${otherwise}</p>`;
   const isUsed = head.map((_, column) => rows.some((row) => row[column] !== '' && row[column] !== '-'));
-  const cells = (row: readonly Cell[], tag: 'td' | 'th'): string =>
-    `<tr>${row.map((cell, column) => (isUsed[column] === true ? `<${tag}>${escapedXml(String(cell))}</${tag}>` : '')).join('')}</tr>`;
-  return `<div class="scroll"><table><thead>${cells(head, 'th')}</thead><tbody>${rows.map((row) => cells(row, 'td')).join('')}</tbody></table></div>`;
+  const used = (row: readonly Cell[]): readonly Cell[] => row.filter((_, column) => isUsed[column]);
+  const body = rows.map((row) => htmlRow(used(row)));
+  return markup`<div class="scroll">${htmlTable(used(head), body)}</div>`;
 }
 
-function list(commands: readonly string[]): string {
-  if (commands.length === 0) return '';
-  const items = commands.map((command) => `<li><code>${escapedXml(command)}</code></li>`);
-  return `<details><summary>The command of each test</summary><ul>${items.join('')}</ul></details>`;
+function list(commands: readonly string[]): Content {
+  const items = htmlList(commands.map((command) => markup`<code>${command}</code>`));
+  return items && markup`<details><summary>The command of each test</summary>${items}</details>`;
 }

@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup } from '#foundation';
 import type { Comparison } from '#quorums/report';
 
 type Row = Comparison['rows'][number];
@@ -7,7 +7,7 @@ type Panel = Readonly<{ title: string; hint: string; rows: readonly Row[]; isCou
 const layout = { width: 380, top: 48, row: 62, barX: 48, barWidth: 200, barHeight: 13 } as const;
 
 /** Pictures of what a change gains and loses: for each path, a bar for today above a bar for the new quorums. Pure. */
-export function gainsSvg({ rows, a, b }: Comparison): string {
+export function gainsSvg({ rows, a, b }: Comparison): Markup {
   const rowsOf = (measure: string): readonly Row[] =>
     rows.flatMap((row) => {
       const [path = '', name] = row.name.split(': ');
@@ -25,7 +25,7 @@ export function gainsSvg({ rows, a, b }: Comparison): string {
     { title: 'Message delays', hint: 'fewer is better', rows: writeDelays(a, b), isCount: true },
   ];
   const pictures = panels.filter((panel) => panel.rows.length > 0).map(panelSvg);
-  return `<div style="display:flex;flex-wrap:wrap;gap:1rem;align-items:flex-start">${pictures.join('\n')}</div>`;
+  return markup`<div style="display:flex;flex-wrap:wrap;gap:1rem;align-items:flex-start">${pictures}</div>`;
 }
 
 /** The delays of a write on the best path of each setting. Empty if they are the same. */
@@ -35,37 +35,37 @@ function writeDelays(...systems: readonly Comparison['a'][]): readonly Row[] {
   return [{ name: 'write without a collision', a, b, texts: [String(a), String(b)], better: a < b ? 'A' : 'B' }];
 }
 
-function panelSvg(panel: Panel): string {
+function panelSvg(panel: Panel): Content {
   const { title, hint, rows } = panel;
   const height = layout.top + rows.length * layout.row;
   const inWords = rows.map(({ name, texts }) => `${name}: today ${texts[0]}, new ${texts[1]}`).join('; ');
-  return `<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${escapedXml(`${title}. ${inWords}`)}" viewBox="0 0 ${layout.width} ${height}" width="${layout.width}" style="max-width:100%;background:var(--card);border-radius:6px" font-size="13" fill="var(--ink)">
-${text(12, 22, title, 'font-weight="600" font-size="14"')}${text(12, 38, hint, 'fill="var(--faint)" font-size="12"')}
-${rows.map((row, place) => `<g transform="translate(12 ${layout.top + place * layout.row})">${rowSvg(row, panel)}</g>`).join('\n')}
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${title}. ${inWords}" viewBox="0 0 ${layout.width} ${height}" width="${layout.width}" style="max-width:100%;background:var(--card);border-radius:6px" font-size="13" fill="var(--ink)">
+${text(12, 22, title, markup`font-weight="600" font-size="14"`)}${text(12, 38, hint, markup`fill="var(--faint)" font-size="12"`)}
+${rows.map((row, place) => markup`<g transform="translate(12 ${layout.top + place * layout.row})">${rowSvg(row, panel)}</g>`)}
 </svg>`;
 }
 
-function rowSvg(row: Row, { rows, isCount }: Panel): string {
+function rowSvg(row: Row, { rows, isCount }: Panel): Content {
   const unit = layout.barWidth / Math.max(isCount ? 4 : 1e-9, ...rows.flatMap(({ a, b }) => [a ?? 0, b ?? 0]));
   const { word, colour } = changeOf(row);
-  const bar = (y: number, label: string, value: number | null, valueText: string, fill: string): string => {
+  const bar = (y: number, label: string, value: number | null, valueText: string, fill: string): Content => {
     const widths = isCount ? Array.from({ length: value ?? 0 }, () => unit) : [(value ?? 0) * unit];
     const blocks = widths.map(
       (width, place) =>
-        `<rect x="${(layout.barX + place * unit).toFixed(1)}" y="${y}" width="${Math.max(1, width - 2).toFixed(1)}" height="${layout.barHeight}" rx="2" fill="${fill}"/>`,
+        markup`<rect x="${(layout.barX + place * unit).toFixed(1)}" y="${y}" width="${Math.max(1, width - 2).toFixed(1)}" height="${layout.barHeight}" rx="2" fill="${fill}"/>`,
     );
     return [
-      text(0, y + 11, label, 'fill="var(--faint)" font-size="12"'),
-      ...(value === null ? [] : blocks),
+      text(0, y + 11, label, markup`fill="var(--faint)" font-size="12"`),
+      value !== null && blocks,
       text(layout.barX + (value ?? 0) * unit + 4, y + 11, valueText),
-    ].join('');
+    ];
   };
   return [
-    text(0, 14, row.name, 'font-weight="600"'),
-    text(layout.width - 24, 14, word, `text-anchor="end" font-weight="600" fill="${colour}"`),
+    text(0, 14, row.name, markup`font-weight="600"`),
+    text(layout.width - 24, 14, word, markup`text-anchor="end" font-weight="600" fill="${colour}"`),
     bar(21, 'today', row.a, row.texts[0], 'var(--fail)'),
     bar(38, 'new', row.b, row.texts[1], colour),
-  ].join('');
+  ];
 }
 
 function changeOf({ a, better }: Row): Readonly<{ word: string; colour: string }> {
@@ -75,6 +75,6 @@ function changeOf({ a, better }: Row): Readonly<{ word: string; colour: string }
   return { word: a === null ? 'only new' : 'only today', colour: 'var(--ok)' };
 }
 
-function text(x: number, y: number, content: string, attributes = ''): string {
-  return `<text x="${x.toFixed(1)}" y="${y}" ${attributes}>${escapedXml(content)}</text>`;
+function text(x: number, y: number, content: string, attributes: Markup | null = null): Markup {
+  return markup`<text x="${x.toFixed(1)}" y="${y}" ${attributes}>${content}</text>`;
 }

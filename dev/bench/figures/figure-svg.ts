@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup } from '#foundation';
 import type { Protocol } from '../options.ts';
 import { commandsPerTurn, type Experiment, type Outcome, type Place, places } from './experiment.ts';
 import type { Figure, FigurePoint } from './figures.ts';
@@ -17,9 +17,9 @@ const plot = { leftPx: 84, topPx: 160, widthPx: 345, heightPx: 210, columnPx: 42
 const notesPx = plot.topPx + 2 * plot.rowPx + 4;
 const linePx = 17;
 const grey = '#555555';
-const dashed = 'stroke-width="1.3" stroke-dasharray="5 4"';
+const dashed = markup`stroke-width="1.3" stroke-dasharray="5 4"`;
 const cross = 'm-4 -4l8 8m0 -8l-8 8';
-const solid = 'stroke-width="2.2"';
+const solid = markup`stroke-width="2.2"`;
 
 const measureLabels: Readonly<Record<Measure, string>> = {
   latencyMs: `mean latency, ms (${commandsPerTurn.latency} at a time)`,
@@ -44,35 +44,37 @@ export function figureSvg(
   const plots = (['latencyMs', 'perSecond'] as const).flatMap((measure, row) =>
     places.map((place, column) => {
       const at = `${plot.leftPx + column * plot.columnPx} ${plot.topPx + row * plot.rowPx}`;
-      return `<g transform="translate(${at})">\n${plotSvg(figure, { place, measure }, outcomesOf).join('\n')}\n</g>`;
+      return markup`<g transform="translate(${at})">\n${plotSvg(figure, { place, measure }, outcomesOf)}\n</g>`;
     }),
   );
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}" font-family="sans-serif" font-size="13">`,
-    `<title>${escapedXml(figure.title)}</title>`,
-    '<rect width="100%" height="100%" fill="white"/>',
-    text([marginPx, 32], figure.title, 'font-size="17" font-weight="bold"'),
-    ...legend(figure),
-    ...places.map((place, column) =>
+  const parts = [
+    markup`<title>${figure.title}</title>`,
+    markup`<rect width="100%" height="100%" fill="white"/>`,
+    text([marginPx, 32], figure.title, markup`font-size="17" font-weight="bold"`),
+    legend(figure),
+    places.map((place, column) =>
       text(
         [plot.leftPx + column * plot.columnPx + plot.widthPx / 2, plot.topPx - 14],
         place,
-        'text-anchor="middle" font-weight="bold"',
+        markup`text-anchor="middle" font-weight="bold"`,
       ),
     ),
-    ...plots,
-    ...notes.map((note, line) => text([marginPx, notesPx + line * linePx], note, `font-size="12" fill="${grey}"`)),
-    '</svg>\n',
-  ].join('\n');
+    plots,
+    notes.map((note, line) => text([marginPx, notesPx + line * linePx], note, markup`font-size="12" fill="${grey}"`)),
+  ];
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}" font-family="sans-serif" font-size="13">
+${parts}
+</svg>
+`.text;
 }
 
-function legend({ curves }: Figure): readonly string[] {
+function legend({ curves }: Figure): Content {
   const rowY = (row: number): number => 56 + row * 19;
   const stroke = (xPx: number, row: number): readonly Position[] => [
     [xPx, rowY(row)],
     [xPx + 32, rowY(row)],
   ];
-  const label = (xPx: number, row: number, words: string): string => text([xPx + 42, rowY(row) + 4], words);
+  const label = (xPx: number, row: number, words: string): Markup => text([xPx + 42, rowY(row) + 4], words);
   const [leftPx, rightPx] = [plot.leftPx, plot.leftPx + plot.columnPx];
   return [
     ...curves.flatMap(({ protocol, sizes }, row) => [
@@ -95,7 +97,7 @@ function plotSvg(
   { curves, xTicks, xLabel }: Figure,
   { place, measure }: Readonly<{ place: Place; measure: Measure }>,
   outcomesOf: (experiment: Experiment) => Outcomes,
-): readonly string[] {
+): Content {
   const series = curves.map(({ protocol, points }) => {
     const values = (yOf: (outcomes: Outcomes, point: FigurePoint) => number | undefined): readonly Value[] =>
       points.flatMap((point) => {
@@ -127,14 +129,14 @@ function plotSvg(
           [plot.widthPx, yPx(y)],
         ],
         y === 0 ? grey : '#e2e2e2',
-        'stroke-width="1"',
+        markup`stroke-width="1"`,
       ),
-      text([-6, yPx(y) + 4], y.toLocaleString('en-US'), 'text-anchor="end" font-size="12"'),
+      text([-6, yPx(y) + 4], y.toLocaleString('en-US'), markup`text-anchor="end" font-size="12"`),
     ]),
-    ...xTicks.map((x) => text([xPx(x), plot.heightPx + 17], String(x), 'text-anchor="middle" font-size="12"')),
-    text([plot.widthPx / 2, plot.heightPx + 36], xLabel, 'text-anchor="middle"'),
+    ...xTicks.map((x) => text([xPx(x), plot.heightPx + 17], String(x), markup`text-anchor="middle" font-size="12"`)),
+    text([plot.widthPx / 2, plot.heightPx + 36], xLabel, markup`text-anchor="middle"`),
     ...(place === places[0]
-      ? [text([-plot.heightPx / 2, -56], measureLabels[measure], 'text-anchor="middle" transform="rotate(-90)"')]
+      ? [text([-plot.heightPx / 2, -56], measureLabels[measure], markup`text-anchor="middle" transform="rotate(-90)"`)]
       : []),
     ...series
       .filter(({ predicted }) => predicted.length > 0)
@@ -152,17 +154,17 @@ export function ticksUpTo(highest: number): readonly number[] {
   return Array.from({ length: Math.ceil(highest / step) + 1 }, (_, index) => index * step);
 }
 
-function line(positions: readonly Position[], colour: string, style: string): string {
-  return `<polyline points="${positions.map(pointText).join(' ')}" fill="none" stroke="${colour}" ${style}/>`;
+function line(positions: readonly Position[], colour: string, style: Markup): Markup {
+  return markup`<polyline points="${positions.map(pointText).join(' ')}" fill="none" stroke="${colour}" ${style}/>`;
 }
 
 /** Marks are hollow, so that they show each other and the curves. */
-function mark(at: Position, { colour, shape }: Readonly<{ colour: string; shape: string }>): string {
-  return `<path d="M${pointText(at)}${shape}" fill="white" fill-opacity="0.6" stroke="${colour}" stroke-width="1.8"/>`;
+function mark(at: Position, { colour, shape }: Readonly<{ colour: string; shape: string }>): Markup {
+  return markup`<path d="M${pointText(at)}${shape}" fill="white" fill-opacity="0.6" stroke="${colour}" stroke-width="1.8"/>`;
 }
 
-function text([xPx, yPx]: Position, words: string, style = ''): string {
-  return `<text x="${xPx.toFixed(1)}" y="${yPx.toFixed(1)}"${style === '' ? '' : ` ${style}`}>${escapedXml(words)}</text>`;
+function text([xPx, yPx]: Position, words: string, style?: Markup): Markup {
+  return markup`<text x="${xPx.toFixed(1)}" y="${yPx.toFixed(1)}"${style !== undefined && markup` ${style}`}>${words}</text>`;
 }
 
 function pointText([xPx, yPx]: Position): string {

@@ -1,4 +1,4 @@
-import { escapedXml } from '#foundation';
+import { type Content, type Markup, markup, trusted } from '#foundation';
 import type { PageData } from './page-data.ts';
 
 const widthPx = 960;
@@ -25,7 +25,7 @@ const style = `
  * A standalone timeline of a run: latencies, outcomes and the faults on each node. Used in other programs' reports, and
  * where the page cannot run its script.
  */
-export function overviewSvg(data: PageData): string {
+export function overviewSvg(data: PageData): Markup {
   const { endMs, nodes, laneNames, windows, lanes } = data;
   const x = (ms: number): number => round(leftPx + (ms / Math.max(endMs, 1)) * (widthPx - leftPx - rightPx));
   const slices = slicesOf(data);
@@ -34,27 +34,29 @@ export function overviewSvg(data: PageData): string {
   const heightPx = lanesTopPx + laneNames.length * lanePx + gapPx;
   const bands = windows.map(
     ({ startMs, endMs: untilMs, number, text }) =>
-      `<g><title>${escapedXml(text)}</title><rect class="band" x="${x(startMs)}" y="${topPx}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanesTopPx - topPx - 8}"/><text class="faint" x="${x(startMs) + 2}" y="${topPx - 6}">${number}</text></g>`,
+      markup`<g><title>${text}</title><rect class="band" x="${x(startMs)}" y="${topPx}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanesTopPx - topPx - 8}"/><text class="faint" x="${x(startMs) + 2}" y="${topPx - 6}">${number}</text></g>`,
   );
   const laneBars = lanes.map(
     ({ node, startMs, endMs: untilMs, text, isGap }) =>
-      `<rect class="${node < nodes.length ? 'lane' : isGap ? 'gap' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${escapedXml(`${laneNames[node]}: ${text}`)}</title></rect>`,
+      markup`<rect class="${node < nodes.length ? 'lane' : isGap ? 'gap' : 'faint'}" x="${x(startMs)}" y="${lanesTopPx + node * lanePx + 3}" width="${Math.max(1, round(x(untilMs) - x(startMs)))}" height="${lanePx - 6}"><title>${laneNames[node] ?? ''}: ${text}</title></rect>`,
   );
   const names = laneNames.map(
     (node, place) =>
-      `<text x="${leftPx - 6}" y="${lanesTopPx + place * lanePx + 12}" text-anchor="end">${escapedXml(node)}</text>`,
+      markup`<text x="${leftPx - 6}" y="${lanesTopPx + place * lanePx + 12}" text-anchor="end">${node}</text>`,
   );
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" class="overview" viewBox="0 0 ${widthPx} ${heightPx}" role="img" aria-label="The run over time">`,
-    `<style>${style}</style><rect width="${widthPx}" height="${heightPx}" fill="var(--paper)"/>`,
-    ...bands,
-    ...latencyLines(slices, x),
-    ...countBars(slices, x, countTopPx),
-    ...names,
-    ...laneBars,
-    ...timeAxis(endMs, x, heightPx - 8),
-    '</svg>\n',
-  ].join('\n');
+  const parts = [
+    markup`<style>${trusted(style)}</style><rect width="${widthPx}" height="${heightPx}" fill="var(--paper)"/>`,
+    bands,
+    latencyLines(slices, x),
+    countBars(slices, x, countTopPx),
+    names,
+    laneBars,
+    timeAxis(endMs, x, heightPx - 8),
+  ];
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" class="overview" viewBox="0 0 ${widthPx} ${heightPx}" role="img" aria-label="The run over time">
+${parts}
+</svg>
+`;
 }
 
 type Slice = {
@@ -80,7 +82,7 @@ function slicesOf({ endMs, operations }: PageData): readonly Slice[] {
   return slices;
 }
 
-function latencyLines(slices: readonly Slice[], x: (ms: number) => number): readonly string[] {
+function latencyLines(slices: readonly Slice[], x: (ms: number) => number): Content {
   const mostMs = Math.max(10, ...slices.map(({ tookMs }) => tookMs.at(-1) ?? 0));
   const decades = Math.ceil(Math.log10(mostMs));
   const y = (ms: number): number =>
@@ -92,17 +94,17 @@ function latencyLines(slices: readonly Slice[], x: (ms: number) => number): read
       .join(' ');
   const grid = Array.from({ length: decades + 2 }, (_, power) => 10 ** (power - 1)).map(
     (ms) =>
-      `<line x1="${leftPx}" x2="${widthPx - rightPx}" y1="${y(ms)}" y2="${y(ms)}"/><text class="faint" x="${leftPx - 6}" y="${y(ms) + 4}" text-anchor="end">${ms} ms</text>`,
+      markup`<line x1="${leftPx}" x2="${widthPx - rightPx}" y1="${y(ms)}" y2="${y(ms)}"/><text class="faint" x="${leftPx - 6}" y="${y(ms) + 4}" text-anchor="end">${ms} ms</text>`,
   );
   return [
     ...grid,
-    `<polyline class="p99" points="${path(0.99)}"/>`,
-    `<polyline class="p50" points="${path(0.5)}"/>`,
-    `<text class="faint" x="${widthPx - rightPx}" y="${topPx + latencyPx + 14}" text-anchor="end">latency: median blue, 99 % orange</text>`,
+    markup`<polyline class="p99" points="${path(0.99)}"/>`,
+    markup`<polyline class="p50" points="${path(0.5)}"/>`,
+    markup`<text class="faint" x="${widthPx - rightPx}" y="${topPx + latencyPx + 14}" text-anchor="end">latency: median blue, 99 % orange</text>`,
   ];
 }
 
-function countBars(slices: readonly Slice[], x: (ms: number) => number, top: number): readonly string[] {
+function countBars(slices: readonly Slice[], x: (ms: number) => number, top: number): Content {
   const most = Math.max(1, ...slices.map(({ counts: [ok, fail, info] }) => ok + fail + info));
   const width = round((widthPx - leftPx - rightPx) / columns - 0.6);
   const bars = slices.flatMap(({ atMs, counts }) => {
@@ -112,23 +114,23 @@ function countBars(slices: readonly Slice[], x: (ms: number) => number, top: num
       bottom -= height;
       return count === 0
         ? ''
-        : `<rect class="${['ok', 'fail', 'info'][outcome]}" x="${x(atMs)}" y="${round(bottom)}" width="${width}" height="${height}"/>`;
+        : markup`<rect class="${['ok', 'fail', 'info'][outcome] ?? ''}" x="${x(atMs)}" y="${round(bottom)}" width="${width}" height="${height}"/>`;
     });
   });
   return [
     ...bars,
-    `<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations started: ok blue, fail grey, unknown orange</text>`,
+    markup`<text class="faint" x="${widthPx - rightPx}" y="${top + countPx + 14}" text-anchor="end">operations started: ok blue, fail grey, unknown orange</text>`,
   ];
 }
 
-function timeAxis(endMs: number, x: (ms: number) => number, y: number): readonly string[] {
+function timeAxis(endMs: number, x: (ms: number) => number, y: number): Content {
   const stepS =
     [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 7200].find(
       (step) => endMs / 1000 / step <= 10,
     ) ?? 14_400;
   const ticks = Array.from({ length: Math.floor(endMs / 1000 / stepS) + 1 }, (_, tick) => round(tick * stepS));
   return ticks.map(
-    (seconds) => `<text class="faint" x="${x(seconds * 1000)}" y="${y}" text-anchor="middle">${seconds} s</text>`,
+    (seconds) => markup`<text class="faint" x="${x(seconds * 1000)}" y="${y}" text-anchor="middle">${seconds} s</text>`,
   );
 }
 

@@ -1,0 +1,34 @@
+import { type Content, type Markup, markup, trusted } from './markup.ts';
+
+/** A complete page in one file. `style` is CSS, and is not escaped. */
+export function htmlPage({ title, style }: Readonly<{ title: string; style: string }>, body: Content): string {
+  return markup`<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width,initial-scale=1">
+<title>${title}</title>
+<style>${trusted(style)}</style>
+<body>
+${body}
+</body>
+</html>
+`.text;
+}
+
+/** A list with bullets; null if it has no items. */
+export function htmlList(items: readonly Content[]): Markup | null {
+  return items.length === 0 ? null : markup`<ul>${items.map((item) => markup`<li>${item}</li>`)}</ul>`;
+}
+
+/** A table. Its head is left out if all headings are empty. */
+export function htmlTable(head: readonly Content[], rows: readonly Markup[], caption?: string): Markup {
+  const headings = head.reduce((row, cell) => markup`${row}<th>${cell}</th>`, null);
+  const top = head.some((cell) => cell !== '') && markup`<thead><tr>${headings}</tr></thead>`;
+  return markup`<table>${caption !== undefined && markup`<caption>${caption}</caption>`}${top}<tbody>${rows}</tbody></table>`;
+}
+
+/** A row of `htmlTable`. */
+export function htmlRow(cells: readonly Content[], className?: string): Markup {
+  const all = cells.reduce((row, cell) => markup`${row}<td>${cell}</td>`, null);
+  return markup`<tr${className !== undefined && markup` class="${className}"`}>${all}</tr>`;
+}
