@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { exitStatus } from '#harness/judge';
@@ -9,6 +10,8 @@ import {
   runNight,
   summaryForLog,
 } from '#harness/nightly';
+import { runFiles } from '#harness/run';
+import { repeatableRun } from '#systems';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { printResult, say } from './print.ts';
@@ -33,7 +36,13 @@ Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     )
     .action(async (file: string, options: Options) => {
       using interrupts = new Interrupts(say, { stopping: 'stopping; the same command continues the night later' });
-      const summary = await runNight(file, { ...options, refuseWrongCommands, signal: interrupts.stop, say });
+      const summary = await runNight(file, {
+        ...options,
+        refuseWrongCommands,
+        shrinksPlan,
+        signal: interrupts.stop,
+        say,
+      });
       end(summary === null ? exitStatus.unknown : printNight(summary, options));
     });
   nightly
@@ -45,6 +54,10 @@ Example: ballotproof nightly nightly.yaml --time-limit 15m`,
       const options = nightly.opts<Options>();
       end(printNight(await mergeNights(stores, { store: options.store, say }), options));
     });
+}
+
+function shrinksPlan(directory: string): boolean {
+  return existsSync(runFiles(directory).plan) && repeatableRun(directory, 'shrink') !== null;
 }
 
 /** Returns 0 if nothing needs attention, 1 if something does, and 2 if the night proved nothing. */

@@ -100,7 +100,11 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
         profile: {
           ...definedProfile(plan, async () => custom, loaded.controller),
           version: () =>
-            systemVersion(loaded, { settings, image: system.image, runsImage: plan.environment === 'docker' }),
+            systemVersion(loaded, {
+              settings,
+              image: system.image,
+              runsImage: nodeForm(definition, plan.environment) === 'image',
+            }),
         },
       };
     },

@@ -155,7 +155,7 @@ export interface ClaimSource {
 /** A node that did not become ready at its first start. */
 export type FailedStart = Readonly<{
   node: string;
-  driver: 'process' | 'container' | 'external';
+  driver: 'program' | 'container' | 'external';
   /** How the node ended, in words; null if it is running but not ready. */
   exit: string | null;
   readyTimeoutMs: number;

@@ -1,7 +1,7 @@
 import type { SystemDefinition } from '#definitions';
 import { checkedDefinition } from '#definitions';
 import { UsageError } from '#foundation';
-import type { RunRequest } from '#harness/plan';
+import { asksForVirtualTime, type RunRequest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunEvent } from '#harness/run';
 import { prepareTests, runAndReport } from '#harness/runner';
@@ -35,7 +35,7 @@ export type TestOptions = Readonly<
  */
 export async function runTest(options: TestOptions = {}): Promise<RunResults> {
   const { system, name = 'system', preset, set, store = 'store', signal, onEvent, ...others } = options;
-  if (typeof system === 'object' && options.environment === 'sim') {
+  if (typeof system === 'object' && asksForVirtualTime(options)) {
     throw new UsageError(
       'the environment "sim" loads the definition in another process, so it cannot be an object; export it from a file, and pass the path as "system".',
     );

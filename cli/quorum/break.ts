@@ -17,7 +17,7 @@ import {
 } from '#cluster-node/system';
 import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { traitsOf } from '#harness/plan';
+import { asksForVirtualTime } from '#harness/plan';
 import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
@@ -95,7 +95,7 @@ async function saidDefaultEnvironment(): Promise<string> {
 /** Breaks every unsafe setting with up to `upTo` nodes in the simulator. Exit status 1: each ended as expected; 2: one did not. */
 async function sweepCommand(upTo: string, options: BreakOptions): Promise<number> {
   const nodes = wholeNumber('--up-to', upTo, 2, sweepNodesMax);
-  if (options.run !== true || options.environment === undefined || !traitsOf(options.environment).isVirtual) {
+  if (options.run !== true || !asksForVirtualTime(options)) {
     throw new UsageError('--up-to only works in the simulator; add --run --environment sim.');
   }
   using interrupts = new Interrupts(say);

@@ -3,11 +3,11 @@ import { definitionOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
-import { runOptions } from '#harness/plan';
+import { asksForVirtualTime, runOptions } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
-import { knownSystems, loadSystem } from '#systems';
+import { knownSystems, loadSystem, systemNamed } from '#systems';
 import { collected } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -26,7 +26,6 @@ export type SystemHuntOptions = Readonly<{
 
 export const systemHuntLimit = '10m';
 
-const builtIn = 'paxos';
 const runsMax = 1_000_000_000;
 const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
@@ -47,7 +46,7 @@ export function withSystemOptions(command: Command): Command {
     .optionsGroup('Your system:')
     .option(
       '--system <name or file>',
-      `system to hunt in: the file of your definition, or ${Object.keys(knownSystems).join(', ')} (default: ${builtIn}, the built-in node)`,
+      `system to hunt in: the file of your definition, or ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
   for (const [name, { flag, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
@@ -58,24 +57,23 @@ export function withSystemOptions(command: Command): Command {
   return command.optionsGroup('Options:');
 }
 
-/** Whether the parsed command names a defined system. @throws UsageError for an option of the other kind of hunt */
+/** Whether the parsed command hunts with plans for `run`, not with scenarios. @throws UsageError for an option of the other kind of hunt */
 export function isSystemHunt(command: Command, file: string | undefined): boolean {
-  const { system = builtIn } = command.opts<SystemHuntOptions>();
-  const isDefined = system !== builtIn;
-  if (isDefined && file !== undefined) {
+  const drawsPlans = !systemNamed(command.opts<SystemHuntOptions>().system).huntsScenarios;
+  if (drawsPlans && file !== undefined) {
     throw new UsageError(`${file} and --system cannot be combined: a scenario file is for the built-in node.`);
   }
   for (const option of command.options) {
     const name = option.attributeName();
     if (command.getOptionValueSource(name) !== 'cli' || [...common, ...shared].includes(name)) continue;
-    if (Object.hasOwn(ofRun, name) === isDefined) continue;
+    if (Object.hasOwn(ofRun, name) === drawsPlans) continue;
     throw new UsageError(
-      isDefined
+      drawsPlans
         ? `${option.long} works only for the built-in node; leave it out, or leave out --system.`
         : `${option.long} works only for a defined system; add --system, or leave it out.`,
     );
   }
-  return isDefined;
+  return drawsPlans;
 }
 
 /** Exit status 0: no violation, 1: a violation, 2: the time was too short, or most runs ended `unknown`. */
@@ -103,8 +101,8 @@ export async function planSystemHunt(options: SystemHuntOptions): Promise<void> 
 }
 
 function limitsOf(options: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store'> {
-  const { seed, seeds, timeLimit: given, environment, workers } = options;
-  if (workers !== undefined && environment !== 'sim') {
+  const { seed, seeds, timeLimit: given, workers } = options;
+  if (workers !== undefined && !asksForVirtualTime(options)) {
     throw new UsageError('--workers needs --environment sim, because runs on real nodes disturb each other.');
   }
   const timeLimit = given ?? (seeds === undefined ? systemHuntLimit : undefined);

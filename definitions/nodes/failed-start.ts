@@ -10,7 +10,7 @@ const tailLengthMax = 600;
 export function failedStart(failure: FailedDefinedStart): UsageError {
   const { system, node, driver, exit, readyTimeoutMs, refusal, log } = failure;
   const why = refusal === null ? '' : ` (${refusal})`;
-  if (driver === 'process') {
+  if (driver === 'program') {
     const end = log.tail === '' ? 'It wrote no log.' : `The end of its log: ${log.tail.replaceAll('\n', ' | ')}`;
     return new UsageError(`${system}: ${node} ${exit ?? `was not ready within ${readyTimeoutMs} ms${why}`}. ${end}`);
   }

@@ -3,22 +3,29 @@ import { fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
 import { resultOfCommand } from './commands/adapters/run-command.ts';
 import type { NightRecord } from './night.ts';
 
-const simulatedSeconds = 60;
-/** A defined system is shrunk with real runs. It gets this long, but at most a quarter of the time that is left. */
-const realSeconds = 1200;
+const scenarioSeconds = 60;
+/** A plan is shrunk with whole runs. It gets this long, but at most a quarter of the time that is left. */
+const planSeconds = 1200;
 /** `shrink` needs this long to read the run and to write its result. */
 const aroundSeconds = 10;
 const shrunkName = 'shrunk.json';
 
+/** `shrinksPlan`: whether `shrink` runs smaller plans for the failure in a directory, instead of fast scenarios. */
+export type ShrinkPlace = Readonly<{
+  store: string;
+  leftMs: number;
+  signal: AbortSignal;
+  shrinksPlan: (directory: string) => boolean;
+}>;
+
 /** Reduces a failure in the time that is left, and writes the result to the directory of its run. */
 export async function shrinkFinding(
   { directory }: NightRecord,
-  { store, leftMs, signal }: Readonly<{ store: string; leftMs: number; signal: AbortSignal }>,
+  { store, leftMs, signal, shrinksPlan }: ShrinkPlace,
 ): Promise<void> {
   if (directory === null) return;
   const run = join(store, directory);
-  const secondsMax =
-    'system' in objectIn(join(run, 'plan.json')) ? Math.min(realSeconds, leftMs / 4000) : simulatedSeconds;
+  const secondsMax = shrinksPlan(run) ? Math.min(planSeconds, leftMs / 4000) : scenarioSeconds;
   const seconds = Math.floor(Math.min(secondsMax, leftMs / 1000 - aroundSeconds));
   if (seconds < 1) return;
   const options = ['--out', join(run, shrunkName), '--time-limit', String(seconds), '--store', store];

@@ -29,6 +29,11 @@ export function traitsOf(environment: string): EnvironmentTraits {
   return Object.hasOwn(table, environment) ? table[environment as keyof typeof table] : table.process;
 }
 
+/** Whether `--environment` asks for virtual time. Without that option the nodes are real. */
+export function asksForVirtualTime({ environment }: Readonly<{ environment?: unknown }>): boolean {
+  return typeof environment === 'string' && traitsOf(environment).isVirtual;
+}
+
 /** The values of `--environment`. `harness/runner/environment-named.ts` has the environment for each name. */
 export const environmentNames: readonly string[] = Object.keys(table);
 

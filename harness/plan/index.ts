@@ -1,6 +1,12 @@
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
 export { readDelayTable } from './delay-table-file.ts';
-export { environmentNames, type NodeForm, traitsOf, usualEnvironment } from './environment-traits.ts';
+export {
+  asksForVirtualTime,
+  environmentNames,
+  type NodeForm,
+  traitsOf,
+  usualEnvironment,
+} from './environment-traits.ts';
 export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';

@@ -1,7 +1,7 @@
 import { errorLine } from '#foundation';
 import { removeDockerLeftOvers } from '../environments/docker/index.ts';
 import { removeLeftOvers } from '../environments/left-overs/index.ts';
-import { traitsOf } from '../plan/environment-traits.ts';
+import { asksForVirtualTime } from '../plan/environment-traits.ts';
 
 export type CleanUpOptions = Readonly<{
   store: string;
@@ -24,8 +24,7 @@ export async function removeAllLeftOvers({ store, environment, say }: CleanUpOpt
     say(`removed leftover process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);
   }
   for (const failure of processes.failures) say(`could not remove leftover processes of ${failure}`);
-  const isVirtual = environment !== undefined && traitsOf(environment).isVirtual;
-  const containers = isVirtual ? { removed: 0, failures: 0 } : await removeContainers(say);
+  const containers = asksForVirtualTime({ environment }) ? { removed: 0, failures: 0 } : await removeContainers(say);
   return {
     removed: processes.removed.length + containers.removed,
     failures: processes.failures.length + containers.failures,

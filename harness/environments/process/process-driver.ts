@@ -61,7 +61,7 @@ const installedHere: Installation = { node: process.execPath, sources: fileURLTo
 
 /** A node as a child process. All its starts have the same data directory, and each has new ports. */
 export class ProcessDriver implements NodeDriver {
-  readonly kind = 'process';
+  readonly kind = 'program';
   readonly node: string;
   readonly files: NodeFiles;
   readonly dataDirectory: string;

@@ -29,7 +29,7 @@ const host = '127.0.0.1';
 
 /** A node under the supervisor. It runs the command of a local process, with the same ports at each start, and without proxies. */
 export class SupervisedDriver implements NodeDriver {
-  readonly kind = 'process';
+  readonly kind = 'program';
   readonly node: string;
   readonly files: NodeFiles;
   readonly dataDirectory: string;

@@ -8,13 +8,14 @@ import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { performNight } from '../perform-night.ts';
 import { parseShard, readShards, testsOfShard } from '../shards.ts';
-import { shrinkFinding, shrunkCommands } from '../shrink-finding.ts';
+import { type ShrinkPlace, shrinkFinding, shrunkCommands } from '../shrink-finding.ts';
 import { readSuite, type Suite, type SuiteTest } from '../suite.ts';
 
 /** The options of `nightly`, as unchecked text. */
 export type NightlyOptions = Readonly<{ store: string; timeLimit?: string; shard?: string }>;
 
 export type NightRequest = NightlyOptions &
+  Pick<ShrinkPlace, 'shrinksPlan'> &
   Readonly<{
     /** Checks all commands of the suite before the first one runs. `ownTests`: the tests of this shard. @throws UsageError */
     refuseWrongCommands: (suite: Suite, ownTests: readonly SuiteTest[]) => Promise<void>;
@@ -24,7 +25,7 @@ export type NightRequest = NightlyOptions &
 
 /** Runs a suite for a limited time, or continues its interrupted night. null: it was interrupted. @throws UsageError */
 export async function runNight(path: string, options: NightRequest): Promise<NightSummary | null> {
-  const { signal, say } = options;
+  const { signal, say, shrinksPlan } = options;
   const store = resolve(options.store);
   const { suite, shard } = await beforeNight(store, say, () => planNight(path, options));
   const started = new Date();
@@ -44,7 +45,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
     run: (request) => runCommand({ ...request, store, signal }),
     shrink: (record, leftMs) => {
       say(`shrinking ${record.fingerprint}`);
-      return shrinkFinding(record, { store, leftMs, signal });
+      return shrinkFinding(record, { store, leftMs, signal, shrinksPlan });
     },
     record: (record) => {
       if (signal.aborted) return; // interrupted; it will be run again
