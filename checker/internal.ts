@@ -61,7 +61,7 @@ export {
   plantWrongTotal,
 } from './self-test/plant-wrong-answer.ts';
 export type { Choice } from './self-test/shuffled.ts';
-export { type Availability, measureAvailability, type TimeWindow } from './statistics/measure-availability.ts';
+export { measureAvailability, type TimeWindow } from './statistics/measure-availability.ts';
 export { readsAndWrites } from './statistics/reads-and-writes.ts';
 export { type OperationSummary, summarizeOperations } from './statistics/summarize-operations.ts';
 export { checkTransactions } from './transactions/check-transactions.ts';

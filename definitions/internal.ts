@@ -20,7 +20,7 @@ export {
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition } from './definition-file.ts';
 export { checkedDefinition } from './module-definition.ts';
-export { canRunInContainers, definedSystem } from './nodes/defined-system.ts';
+export { definedSystem } from './nodes/defined-system.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
@@ -28,11 +28,5 @@ export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
 export { systemOf } from './system-of.ts';
-export {
-  capabilitiesOf,
-  type DefinedRunPlan,
-  type DefinitionOptions,
-  definitionOptions,
-  testedDefinition,
-} from './tested-definition.ts';
+export { capabilitiesOf, type DefinedRunPlan, definitionOptions, testedDefinition } from './tested-definition.ts';
 export { customWorkloadsOf } from './workload-definition.ts';

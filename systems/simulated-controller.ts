@@ -1,7 +1,6 @@
 /** The controller of a simulated run of a definition. The supervisor starts it. */
 
-import type { DefinedRunPlan } from '#definitions';
-import { testedDefinition } from '#definitions';
+import { type DefinedRunPlan, testedDefinition } from '#definitions';
 import { controlSimulation } from '#harness/runner';
 import { observeCluster } from '#rollout';
 import { loadDefinition } from './load-definition.ts';

@@ -1,5 +1,4 @@
-import type { SystemDefinition } from '#definitions';
-import { checkedDefinition } from '#definitions';
+import { checkedDefinition, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import { asksForVirtualTime, type RunRequest } from '#harness/plan';
 import type { RunResults } from '#harness/report';

@@ -1,6 +1,5 @@
 import { endings, type OperationTable } from '../history/operation-table.ts';
-import type { MicroOperation, TransactionTable } from './transaction-table.ts';
-import { microOperationsOf } from './transaction-table.ts';
+import { type MicroOperation, microOperationsOf, type TransactionTable } from './transaction-table.ts';
 
 /** A transaction as it appears in results. */
 export type ShownTransaction = Readonly<{

@@ -1,7 +1,7 @@
 export { adminPortsOf } from './admin-ports.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
-export { ClockFault, readClocks, type ServerClocks, tryClockPatch } from './clock/index.ts';
+export { ClockFault, readClocks, tryClockPatch } from './clock/index.ts';
 export { composeRemedy, externalNodeNames, findCompose } from './compose/index.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';
 export { runInController } from './docker/controller/run-in-controller.ts';

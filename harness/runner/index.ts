@@ -1,7 +1,6 @@
 export { timeStamp } from '../run/time-stamp.ts';
 export { controlSimulation } from './control-simulation.ts';
 export { defaultEnvironment, environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';
-export type { RunOptions } from './execute-run.ts';
 export { findLeftOvers } from './find-left-overs.ts';
 export { planTests, prepareTests, type TestRequest } from './plan-tests.ts';
 export { removeAllLeftOvers } from './remove-all-left-overs.ts';

@@ -2,4 +2,4 @@ export type { CheckFinding } from './check-findings.ts';
 export { checkMachine } from './check-machine.ts';
 export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
-export { type LoadCounts, SteadyLoad } from './steady-load.ts';
+export { SteadyLoad } from './steady-load.ts';

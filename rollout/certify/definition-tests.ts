@@ -1,6 +1,12 @@
 import { availableParallelism } from 'node:os';
-import type { LoadedDefinition, SystemDefinition } from '#definitions';
-import { capabilitiesOf, quorumsArgument, systemOf, unpassable } from '#definitions';
+import {
+  capabilitiesOf,
+  type LoadedDefinition,
+  quorumsArgument,
+  type SystemDefinition,
+  systemOf,
+  unpassable,
+} from '#definitions';
 import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';

@@ -1,5 +1,4 @@
-import type { Settings } from '#definitions';
-import { advertisedAddress, listeningPort, requireProgram } from '#definitions';
+import { advertisedAddress, listeningPort, requireProgram, type Settings } from '#definitions';
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#interfaces';
 

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import type { Session } from '#definitions';
-import { type WatchEvent, watchSession } from '#definitions';
+import { type Session, type WatchEvent, watchSession } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 import { askEtcd, decoded, encoded, gatewayUrl } from './ask-etcd.ts';
 

@@ -1,6 +1,5 @@
 import type { Connection } from 'mariadb';
-import type { Session } from '#definitions';
-import { loadDriver, sqlTransactions } from '#definitions';
+import { loadDriver, type Session, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 
 const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb');

@@ -1,6 +1,5 @@
 import type { ClientSession, Collection, MongoClient, MongoClientOptions, ReadConcernLevel } from 'mongodb';
-import type { Micro } from '#definitions';
-import { DefiniteFailure, type Session, type Settings, type SystemDefinition } from '#definitions';
+import { DefiniteFailure, type Micro, type Session, type Settings, type SystemDefinition } from '#definitions';
 import { errorMessage } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { clientPort, connect, databaseName } from './connect.ts';

@@ -1,5 +1,11 @@
-import type { Micro } from '#definitions';
-import { DefiniteFailure, defineSystem, NotConnected, type Session, type SystemDefinition } from '#definitions';
+import {
+  DefiniteFailure,
+  defineSystem,
+  type Micro,
+  NotConnected,
+  type Session,
+  type SystemDefinition,
+} from '#definitions';
 import type { ClusterNode } from '#interfaces';
 import {
   clientRules,

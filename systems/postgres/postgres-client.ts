@@ -1,6 +1,5 @@
 import type { Client } from 'pg';
-import type { Session } from '#definitions';
-import { elementsIn, loadDriver, type Micro, sqlTransactions } from '#definitions';
+import { elementsIn, loadDriver, type Micro, type Session, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 
 const pg = await loadDriver<typeof import('pg')>('pg');

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
-import type { Settings } from '#definitions';
-import { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from '#definitions';
+import { advertisedAddress, giveUp, listeningPort, requireProgram, type Settings, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#interfaces';
 import { commonLines, mainClass } from './configuration.ts';

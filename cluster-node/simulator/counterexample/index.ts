@@ -7,6 +7,5 @@ export {
   type Fingerprint,
   type FingerprintMatch,
   matchFingerprint,
-  votesIn,
 } from './fingerprint.ts';
 export { ScenarioByMessages } from './scenario-by-messages.ts';

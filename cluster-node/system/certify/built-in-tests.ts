@@ -3,8 +3,15 @@ import { resultOfCommand, verdictOfResult } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
 import { defaultEnvironment, environmentNamed } from '#harness/runner';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
-import type { Tested, TestSource, TestsRequest } from '#rollout';
-import { type Certificate, type Control, commandText, type Trial } from '#rollout';
+import {
+  type Certificate,
+  type Control,
+  commandText,
+  type Tested,
+  type TestSource,
+  type TestsRequest,
+  type Trial,
+} from '#rollout';
 import { type PaxosFacts } from '../audit/paxos-facts.ts';
 import { paxosSimulation } from '../simulated/paxos-simulation.ts';
 import { type AnswerTimesRequest, measureAnswerTimes } from './measure-answer-times.ts';

@@ -1,12 +1,14 @@
 import type { SimNode } from '#cluster-node/simulator';
-import type { CuttableLinks, Injectors, NodeFaultParts } from '#harness/environments';
 import {
   BegunFaults,
   type ClockedNode,
   ClockFault,
   type ClockSetting,
+  type CuttableLinks,
   combineObservations,
+  type Injectors,
   LinkFault,
+  type NodeFaultParts,
   type NodeObservation,
   PartitionFault,
   type PreparedFault,

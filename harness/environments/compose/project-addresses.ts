@@ -1,4 +1,5 @@
 import { UsageError } from '#foundation';
+import { addressText } from '../docker/subnet.ts';
 import { type AddressPool, type ComposeFile, instancesOf, networksOf } from './compose-file.ts';
 
 /** The addresses in one network of a project. */
@@ -27,7 +28,7 @@ export function projectAddresses(
   const subnet = rangeOf(pool.subnet);
   const givens = members.flatMap(({ given }) => given ?? []);
   const taken = new Set([...Object.values(pool.aux_addresses ?? {}), ...givens].map(numberOf));
-  const gateway = pool.gateway ?? textOf(freeAddresses(subnet, taken, 0).next().value ?? subnet.first);
+  const gateway = pool.gateway ?? addressText(freeAddresses(subnet, taken, 0).next().value ?? subnet.first);
   taken.add(numberOf(gateway));
   const replicas = members.reduce((sum, { count }) => sum + (count > 1 ? count : 0), 0);
   const free = freeAddresses(rangeOf(pool.ip_range ?? pool.subnet), taken, firstHost - 1 + replicas);
@@ -36,7 +37,7 @@ export function projectAddresses(
     const address = given === undefined ? free.next().value : numberOf(given);
     if (address === undefined) throw new UsageError(`${path}: the network ${key} has no address left for ${name}.`);
     taken.add(address);
-    fixed[name] = given ?? textOf(address);
+    fixed[name] = given ?? addressText(address);
   }
   const range = replicas === 0 ? undefined : (pool.ip_range ?? freeBlock(subnet, taken, replicas));
   return { fixed, pool: { ...pool, gateway, ...(range !== undefined && { ip_range: range }) } };
@@ -62,7 +63,7 @@ function freeBlock({ first, last }: HostRange, taken: ReadonlySet<number>, count
   const size = 2 ** bits;
   for (let start = first - 1; start + size <= last + 2; start += size) {
     if (![...taken].some((address) => address >= start && address < start + size))
-      return `${textOf(start)}/${32 - bits}`;
+      return `${addressText(start)}/${32 - bits}`;
   }
   return undefined;
 }
@@ -76,8 +77,4 @@ function rangeOf(cidr: string): HostRange {
 
 function numberOf(address: string): number {
   return address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
-}
-
-function textOf(address: number): string {
-  return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.');
 }

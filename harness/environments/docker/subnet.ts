@@ -52,6 +52,7 @@ function rangeOf(cidr: string): AddressRange | null {
   return { start, end: start + size, prefix };
 }
 
-function addressText(address: number): string {
+/** An IPv4 address in dotted form. */
+export function addressText(address: number): string {
   return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.');
 }
