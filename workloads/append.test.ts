@@ -3,7 +3,7 @@ import { seededRng } from '#foundation';
 import type { AppendOptions, PlannedOp } from '#interfaces';
 import { append, appendOps, keysOfTransaction } from './append.ts';
 import { finalReadsOf } from './final-reads.ts';
-import { drive } from './generator/drive.ts';
+import { drive } from './testing/drive.ts';
 
 const options: AppendOptions = { keysInUse: 10, appendsPerKey: 50, microsMax: 4 };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { bankAccounts, bankOps } from './bank.ts';
-import { drive } from './generator/drive.ts';
+import { drive } from './testing/drive.ts';
 
 test('half of the ops read all accounts, and the others move money between two of them', () => {
   const ops = drive(bankOps(), {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { keysOfTransaction } from './append.ts';
 import { bundledWorkloads } from './bundled-workloads.ts';
-import { drive, usualOptions } from './generator/drive.ts';
 import { accessOf } from './operation-rules.ts';
+import { drive, usualOptions } from './testing/drive.ts';
 
 const runs = bundledWorkloads.map((workload) => {
   const options = { processes: 4, rng: seededRng(1), opTimeNs: 1e8, opsMax: 300 };

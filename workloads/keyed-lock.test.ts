@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#interfaces';
-import { drive, usualOptions } from './generator/drive.ts';
 import { keyedLock } from './keyed-lock.ts';
+import { drive, usualOptions } from './testing/drive.ts';
 
 /** Runs the ops against a lock, and returns them with the token of each acquisition. */
 function driven(ops: number): readonly Readonly<{ op: PlannedOp; token: number | null }>[] {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#interfaces';
 import { finalReadsOf } from './final-reads.ts';
-import { drive } from './generator/drive.ts';
 import { type RegisterOptions, registerOps, registers } from './register.ts';
+import { drive } from './testing/drive.ts';
 
 const options: RegisterOptions = { keysInUse: 4, opsPerKey: 100, values: 'unique' };
 

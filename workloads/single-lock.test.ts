@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { PlannedOp } from '#interfaces';
-import { drive, usualOptions } from './generator/drive.ts';
 import { singleLock } from './single-lock.ts';
+import { drive, usualOptions } from './testing/drive.ts';
 
 const asked = { processes: 3, rng: seededRng(5), opTimeNs: 5e6, opsMax: 100 };
 

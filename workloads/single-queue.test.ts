@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { finalReadsOf } from './final-reads.ts';
-import { drive, usualOptions } from './generator/drive.ts';
 import { keyedQueue } from './keyed-queue.ts';
 import { singleQueue } from './single-queue.ts';
+import { drive, usualOptions } from './testing/drive.ts';
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 1000 };
 

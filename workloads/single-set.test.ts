@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { finalReadsOf } from './final-reads.ts';
-import { drive, usualOptions } from './generator/drive.ts';
 import { singleSet } from './single-set.ts';
+import { drive, usualOptions } from './testing/drive.ts';
 
 const asked = { processes: 4, rng: seededRng(5), opTimeNs: 5e6, opsMax: 200 };
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkHistory, type Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Generator, PlannedOp } from '#interfaces';
-import { usualOptions } from './generator/drive.ts';
+import { usualOptions } from './testing/drive.ts';
 import { watch } from './watch.ts';
 
 type Change = readonly [revision: number, value: unknown];

@@ -1,11 +1,11 @@
 import { neverReturned } from '../history/operation-table.ts';
 import { Budget } from '../linearizability/budget.ts';
 import type { Calls, Decider } from '../linearizability/decider.ts';
-import { isWindowLegal } from '../linearizability/register/is-window-legal.ts';
 import { justInTime, justInTimeWith } from '../linearizability/register/jit.ts';
 import { selectCalls } from '../linearizability/register/needed-calls.ts';
 import { registerKind } from '../linearizability/register/register-calls.ts';
 import { zones } from '../linearizability/register/zones.ts';
+import { isWindowLegal } from './is-window-legal.ts';
 import { plainReference } from './plain-reference.ts';
 import { type RegisterShape, randomRegisterCalls } from './random-register-calls.ts';
 

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { mutants, paxosRules, type Rules } from '#cluster-node';
 import { invariant } from '#foundation';
 import { type CardinalitySetting, parseSetting } from '#quorums';
-import { type Difference, type ModelState, playBehaviour, replicaBehaviours } from './play-behaviour.ts';
+import { type Difference, type ModelState, playBehaviour, replicaBehaviours } from './testing/play-behaviour.ts';
 
 let behaviours: readonly Readonly<{ setting: CardinalitySetting; states: readonly ModelState[] }>[] = [];
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { VerdictKind } from '#checker';
-import { factsOfAGoodRun } from './facts-of-a-good-run.ts';
 import { finalVerdict } from './final-verdict.ts';
 import type { RunFacts } from './run-facts.ts';
+import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
 
 const violated = { checker: 'agreement', verdict: { kind: 'invalid', evidence: ['two values'] } } as const;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { factsOfAGoodRun } from './facts-of-a-good-run.ts';
 import { noWriteIn } from './stuck-cluster.ts';
+import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 
 test('refused writes are no second finding after wrong data or an alarm', () => {
   const withoutWrites = { forMs: 20_000, attempts: 90, nodes: ['n1'], lastError: '' };

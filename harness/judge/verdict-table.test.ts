@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { factsOfAGoodRun, goodWindow } from './facts-of-a-good-run.ts';
 import type { RunFacts } from './run-facts.ts';
+import { factsOfAGoodRun, goodWindow } from './testing/facts-of-a-good-run.ts';
 import { combinedVerdict, findings, verdictTable } from './verdict-table.ts';
 
 type Case = readonly [row: string, changes: Partial<RunFacts>, verdict: string, exitStatus: number, sentence: string];

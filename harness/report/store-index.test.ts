@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { factsOfAGoodRun } from '../judge/facts-of-a-good-run.ts';
+import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
 import { addToIndex } from './store-index.ts';
 import type { RunResults } from './write-report.ts';
 

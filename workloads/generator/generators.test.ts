@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Generator, PlannedOp } from '#interfaces';
-import { type DriveOptions, drive } from './drive.ts';
+import { type DriveOptions, drive } from '../testing/drive.ts';
 import type { Intent } from './intent.ts';
 import { stagger } from './stagger.ts';
 import { until } from './until.ts';

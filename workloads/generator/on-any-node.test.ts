@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
+import { usualOptions } from '../testing/drive.ts';
 import { uniqueIds } from '../unique-ids.ts';
-import { usualOptions } from './drive.ts';
 import { onAnyNode } from './on-any-node.ts';
 
 test('an unresponsive node blocks two clients, and the rest keep using all other nodes', () => {

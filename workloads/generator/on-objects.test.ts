@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { drive } from './drive.ts';
+import { drive } from '../testing/drive.ts';
 import { onObjects } from './on-objects.ts';
 
 const asked = {

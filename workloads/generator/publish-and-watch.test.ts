@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import { drive, usualOptions } from './drive.ts';
+import { drive, usualOptions } from '../testing/drive.ts';
 import { publishAndWatch } from './publish-and-watch.ts';
 
 /** The nodes that each subscriber visits, in order. */

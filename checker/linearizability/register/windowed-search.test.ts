@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { generateRegisters } from '../../testing/generate-registers.ts';
+import { isWindowLegal } from '../../testing/is-window-legal.ts';
 import { Budget } from '../budget.ts';
 import { type Calls, noValue } from '../decider.ts';
-import { isWindowLegal } from './is-window-legal.ts';
 import { justInTime, justInTimeWith } from './jit.ts';
 import { registerCalls, registerColumns, registerKind } from './register-calls.ts';
 

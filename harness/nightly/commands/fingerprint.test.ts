@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { factsOfAGoodRun } from '../../judge/facts-of-a-good-run.ts';
 import { failedCheck } from '../../judge/failed-check.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
+import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
 import { findings } from '../../judge/verdict-table.ts';
 import { fingerprintOfRun } from './fingerprint.ts';
 

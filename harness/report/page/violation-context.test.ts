@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { factsOfAGoodRun, goodWindow } from '../../judge/facts-of-a-good-run.ts';
+import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
 import { faultContext, violationContext } from './violation-context.ts';
 
 const windows = [goodWindow({ number: 1, text: 'kill n2', startMs: 1000, endMs: 2000 })];

@@ -1,4 +1,4 @@
-import type { RunFacts, WindowFacts } from './run-facts.ts';
+import type { RunFacts, WindowFacts } from '../run-facts.ts';
 
 /** A successful window, for tests that change one fact at a time. */
 export function goodWindow(changes: Partial<WindowFacts> = {}): WindowFacts {

@@ -16,7 +16,7 @@ import {
 } from '#cluster-node';
 import { assertNever, invariant } from '#foundation';
 import { type CardinalitySetting, cardinalityFamily } from '#quorums';
-import { Quint } from './quint.ts';
+import { Quint } from '../quint.ts';
 
 type Vote = Readonly<{ acceptor: number; round: number; value: number }>;
 

@@ -1,9 +1,9 @@
-import { Budget } from '../budget.ts';
-import type { Calls } from '../decider.ts';
-import { RegisterMoves } from './register-moves.ts';
-import { RegisterSearch } from './register-search.ts';
-import { startOfWindow } from './search-start.ts';
-import { timeline } from './timeline.ts';
+import { Budget } from '../linearizability/budget.ts';
+import type { Calls } from '../linearizability/decider.ts';
+import { RegisterMoves } from '../linearizability/register/register-moves.ts';
+import { RegisterSearch } from '../linearizability/register/register-search.ts';
+import { startOfWindow } from '../linearizability/register/search-start.ts';
+import { timeline } from '../linearizability/register/timeline.ts';
 
 /**
  * Whether the last `lastEvents` events of a history (up to all) have a legal order from `startOfWindow`. They must if
