@@ -7,7 +7,7 @@ import { knownSystems } from './known-systems.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
 
-/** The expected table row of a finding. The page adds how often it was seen, and after how many seconds. */
+/** The expected table row of a finding. The page adds how often it was seen. */
 function row({ name, sentence, published, kind, version, fixed }: PublishedBug): string {
   const versions = fixed === undefined ? `${kind}, ${version}` : `${version} | ${fixed}`;
   return `| \`${name}\` | ${sentence} | [${published.title}](${published.url}) | ${versions} |`;
@@ -18,11 +18,12 @@ function command(finding: PublishedBug, isControl: boolean): string {
 }
 
 test.each(findings.map((finding) => [finding.name, finding] as const))(
-  '%s is in the track record, with its command and its control',
+  '%s is in the track record, and the page of its system has its command and its control',
   (_name, finding) => {
     expect(page).toContain(row(finding));
-    expect(page).toContain(`${command(finding, false)}\n${command(finding, true)}`);
-    expect(page).toContain(finding.controlSentence);
+    const ownPage = readFileSync(join(import.meta.dirname, String(finding.options['system']), 'README.md'), 'utf8');
+    expect(ownPage).toContain(`${command(finding, false)}\n${command(finding, true)}`);
+    expect(ownPage).toContain(finding.controlSentence);
   },
 );
 
