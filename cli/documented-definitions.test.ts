@@ -47,10 +47,9 @@ test.each(complete)('$place: a complete definition is followed by its command, a
   expect(text).toBe(isShipped ? shipped(file ?? '') : text);
 });
 
-test('the manual shows each definition of examples/systems, and the client program', () => {
+test('the manual shows each definition of examples/systems', () => {
   expect(shippedDefinitions).toContain('my-kv.yaml');
   expect(complete.map(({ file }) => file)).toEqual(expect.arrayContaining(shippedDefinitions));
-  expect([...manual.values()].join('')).toContain(`\`\`\`python\n${shipped('client.py')}\`\`\``);
 });
 
 /** Plans a run of a new definition. Returns the error; null: there is none. */

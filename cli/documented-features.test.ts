@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import type { TestedSystem } from '#harness/plan';
@@ -11,31 +11,29 @@ import { testedDefinition } from '../definitions/tested-definition.ts';
 import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-// Derives each cell of the table in docs/features.md. Nothing is started.
-
-const page = readFileSync(join(import.meta.dirname, '../docs/features.md'), 'utf8');
-const [head = [], , ...rows] = page
-  .split('\n')
-  .filter((line) => line.startsWith('| '))
-  .map((line) => line.slice(2, -2).split(' | '));
-const features = rows.flatMap(([, examples = '', ...cells]) =>
-  Array.from(examples.matchAll(/`([^`]+)`/g), ([, example = '']) => ({ example, cells })),
-);
+// Derives each cell of the tables in docs/features.md and docs/paxos/features.md. Nothing is started.
 
 /** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
 type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;
 
-const columns: Readonly<Record<string, readonly Setup[]>> = {
-  'built-in, `docker`': [{ environment: 'docker', nodes: null }],
-  'built-in, `process`': [{ environment: 'process', nodes: null }],
-  'built-in, `sim`': [{ environment: 'sim', nodes: null }],
-  'definition, `docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
-  'definition, `process`': [{ environment: 'process', nodes: { process: ({ data }) => `store ${data}`, nodes: 3 } }],
-  'definition, `sim`': [{ environment: 'sim', nodes: { process: ({ data }) => `store ${data}`, nodes: 3 } }],
-  'Compose, running containers': [
-    { environment: 'docker', nodes: { compose: 'compose.yaml' } },
-    { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
-  ],
+const programs: Partial<SystemDefinition> = { process: ({ data }) => `store ${data}`, nodes: 3 };
+
+/** The columns of each page. */
+const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>>> = {
+  'docs/features.md': {
+    '`docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
+    '`process`': [{ environment: 'process', nodes: programs }],
+    '`sim`': [{ environment: 'sim', nodes: programs }],
+    'Compose, running containers': [
+      { environment: 'docker', nodes: { compose: 'compose.yaml' } },
+      { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
+    ],
+  },
+  'docs/paxos/features.md': {
+    '`docker`': [{ environment: 'docker', nodes: null }],
+    '`process`': [{ environment: 'process', nodes: null }],
+    '`sim`': [{ environment: 'sim', nodes: null }],
+  },
 };
 
 const nothing = async (): Promise<null> => null;
@@ -57,19 +55,35 @@ const keys: Partial<SystemDefinition> = {
 const directory = mkdtempSync(join(tmpdir(), 'ballotproof-features-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-test('the table has the known columns, and rows', () => {
-  expect(head.slice(2)).toEqual(Object.keys(columns));
-  expect(features.length).toBeGreaterThan(10);
-});
+describe.each(Object.entries(tables))('%s', (page, columns) => {
+  const [head = [], , ...rows] =
+    readFileSync(join(import.meta.dirname, '..', page), 'utf8')
+      .split('\n\n')
+      .find((paragraph) => paragraph.startsWith('| feature |'))
+      ?.split('\n')
+      .map((line) => line.slice(2, -2).split(' | ')) ?? [];
+  const features = rows.flatMap(([, examples = '', ...cells]) =>
+    Array.from(examples.matchAll(/`([^`]+)`/g), ([, example = '']) => ({ example, cells })),
+  );
 
-for (const [place, [column, setups]] of Object.entries(columns).entries()) {
-  const isAbsent = column === 'definition, `sim`' && isSupervisorAbsent;
-  test.skipIf(isAbsent).each(features)(`$example works as the column "${column}" says`, async ({ example, cells }) => {
-    const answers = new Set<string>();
-    for (const setup of setups) answers.add(await cellOf(example, setup));
-    expect([...answers].join(' or ')).toBe(cells[place]);
+  test('the table has the known columns, and rows', () => {
+    expect(head.slice(2)).toEqual(Object.keys(columns));
+    expect(features.length).toBeGreaterThan(10);
   });
-}
+
+  for (const [place, [column, setups]] of Object.entries(columns).entries()) {
+    const isAbsent =
+      isSupervisorAbsent && setups.some(({ environment, nodes }) => environment === 'sim' && nodes !== null);
+    test.skipIf(isAbsent).each(features)(
+      `$example works as the column "${column}" says`,
+      async ({ example, cells }) => {
+        const answers = new Set<string>();
+        for (const setup of setups) answers.add(await cellOf(example, setup));
+        expect([...answers].join(' or ')).toBe(cells[place]);
+      },
+    );
+  }
+});
 
 /** `yes`, `no`, or the keys without which the feature is refused. */
 async function cellOf(example: string, setup: Setup): Promise<string> {

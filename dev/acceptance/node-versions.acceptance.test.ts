@@ -34,7 +34,7 @@ for (const version of ['20.20.2', '26.15.1']) {
 test('npm 12 installs the package from a git URL with the setting that the manual names', async ({ shell }) => {
   const succeed = await projectWith(shell, [`node-linux-${process.arch}@26.15.1`, 'npm@12.2.3']);
   expect(await succeed('npm', '--version')).toBe('12.2.3');
-  const page = await readFile(join(projectDirectory, 'docs/library.md'), 'utf8');
+  const page = await readFile(join(projectDirectory, 'docs/setup.md'), 'utf8');
   await writeFile(join(shell.directory, '.npmrc'), /allow-git=\w+/.exec(page)?.[0] ?? '');
   await succeed('npm', 'install', `git+file://${projectDirectory}`);
   expect(await succeed('npx', '--no', 'ballotproof', 'quorum', 'check', '5/3/3/4')).toContain('SAFE');

@@ -38,10 +38,16 @@ test('pages referenced in source files exist', () => {
 test.each([
   ['docs', 'README.md'],
   ['docs/paxos', 'docs/paxos/README.md'],
+  ['docs/contributing', 'docs/contributing/README.md'],
 ])('every page in %s is linked from %s', (folder, index) => {
   const linked = [index, ...linksOf(read(index)).map(({ path }) => posix.join(posix.dirname(index), path))];
   const pages = documents.filter((file) => posix.dirname(file) === folder);
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
+});
+
+test("the user's manual has at most 22,000 words, so that it can be read in one evening", () => {
+  const pages = ['README.md', ...documents.filter((file) => posix.dirname(file) === 'docs')];
+  expect(pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(22_000);
 });
 
 test('links and heading anchors are parsed the way GitHub does', () => {
