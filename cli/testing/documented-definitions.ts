@@ -12,7 +12,7 @@ export type DocumentedDefinition = Readonly<{
   isComplete: boolean;
   /** The lines of the next code block in the same section, if that block has no language. */
   commands: readonly string[];
-  /** The file that these commands give to `--system`; null: none. */
+  /** The first `./FILE` in these commands; null: none. */
   file: string | null;
 }>;
 
@@ -37,7 +37,7 @@ export function documentedDefinitions(page: string, content: string): readonly D
     const script = next?.['language'] === '' ? (next['code'] ?? '') : '';
     const commands = script.split('\n').flatMap((line) => line.trim() || []);
     const place = `${page}:${content.slice(0, index).split('\n').length}`;
-    return [{ place, ...kind, text, commands, file: /--system (?:\.\/)?(\S+\.\w+)/.exec(script)?.[1] ?? null }];
+    return [{ place, ...kind, text, commands, file: / \.\/(\S+\.\w+)/.exec(script)?.[1] ?? null }];
   });
 }
 

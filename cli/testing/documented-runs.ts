@@ -21,7 +21,9 @@ const shorter = '--time-limit 9 --nemesis-interval 3 --rate 100 --seed 1';
 const exitStatuses: Readonly<Record<string, number>> = { VALID: 0, INVALID: 1, UNKNOWN: 2 };
 const commandMs = 240_000;
 
+// documented-steps.long.test.ts runs the tutorial.
 const definitions = [...manual]
+  .filter(([page]) => page !== 'docs/tutorial.md')
   .flatMap(([page, content]) => documentedDefinitions(page, content))
   .filter(({ isComplete }) => isComplete);
 
