@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Exit } from '#interfaces';
 import type { Link } from '#nemesis';
-import { check, NativeBuffer, syscall } from '#simulator/tracer';
+import { type Arguments, check, NativeBuffer, syscall } from '#simulator/tracer';
 import type { Disk } from './disk/disk.ts';
 import type { Host } from './host.ts';
 import { killProcesses, signalProcess, startProgram } from './lifecycle.ts';
@@ -35,17 +35,17 @@ export class Controller implements ControlChannel {
     startProgram(world.clients, world.request.controller, null, pipe.view.getInt32(0, true));
   }
 
-  takeRequest(thread: Thread): void {
-    const [name, ...values] = JSON.parse(thread.memory.read(thread.argument(1), thread.argument(2)).toString());
+  takeRequest(thread: Thread, { bufferAt, size }: Arguments<'write'>): void {
+    const [name, ...values] = JSON.parse(thread.memory.read(bufferAt, size).toString());
     const answer = (this.#control[name as keyof Control] as (...values: unknown[]) => unknown)(...values);
     this.#answer = Buffer.from(JSON.stringify(answer ?? null));
-    thread.answer(thread.argument(2));
+    thread.answer(size);
   }
 
-  giveAnswer(thread: Thread): void {
-    const part = this.#answer.subarray(0, thread.argument(2));
+  giveAnswer(thread: Thread, { bufferAt, size }: Arguments<'read'>): void {
+    const part = this.#answer.subarray(0, size);
     this.#answer = this.#answer.subarray(part.length);
-    thread.memory.write(thread.argument(1), part);
+    thread.memory.write(bufferAt, part);
     thread.answer(part.length);
   }
 

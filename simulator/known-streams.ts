@@ -1,6 +1,5 @@
 import type { Socket } from './network/network.ts';
 import type { Process } from './process.ts';
-import type { Thread } from './thread.ts';
 
 /** `socket` null: a pipe, an eventfd or a real socket. */
 type KnownStream = Readonly<{ process: Process; socket: Socket | null }>;
@@ -12,14 +11,14 @@ type KnownStream = Readonly<{ process: Process; socket: Socket | null }>;
 export class KnownStreams {
   readonly #byNumber = new Map<number, KnownStream>();
 
-  /** The descriptor that is the first argument of the thread's call; undefined: it has to be inspected. */
-  of(thread: Thread): KnownStream | undefined {
-    const known = this.#byNumber.get(thread.int(0));
-    return known?.process === thread.process ? known : undefined;
+  /** Undefined: the descriptor has to be inspected. */
+  of(process: Process, descriptor: number): KnownStream | undefined {
+    const known = this.#byNumber.get(descriptor);
+    return known?.process === process ? known : undefined;
   }
 
-  add(thread: Thread, socket: Socket | null): void {
-    this.#byNumber.set(thread.int(0), { process: thread.process, socket });
+  add(process: Process, descriptor: number, socket: Socket | null): void {
+    this.#byNumber.set(descriptor, { process, socket });
   }
 
   forget(descriptor: number): void {

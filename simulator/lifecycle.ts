@@ -49,7 +49,7 @@ export function addThread(tid: number, process: Process): Thread {
 /** At the event of a `clone`, `fork` or `vfork`. */
 export function adoptChild(thread: Thread): void {
   const { process, host, callName } = thread;
-  const flags = callName === 'clone' ? thread.int(0) : callName === 'vfork' ? CLONE.VM | CLONE.VFORK : 0;
+  const flags = callName === 'vfork' ? CLONE.VM | CLONE.VFORK : (thread.args.flags ?? 0);
   const id = newThreadOf(thread.tid);
   waitFor(id);
   host.world.ids.taken(host, id);

@@ -1,61 +1,10 @@
 /** Numbers and small helpers for the system calls of Linux on x86-64. */
 import { constants } from 'node:os';
-import { callNumber, NativeBuffer, syscall } from '#simulator/tracer';
+import { NativeBuffer, SYS, syscall } from '#simulator/tracer';
 
+export const CALL: typeof SYS = SYS;
 export const ERROR: typeof constants.errno = constants.errno;
 export const SIGNAL: typeof constants.signals = constants.signals;
-
-const names = [
-  'read',
-  'write',
-  'close',
-  'fstat',
-  'fcntl',
-  'ioctl',
-  'lseek',
-  'poll',
-  'open',
-  'mmap',
-  'pipe2',
-  'socket',
-  'bind',
-  'listen',
-  'connect',
-  'accept4',
-  'sendto',
-  'recvfrom',
-  'shutdown',
-  'setsockopt',
-  'getsockopt',
-  'dup3',
-  'epoll_create1',
-  'epoll_ctl',
-  'epoll_wait',
-  'eventfd2',
-  'pidfd_open',
-  'pidfd_getfd',
-  'ftruncate',
-  'kill',
-  'getpgid',
-  'chdir',
-  'personality',
-  'prctl',
-  'prlimit64',
-  'setitimer',
-  'getrusage',
-  'exit',
-  'mount',
-  'umount2',
-  'sethostname',
-  'sched_setaffinity',
-  'sched_getaffinity',
-  'getcpu',
-] as const;
-
-/** The calls that the supervisor makes itself, or injects. */
-export const CALL = Object.fromEntries(names.map((name) => [name, callNumber(name)])) as Readonly<
-  Record<(typeof names)[number], number>
->;
 
 export const POLL = { IN: 1, PRIORITY: 2, OUT: 4, ERROR: 8, HANG_UP: 16, READ_HANG_UP: 0x2000 } as const;
 export const FLAG = { APPEND: 0x400, NONBLOCK: 0x800, DSYNC: 0x1000, CLOEXEC: 0x80000 } as const;

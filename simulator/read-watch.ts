@@ -1,7 +1,6 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
-import { callNumbers, type Filter } from '#simulator/tracer';
+import { callNumbers, type Filter, lengthOf, spansOf } from '#simulator/tracer';
 import type { Host } from './host.ts';
-import { lengthOf, spansOf } from './system-calls/buffers.ts';
 import type { Handlers } from './system-calls/handlers.ts';
 import type { Thread } from './thread.ts';
 
@@ -46,13 +45,13 @@ export class ReadWatch {
   /** Call it before each system call. */
   note(thread: Thread): void {
     if (this.#unread.size === 0) return;
-    const { callName } = thread;
+    const { callName, memory, args } = thread;
     if (callName === 'munmap' || callName === 'exit_group') return this.#noteMappings(thread.tid);
     if (!/^p?read(?:v|64)?$/.test(callName)) return;
-    const file = thread.inspect(thread.int(0));
+    const file = thread.inspect(args.descriptor ?? -1);
     if (file?.isFile !== true) return;
-    const from = callName.startsWith('p') ? thread.argument(3) : file.offset;
-    const to = from + lengthOf(spansOf(thread, callName.endsWith('v') ? 'vector' : 'plain'));
+    const from = args.offset ?? file.offset;
+    const to = from + lengthOf(spansOf(memory, args));
     this.#mark(({ device, inode, at }) => device === file.device && inode === file.inode && from <= at && at < to);
   }
 

@@ -47,7 +47,7 @@ export class Spins {
     const poll = pollOf.get(call);
     if (poll !== undefined) return this.#poll(thread, poll);
     this.#polls.delete(thread);
-    if (!forks.has(call) || (thread.callName === 'clone' && (thread.int(0) & CLONE_THREAD) !== 0)) return;
+    if (!forks.has(call) || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return;
     const [last, atNs] = [this.#forks.get(thread), thread.world.agenda.nowNs];
     const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
     this.#forks.set(thread, { rounds, atNs });
@@ -63,7 +63,7 @@ export class Spins {
     let rounds = (this.#polls.get(thread) ?? 0) + 1;
     // Looking at the descriptor costs calls, so only some reads are checked.
     if (loop === reading && rounds % 1000 === 0) {
-      const source = thread.inspect(thread.int(0));
+      const source = thread.inspect(thread.args.descriptor ?? -1);
       if (source?.isStream !== true || source.blocks || source.unreadBytes > 0) rounds = 0;
     }
     this.#polls.set(thread, rounds);

@@ -1,6 +1,7 @@
 import {
-  type ArgumentIndex,
+  type AnyArguments,
   callName,
+  placeOf,
   REGISTER,
   RETURN_TRAP,
   Registers,
@@ -37,9 +38,6 @@ export type Wait = Readonly<{
   onEnd?: () => void;
 }>;
 
-/** Registers that a call runs with, instead of those of the program. */
-export type Changes = Readonly<Partial<Record<ArgumentIndex | 'call', number>>>;
-
 /** A thread of a simulated program. Unless it has the turn, it stands at a ptrace stop, mostly at the entry of a system call. */
 export class Thread {
   readonly tid: number;
@@ -47,6 +45,8 @@ export class Thread {
   readonly host: Host;
   readonly world: World;
   readonly registers: Registers;
+  /** The arguments of its call. A handler gets them with their exact type. */
+  readonly args: AnyArguments;
   readonly memory: RemoteMemory;
   /** Null: it can go on. */
   wait: Wait | null = null;
@@ -79,21 +79,13 @@ export class Thread {
     this.host = process.host;
     this.world = process.host.world;
     this.registers = new Registers(tid);
+    this.args = this.registers.args;
     this.#scratch = new Registers(tid);
     this.memory = new RemoteMemory(tid);
   }
 
   get callName(): string {
     return callName(this.registers.call);
-  }
-
-  /** An argument that is a pointer or a size. */
-  argument(index: ArgumentIndex): number {
-    return this.registers.argument(index);
-  }
-
-  int(index: ArgumentIndex): number {
-    return this.registers.intArgument(index);
   }
 
   /** Completes the call with this result, or negated error number. */
@@ -107,15 +99,16 @@ export class Thread {
     this.isCallDone = true;
   }
 
-  /** Lets the kernel run the call now, which must not block. The program gets its result, unless `answer` follows. */
-  execute(changes?: Changes): number {
+  /**
+   * Lets the kernel run the call now, which must not block. The program gets its result, unless `answer` follows. `changes` replace
+   * arguments. With them, another `call` can run in place of the program's own; the names are then those of that call.
+   */
+  execute(changes?: AnyArguments, call: number = this.registers.call): number {
     const own = this.#scratch;
     if (changes !== undefined) {
       own.bytes.set(this.registers.bytes);
-      for (const [key, value] of Object.entries(changes)) {
-        if (key === 'call') own.setWord(REGISTER.call, value);
-        else own.setArgument(Number(key) as ArgumentIndex, value);
-      }
+      own.setWord(REGISTER.call, call);
+      for (const [name, value] of Object.entries(changes)) own.setWord(placeOf(call, name).offset, value);
       own.store();
     }
     resumeUntilReturn(this.tid);

@@ -1,6 +1,7 @@
 import { invariant, type Rng, seededRng } from '#foundation';
 import type { Exit } from '#interfaces';
 import { clientsSender } from '#nemesis';
+import type { Arguments } from '#simulator/tracer';
 import { Agenda } from './agenda.ts';
 import { Gaps } from './gaps.ts';
 import { Host } from './host.ts';
@@ -18,8 +19,8 @@ import type { Watchdog } from './watchdog.ts';
 /** How the simulation reaches its controller. */
 export interface ControlChannel {
   /** Handle a `write` and a `read` of the control descriptor. */
-  takeRequest(thread: Thread): void;
-  giveAnswer(thread: Thread): void;
+  takeRequest(thread: Thread, args: Arguments<'write'>): void;
+  giveAnswer(thread: Thread, args: Arguments<'read'>): void;
   /** The main process of a host has ended. */
   exited(host: Host, exit: Exit): void;
   send(event: ControllerEvent): void;

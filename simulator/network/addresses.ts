@@ -1,4 +1,5 @@
 /** IPv4 addresses as numbers, and `struct sockaddr_in` in the memory of a program. */
+import type { Arguments } from '#simulator/tracer';
 import { FAMILY } from '../linux.ts';
 import type { Thread } from '../thread.ts';
 
@@ -27,14 +28,17 @@ export function readAddress({ memory }: Thread, at: number): Address {
   return { ip: view.getUint32(4), port: view.getUint16(2) };
 }
 
-/** Fills the result of `accept` or `getsockname`, whose second and third arguments are the address and its size. */
-export function giveAddress(thread: Thread, { ip, port }: Address): void {
-  const [at, sizeAt] = [thread.argument(1), thread.argument(2)];
-  if (at === 0) return;
+/** Fills the result of `accept` or `getsockname`. */
+export function giveAddress(
+  thread: Thread,
+  { addressAt, addressSizeAt }: Arguments<'accept'>,
+  { ip, port }: Address,
+): void {
+  if (addressAt === 0) return;
   const bytes = Buffer.alloc(16);
   bytes.writeUInt16LE(FAMILY.INET, 0);
   bytes.writeUInt16BE(port, 2);
   bytes.writeUInt32BE(ip, 4);
-  thread.memory.write(at, bytes.subarray(0, thread.memory.readInt(sizeAt)));
-  thread.memory.writeInt(sizeAt, bytes.length);
+  thread.memory.write(addressAt, bytes.subarray(0, thread.memory.readInt(addressSizeAt)));
+  thread.memory.writeInt(addressSizeAt, bytes.length);
 }

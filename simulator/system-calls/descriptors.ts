@@ -1,13 +1,12 @@
 /** Closing descriptors, and changing their flags. The kernel runs these calls. */
-import type { Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 
 const FIONBIO = 0x5421;
 
-export const descriptorCalls: Handlers = {
-  close: (thread) => thread.host.streams.forget(thread.int(0)),
-  'dup2 dup3': (thread) => thread.host.streams.forget(thread.int(1)),
+export const descriptorCalls: Handlers = handlers({
+  'close dup2 dup3': ({ host }, { descriptor }) => host.streams.forget(descriptor),
   close_range: ({ host }) => host.streams.forgetAll(),
-  ioctl: (thread) => {
-    if (thread.int(1) === FIONBIO && thread.memory.readInt(thread.argument(2)) === 0) thread.host.streams.forgetAll();
+  ioctl: ({ host, memory }, { command, valueAt }) => {
+    if (command === FIONBIO && memory.readInt(valueAt) === 0) host.streams.forgetAll();
   },
-};
+});

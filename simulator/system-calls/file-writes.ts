@@ -1,53 +1,44 @@
 /** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
 import { constants } from 'node:fs';
-import { AT_FDCWD, pathAt } from '#simulator/tracer';
+import { type Arguments, AT_FDCWD, lengthOf, pathAt, spansOf } from '#simulator/tracer';
 import type { Descriptor } from '../descriptor.ts';
-import type { Disk } from '../disk/disk.ts';
 import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
 import type { Thread } from '../thread.ts';
-import { lengthOf, spansOf } from './buffers.ts';
-import type { Handlers } from './handlers.ts';
-import { nameCalls } from './names.ts';
-import { diskOf, sync, syncCalls } from './syncs.ts';
+import { type Handlers, handlers } from './handlers.ts';
+import { diskOf, sync } from './syncs.ts';
 
 const FALLOCATE = { KEEP_SIZE: 1, PUNCH_HOLE: 2 } as const;
 const RWF = { DSYNC: 2, SYNC: 4, APPEND: 0x10, NO_APPEND: 0x20 } as const;
 
-export const fileWriteCalls: Handlers = {
-  ...nameCalls,
-  ...syncCalls,
-  pwritev2: (thread) =>
+export const fileWriteCalls: Handlers = handlers({
+  pwritev2: (thread, args) =>
     thread.host.rules.apply(thread, () => {
-      const [file, offset] = [thread.inspect(thread.int(0)), thread.argument(3)];
+      const file = thread.inspect(args.descriptor);
       if (file?.isStream === true) return thread.answer(-ERROR.ENOSYS); // the C library then uses `writev`
       if (file?.isFile === true)
-        writeFile(thread, file, offset === -1 ? null : offset, lengthOf(spansOf(thread, 'vector')));
+        writeFile(thread, file, args.offset === -1 ? null : args.offset, lengthOf(spansOf(thread.memory, args)));
     }),
-  ftruncate: (thread) => {
-    const [file, size] = [thread.inspect(thread.int(0)), thread.argument(1)];
+  ftruncate: (thread, { descriptor, size }) => {
+    const file = thread.inspect(descriptor);
     if (file?.isFile === true && size >= 0) diskOf(thread, file)?.truncate(file, size, () => thread.execute());
   },
-  truncate: (thread) => {
-    const path = withoutLinks(pathAt(thread.tid, AT_FDCWD, thread.argument(0)), true);
-    const [{ disk }, file, size] = [thread.host, statusAt(path), thread.argument(1)];
+  truncate: (thread, { nameAt, size }) => {
+    const path = withoutLinks(pathAt(thread.tid, AT_FDCWD, nameAt), true);
+    const [{ disk }, file] = [thread.host, statusAt(path)];
     if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
       disk.truncate({ inode: file.ino, path }, size, () => thread.execute());
   },
-  fallocate: (thread) => {
-    const file = thread.inspect(thread.int(0));
-    const disk = file?.isFile === true && isWritable(file.flags) ? diskOf(thread, file) : null;
-    if (file !== null && disk !== null) allocate(thread, disk, file);
-  },
-};
+  fallocate: allocate,
+});
 
 /** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
   thread.host.log.noteWrite(file);
   const disk = diskOf(thread, file);
   if (disk === null) return;
-  const flags = writeFlags(thread, file);
+  const flags = flagsOfWrite(file, thread.args.writeFlags);
   if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
   const from = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : file.size;
   const isAligned = from % sectorBytes === 0 && length % sectorBytes === 0;
@@ -56,7 +47,7 @@ export function writeFile(thread: Thread, file: Descriptor, offset: number | nul
   const isShort = room > 0 && room < length && ['write', 'pwrite64'].includes(thread.callName);
   const error = disk.errorOf(room < length && !isShort);
   if (error !== 0) return thread.answer(-error);
-  const run = (): number => thread.execute(isShort ? { 2: room } : undefined);
+  const run = (): number => thread.execute(isShort ? { size: room } : undefined);
   const written = disk.unsynced(file).write({ from, to: from + length }, run);
   if (written <= 0) return;
   disk.touch(file.inode);
@@ -66,16 +57,17 @@ export function writeFile(thread: Thread, file: Descriptor, offset: number | nul
 }
 
 /** The flags of the descriptor, with those that `pwritev2` gives for one write. */
-function writeFlags(thread: Thread, { flags }: Descriptor): number {
-  const own = thread.callName === 'pwritev2' ? thread.int(5) : 0;
+function flagsOfWrite({ flags }: Descriptor, own = 0): number {
   const given = (flag: number, meaning: number): number => ((own & flag) === 0 ? 0 : meaning);
   const added = given(RWF.DSYNC, FLAG.DSYNC) | given(RWF.SYNC, constants.O_SYNC) | given(RWF.APPEND, FLAG.APPEND);
   return (flags | added) & ~given(RWF.NO_APPEND, FLAG.APPEND);
 }
 
 /** The kernel refuses wrong arguments, and the modes that not every file system has. */
-function allocate(thread: Thread, disk: Disk, file: Descriptor): void {
-  const [mode, from, length] = [thread.int(1), thread.argument(2), thread.argument(3)];
+function allocate(thread: Thread, { descriptor, mode, offset: from, size: length }: Arguments<'fallocate'>): void {
+  const file = thread.inspect(descriptor);
+  const disk = file?.isFile === true && isWritable(file.flags) ? diskOf(thread, file) : null;
+  if (file === null || disk === null) return;
   const isPunch = mode === (FALLOCATE.PUNCH_HOLE | FALLOCATE.KEEP_SIZE);
   if (from < 0 || length <= 0 || (!isPunch && (mode & ~FALLOCATE.KEEP_SIZE) !== 0)) return;
   const range = { from, to: from + length };
@@ -87,7 +79,7 @@ function allocate(thread: Thread, disk: Disk, file: Descriptor): void {
     return disk.touch(file.inode);
   }
   if (mode === FALLOCATE.KEEP_SIZE || range.to <= file.size) thread.answer(0);
-  else if (disk.truncate(file, range.to, () => thread.execute({ call: CALL.ftruncate, 1: range.to })) < 0) return;
+  else if (disk.truncate(file, range.to, () => thread.execute({ size: range.to }, CALL.ftruncate)) < 0) return;
   disk.reserved.add(file.inode, range);
 }
 

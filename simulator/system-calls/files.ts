@@ -1,7 +1,7 @@
 /** Opening files, asking about them, and locking them. */
 import { constants, existsSync } from 'node:fs';
 import { SystemClock } from '#foundation';
-import { type ArgumentIndex, AT_FDCWD, pathAt } from '#simulator/tracer';
+import { type AnyArguments, type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
@@ -10,10 +10,9 @@ import { ERROR, FLAG, MS } from '../linux.ts';
 import { machinePath, userId } from '../machine-files.ts';
 import { seededLibrary } from '../random-device.ts';
 import { canTakeSignal } from '../signal-state.ts';
-import type { Changes, Thread } from '../thread.ts';
-import { type Handlers, runInKernel } from './handlers.ts';
+import type { Thread } from '../thread.ts';
+import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { touchFolderOf } from './names.ts';
-import { mappingCalls } from './shared-memory.ts';
 import { O_PATH } from './syncs.ts';
 
 const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], size: 144 } as const;
@@ -21,6 +20,7 @@ const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], 
 const diskDevice = 240 * 256;
 const LOCK_NB = 4;
 const F_SETFL = 4;
+const creatFlags = constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC;
 /** F_SETLKW and F_OFD_SETLKW. The command before each does the same without waiting. */
 const waitingLocks: readonly number[] = [7, 38];
 const lockAgainNs = 10 * MS;
@@ -31,34 +31,32 @@ const realStartMs = realClock.wallMs();
 /** Files there are no inputs of the run. */
 const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/|\/node_modules\/))\//;
 
-export const fileCalls: Handlers = {
-  ...mappingCalls,
-  open: (thread) => open(thread, AT_FDCWD, 0, thread.int(1)),
-  openat: (thread) => open(thread, thread.int(0), 1, thread.int(2)),
-  creat: (thread) => open(thread, AT_FDCWD, 0, constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC),
-  'stat lstat': (thread) => giveStatus(thread, 0, thread.argument(1)),
-  fstat: (thread) => giveStatus(thread, null, thread.argument(1)),
-  newfstatat: (thread) => giveStatus(thread, 1, thread.argument(2)),
-  flock: (thread) => lock(thread, (thread.int(1) & LOCK_NB) === 0 ? { 1: thread.int(1) | LOCK_NB } : null),
-  fcntl: (thread) => {
-    if (thread.int(1) === F_SETFL && (thread.int(2) & FLAG.NONBLOCK) === 0) thread.host.streams.forgetAll();
-    lock(thread, waitingLocks.includes(thread.int(1)) ? { 1: thread.int(1) - 1 } : null);
+export const fileCalls: Handlers = handlers({
+  'open openat creat': (thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }) =>
+    open(thread, folder, nameAt, flags),
+  'stat lstat fstat newfstatat': giveStatus,
+  flock: (thread, { operation }) => {
+    if ((operation & LOCK_NB) === 0) lock(thread, { operation: operation | LOCK_NB });
   },
-};
+  fcntl: (thread, { command, value }) => {
+    if (command === F_SETFL && (value & FLAG.NONBLOCK) === 0) thread.host.streams.forgetAll();
+    if (waitingLocks.includes(command)) lock(thread, { command: command - 1 });
+  },
+});
 
-function open(thread: Thread, folder: number, pathIndex: ArgumentIndex, flags: number): void {
+function open(thread: Thread, folder: number, nameAt: number, flags: number): void {
   const { tid, host, process, world } = thread;
-  const path = pathAt(tid, folder, thread.argument(pathIndex));
+  const path = pathAt(tid, folder, nameAt);
   const { disk } = host;
   const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : withoutLinks(path, true);
   if (disk?.names.has(target) === true) return openOnDisk(thread, disk, target, flags);
   if (thread.callName !== 'creat' && isLog(thread, path)) {
     // The output is a file, but must behave as a pipe does: `>/dev/stderr` cuts nothing off.
-    return void thread.execute({ [pathIndex + 1]: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
+    return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
   const isInput = (flags & 3) === constants.O_RDONLY && !ownFiles.test(path);
   if (isInput && !process.isController && machinePath(path) === path) world.files.add(path);
-  const changes = redirection(thread, pathIndex, path, (isInput ? seededLibrary(path) : null) ?? machinePath(path));
+  const changes = redirection(thread, path, (isInput ? seededLibrary(path) : null) ?? machinePath(path));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
 }
@@ -86,23 +84,21 @@ function isLog(thread: Thread, path: string): boolean {
 /** The changes that lead a call to the file that replaces `path`. Undefined: none does; null: it is hidden. */
 function redirection(
   thread: Thread,
-  pathIndex: ArgumentIndex,
   path: string,
   other: string | null = machinePath(path),
-): Changes | undefined | null {
+): AnyArguments | undefined | null {
   if (other === null || other === path) return other === null ? null : undefined;
   thread.host.clock.page.bytes.write(`${other}\0`, page.path);
-  return { [pathIndex]: thread.process.space.clockPage + page.path };
+  return { nameAt: thread.process.space.clockPage + page.path };
 }
 
 /** Every file belongs to the one user. A file that has changed during the run shows virtual times. */
-function giveStatus(thread: Thread, pathIndex: ArgumentIndex | null, address: number): void {
+function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'>): void {
   const { memory, host } = thread;
-  const changes =
-    pathIndex === null ? undefined : redirection(thread, pathIndex, memory.readText(thread.argument(pathIndex)));
+  const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
   if (changes === null) return thread.answer(-ERROR.ENOENT);
   if (thread.execute(changes) < 0) return;
-  const status = memory.peek(address, stat.size);
+  const status = memory.peek(resultAt, stat.size);
   const isOnDisk = status.word(stat.device) === host.disk?.device;
   const writtenAtNs = isOnDisk ? host.disk?.writtenAtNs.get(status.word(stat.inode)) : 0;
   if (isOnDisk) {
@@ -117,12 +113,11 @@ function giveStatus(thread: Thread, pathIndex: ArgumentIndex | null, address: nu
     status.setWord(at + 8, nanoseconds);
   }
   for (const at of [stat.owner, stat.owner + 4]) status.view.setUint32(at, userId, true);
-  memory.write(address, Buffer.from(status.bytes.subarray(0, stat.size)));
+  memory.write(resultAt, Buffer.from(status.bytes.subarray(0, stat.size)));
 }
 
-/** `changes` make the call return at once; null: it does so anyway. */
-function lock(thread: Thread, changes: Changes | null): void {
-  if (changes === null) return;
+/** `changes` make the call return at once. */
+function lock(thread: Thread, changes: AnyArguments): void {
   thread.waitUntil({
     deadline: thread.host.clock.after(lockWaiters.delete(thread) ? lockAgainNs : 0),
     onTimeout: () => {

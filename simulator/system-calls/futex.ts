@@ -1,10 +1,11 @@
 /** Futexes: how threads wait for each other. */
+import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDeadline, readDuration } from '../clock/time-values.ts';
 import { ERROR } from '../linux.ts';
 import type { FutexWaiter, Process } from '../process.ts';
 import type { Thread } from '../thread.ts';
-import type { Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 import { sharedPlaceAt } from './shared-memory.ts';
 
 const OPERATION = { WAIT: 0, WAKE: 1, REQUEUE: 3, COMPARE_AND_REQUEUE: 4, WAIT_BITSET: 9, WAKE_BITSET: 10 } as const;
@@ -14,26 +15,27 @@ const allBits = -1;
 
 /** An address, or a place in shared memory. */
 type Key = FutexWaiter['key'];
+type Futex = Arguments<'futex'>;
 
-export const futexCalls: Handlers = {
-  futex: (thread) => {
-    const operation = thread.int(1) & ~(PRIVATE | WALL_CLOCK);
+export const futexCalls: Handlers = handlers({
+  futex: (thread, args) => {
+    const operation = args.operation & ~(PRIVATE | WALL_CLOCK);
     switch (operation) {
       case OPERATION.WAIT:
       case OPERATION.WAIT_BITSET:
-        return wait(thread, operation === OPERATION.WAIT_BITSET);
+        return wait(thread, args, operation === OPERATION.WAIT_BITSET);
       case OPERATION.WAKE:
-        return thread.answer(wake(thread, keyAt(thread, thread.argument(0)), thread.int(2)));
+        return thread.answer(wake(thread, keyOf(thread, args), args.value));
       case OPERATION.WAKE_BITSET:
-        return thread.answer(wake(thread, keyAt(thread, thread.argument(0)), thread.int(2), thread.int(5)));
+        return thread.answer(wake(thread, keyOf(thread, args), args.value, args.bitsOrExpected));
       case OPERATION.REQUEUE:
       case OPERATION.COMPARE_AND_REQUEUE:
-        return requeue(thread, operation === OPERATION.COMPARE_AND_REQUEUE);
+        return requeue(thread, args, operation === OPERATION.COMPARE_AND_REQUEUE);
       default:
         throw thread.refusal(`uses operation ${operation} of the system call futex, which is not simulated`);
     }
   },
-};
+});
 
 /** When a thread ends, the kernel clears the word on which others wait for that. */
 export function wakeChangedFutexes({ space }: Process): void {
@@ -42,11 +44,11 @@ export function wakeChangedFutexes({ space }: Process): void {
   }
 }
 
-function wait(thread: Thread, isAbsolute: boolean): void {
-  const value = thread.memory.readInt(thread.argument(0));
-  if (value !== thread.int(2)) return thread.answer(-ERROR.EAGAIN);
-  const [bits, deadline] = [isAbsolute ? thread.int(5) : allBits, deadlineOf(thread, isAbsolute)];
-  const waiter: FutexWaiter = { thread, value, bits, key: keyAt(thread, thread.argument(0)), isWoken: false };
+function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
+  const value = thread.memory.readInt(args.wordAt);
+  if (value !== args.value) return thread.answer(-ERROR.EAGAIN);
+  const [bits, deadline] = [isAbsolute ? args.bitsOrExpected : allBits, deadlineOf(thread, args, isAbsolute)];
+  const waiter: FutexWaiter = { thread, value, bits, key: keyOf(thread, args), isWoken: false };
   enter(waiter);
   const giveUp = (error: number): void => {
     leave(waiter);
@@ -63,11 +65,10 @@ function wait(thread: Thread, isAbsolute: boolean): void {
   });
 }
 
-function deadlineOf(thread: Thread, isAbsolute: boolean): Deadline | null {
-  const address = thread.argument(3);
-  if (address === 0) return null;
-  if (isAbsolute) return readDeadline(thread, address, (thread.int(1) & WALL_CLOCK) !== 0);
-  return thread.host.clock.after(readDuration(thread, address));
+function deadlineOf(thread: Thread, { operation, timeoutAt }: Futex, isAbsolute: boolean): Deadline | null {
+  if (timeoutAt === 0) return null;
+  if (isAbsolute) return readDeadline(thread, timeoutAt, (operation & WALL_CLOCK) !== 0);
+  return thread.host.clock.after(readDuration(thread, timeoutAt));
 }
 
 /** The seed chooses among the waiters of a node. Returns how many were woken. */
@@ -82,21 +83,22 @@ function wake(thread: Thread, key: Key, countMax: number, bits: number = allBits
   return count;
 }
 
-function requeue(thread: Thread, compares: boolean): void {
-  if (compares && thread.memory.readInt(thread.argument(0)) !== thread.int(5)) return thread.answer(-ERROR.EAGAIN);
-  const key = keyAt(thread, thread.argument(0));
-  const woken = wake(thread, key, thread.int(2));
-  const moved = (tableOf(thread, key).get(key) ?? []).slice(0, thread.int(3));
+function requeue(thread: Thread, args: Futex, compares: boolean): void {
+  if (compares && thread.memory.readInt(args.wordAt) !== args.bitsOrExpected) return thread.answer(-ERROR.EAGAIN);
+  const key = keyOf(thread, args);
+  const woken = wake(thread, key, args.value);
+  const movedMax = args.timeoutAt | 0; // a requeue has a count in place of the timeout
+  const moved = (tableOf(thread, key).get(key) ?? []).slice(0, movedMax);
   for (const waiter of moved) {
     leave(waiter);
-    waiter.key = keyAt(thread, thread.argument(4));
+    waiter.key = keyOf(thread, args, args.otherWordAt);
     enter(waiter);
   }
   thread.answer(woken + moved.length);
 }
 
-function keyAt(thread: Thread, address: number): Key {
-  const place = (thread.int(1) & PRIVATE) === 0 ? sharedPlaceAt(thread, address) : null;
+function keyOf(thread: Thread, { operation, wordAt }: Futex, address = wordAt): Key {
+  const place = (operation & PRIVATE) === 0 ? sharedPlaceAt(thread, address) : null;
   return place === null ? address : `${place.device}/${place.inode}/${place.offset}`;
 }
 

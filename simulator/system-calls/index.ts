@@ -9,11 +9,14 @@ import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
 import { answering, answerMissing, type Handler, type Handlers } from './handlers.ts';
 import { machineCalls } from './machine.ts';
+import { nameCalls } from './names.ts';
 import { pollCalls } from './polls.ts';
 import { execCalls, processCalls } from './processes.ts';
 import { readCalls } from './reads.ts';
+import { mappingCalls } from './shared-memory.ts';
 import { signalCalls } from './signals.ts';
 import { socketCalls } from './sockets.ts';
+import { syncCalls } from './syncs.ts';
 import { timeCalls } from './time.ts';
 import { timerCalls } from './timers.ts';
 import { writeCalls } from './writes.ts';
@@ -31,7 +34,16 @@ const missingCalls: Handlers = {
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(fileCalls, descriptorCalls, readCalls, watchedCalls, execCalls, machineCalls, missingCalls);
+const quiet = byNumber(
+  fileCalls,
+  mappingCalls,
+  descriptorCalls,
+  readCalls,
+  watchedCalls,
+  execCalls,
+  machineCalls,
+  missingCalls,
+);
 const counted = byNumber(
   timeCalls,
   timerCalls,
@@ -42,6 +54,8 @@ const counted = byNumber(
   pollCalls,
   writeCalls,
   fileWriteCalls,
+  nameCalls,
+  syncCalls,
 );
 
 const turnEndChance = 1 / 4;
@@ -71,7 +85,7 @@ export function handleCall(thread: Thread): void {
   const handler = counted[call] ?? quiet[call];
   if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
   thread.host.reads.note(thread);
-  handler(thread);
+  handler(thread, thread.args);
 }
 
 function byNumber(...families: readonly Handlers[]): readonly (Handler | undefined)[] {

@@ -1,8 +1,9 @@
 /** What programs ask about their machine and their user. */
+import type { Arguments } from '#simulator/tracer';
 import { ERROR, MS, SECOND } from '../linux.ts';
 import { memoryBytes, userId } from '../machine-files.ts';
 import type { Thread } from '../thread.ts';
-import { answering, type Handlers } from './handlers.ts';
+import { answering, type Handlers, handlers } from './handlers.ts';
 
 const RLIMIT_NOFILE = 7;
 /** The limits that are settings of the machine, with their values here. The real ones stay as they are. */
@@ -15,61 +16,43 @@ const limits: ReadonlyMap<number, number> = new Map([
 const utsFieldBytes = 65;
 const randomBytesMax = 2 ** 25 - 1;
 
-export const machineCalls: Handlers = {
-  getrandom: (thread) => giveRandomBytes(thread, thread.argument(0), thread.argument(1)),
-  uname: (thread) => {
+export const machineCalls: Handlers = handlers({
+  getrandom: (thread, { bufferAt, size }) => giveRandomBytes(thread, bufferAt, size),
+  uname: (thread, { resultAt }) => {
     const fields = ['Linux', thread.host.name, '6.1.0', '#1', 'x86_64', '(none)'];
-    give(thread, thread.argument(0), Buffer.from(fields.map((field) => field.padEnd(utsFieldBytes, '\0')).join('')));
+    give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsFieldBytes, '\0')).join('')));
   },
-  sysinfo: (thread) => {
+  sysinfo: (thread, { resultAt }) => {
     const upSeconds = Math.floor(thread.host.clock.monotonicNs / SECOND);
-    thread.memory.writeWords(
-      thread.argument(0),
-      upSeconds,
-      0,
-      0,
-      0,
-      memoryBytes,
-      memoryBytes / 2,
-      0,
-      0,
-      0,
-      0,
-      1,
-      0,
-      0,
-      1,
-    );
+    thread.memory.writeWords(resultAt, upSeconds, 0, 0, 0, memoryBytes, memoryBytes / 2, 0, 0, 0, 0, 1, 0, 0, 1);
     thread.answer(0);
   },
-  sched_getaffinity: (thread) => {
-    thread.memory.writeWords(thread.argument(2), 1);
+  sched_getaffinity: (thread, { resultAt }) => {
+    thread.memory.writeWords(resultAt, 1);
     thread.answer(8);
   },
-  getcpu: (thread) => {
-    give(thread, thread.argument(0), Buffer.alloc(4));
-    give(thread, thread.argument(1), Buffer.alloc(4));
+  getcpu: (thread, { cpuAt, nodeAt }) => {
+    give(thread, cpuAt, Buffer.alloc(4));
+    give(thread, nodeAt, Buffer.alloc(4));
   },
-  getrusage: (thread) => give(thread, thread.argument(1), Buffer.alloc(144)),
-  times: (thread) => {
-    give(thread, thread.argument(0), Buffer.alloc(32));
+  getrusage: (thread, { resultAt }) => give(thread, resultAt, Buffer.alloc(144)),
+  times: (thread, { resultAt }) => {
+    give(thread, resultAt, Buffer.alloc(32));
     thread.answer(Math.floor(thread.host.clock.monotonicNs / (10 * MS)));
   },
-  prlimit64: (thread) => giveLimit(thread, thread.int(1), thread.argument(3)),
-  getrlimit: (thread) => giveLimit(thread, thread.int(0), thread.argument(1)),
-  setrlimit: (thread) => giveLimit(thread, thread.int(0), 0),
+  'prlimit64 getrlimit setrlimit': giveLimit,
   getpriority: answering(20), // a nice value of 0
   'sched_setaffinity setpriority sched_setscheduler sched_setparam ioprio_set ioprio_get': answering(0),
   'getuid geteuid getgid getegid': answering(userId),
-  'getresuid getresgid': (thread) => {
-    for (const index of [0, 1, 2] as const) thread.memory.writeInt(thread.argument(index), userId);
+  'getresuid getresgid': (thread, { realAt, effectiveAt, savedAt }) => {
+    for (const address of [realAt, effectiveAt, savedAt]) thread.memory.writeInt(address, userId);
     thread.answer(0);
   },
   // There is only one user.
-  [`getgroups setgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid capset
-    chown fchown lchown fchownat`]: answering(0),
-  personality: (thread) => (thread.int(0) === -1 ? undefined : thread.answer(-ERROR.EPERM)),
-};
+  'getgroups setgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid capset': answering(0),
+  'chown fchown lchown fchownat': answering(0),
+  personality: (thread, { flags }) => (flags === -1 ? undefined : thread.answer(-ERROR.EPERM)),
+});
 
 export function giveRandomBytes(thread: Thread, address: number, wanted: number): void {
   const count = Math.min(wanted, randomBytesMax);
@@ -82,9 +65,9 @@ function give(thread: Thread, address: number, bytes: Buffer): void {
   thread.answer(0);
 }
 
-function giveLimit(thread: Thread, resource: number, address: number): void {
+function giveLimit(thread: Thread, { resource, oldAt = 0 }: Arguments<'getrlimit setrlimit'>): void {
   const limit = limits.get(resource);
   if (limit === undefined) return;
-  if (address !== 0) thread.memory.writeWords(address, limit, limit);
+  if (oldAt !== 0) thread.memory.writeWords(oldAt, limit, limit);
   thread.answer(0);
 }

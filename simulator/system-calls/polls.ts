@@ -1,10 +1,11 @@
 /** Waiting for descriptors. The supervisor polls copies of them, and lets the kernel run the call when that would not block. */
+import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDuration, timeWords } from '../clock/time-values.ts';
 import { ERROR, MS, POLL, pollNow, US, type Watched } from '../linux.ts';
 import { readMask } from '../signal-state.ts';
 import type { Thread } from '../thread.ts';
-import { type Handlers, runInKernel } from './handlers.ts';
+import { type Handlers, handlers, runInKernel } from './handlers.ts';
 
 /** `timeoutNs` null: none. `watched` is called only if the call may wait. `clear` makes the result say that nothing is ready. */
 type Poll = Readonly<{
@@ -19,20 +20,20 @@ type Poll = Readonly<{
 /** How much a poll without a timeout adds to the busyness of a thread. A loop of them soon takes time. */
 const hastiness = { ofNode: 100, ofClient: 5 } as const;
 
-export const pollCalls: Handlers = {
-  epoll_wait: (thread) => poll(thread, epoll(thread, inMilliseconds(thread.int(3)), 0)),
-  epoll_pwait: (thread) => poll(thread, epoll(thread, inMilliseconds(thread.int(3)), thread.argument(4))),
-  epoll_pwait2: (thread) =>
-    poll(thread, epoll(thread, timed(thread, thread.argument(3), 1).timeoutNs, thread.argument(4))),
-  poll: (thread) => poll(thread, { ...pollList(thread), timeoutNs: inMilliseconds(thread.int(2)) }),
-  ppoll: (thread) =>
-    poll(thread, { ...pollList(thread), ...timed(thread, thread.argument(2), 1), maskAt: thread.argument(3) }),
-  select: (thread) => select(thread, timed(thread, thread.argument(4), US)),
-  pselect6: (thread) => {
-    const maskAt = thread.argument(5) === 0 ? 0 : thread.memory.readWord(thread.argument(5));
-    select(thread, { ...timed(thread, thread.argument(4), 1), maskAt });
+export const pollCalls: Handlers = handlers({
+  'epoll_wait epoll_pwait epoll_pwait2': (thread, { descriptor, timeoutMs, timeoutAt = 0, maskAt = 0 }) => {
+    const timeoutNs = timeoutMs === undefined ? timed(thread, timeoutAt, 1).timeoutNs : inMilliseconds(timeoutMs);
+    poll(thread, { watched: () => [{ descriptor: thread.copyOf(descriptor), events: POLL.IN }], timeoutNs, maskAt });
   },
-};
+  poll: (thread, args) => poll(thread, { ...pollList(thread, args), timeoutNs: inMilliseconds(args.timeoutMs) }),
+  ppoll: (thread, args) =>
+    poll(thread, { ...pollList(thread, args), ...timed(thread, args.timeoutAt, 1), maskAt: args.maskAt }),
+  select: (thread, args) => select(thread, args, timed(thread, args.timeoutAt, US)),
+  pselect6: (thread, args) => {
+    const maskAt = args.maskPointerAt === 0 ? 0 : thread.memory.readWord(args.maskPointerAt);
+    select(thread, args, { ...timed(thread, args.timeoutAt, 1), maskAt });
+  },
+});
 
 function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, clear, left }: Poll): void {
   const { host } = thread;
@@ -83,13 +84,8 @@ function timed(thread: Thread, address: number, unitNs: number): Pick<Poll, 'tim
     : { timeoutNs: readDuration(thread, address, unitNs), left: { address, unitNs } };
 }
 
-function epoll(thread: Thread, timeoutNs: number | null, maskAt: number): Poll {
-  return { watched: () => [{ descriptor: thread.copyOf(thread.int(0)), events: POLL.IN }], timeoutNs, maskAt };
-}
-
-function pollList(thread: Thread): Pick<Poll, 'watched' | 'clear'> {
-  const [address, count] = [thread.argument(0), thread.int(1)];
-  const list = thread.memory.read(address, 8 * count);
+function pollList(thread: Thread, { listAt, count }: Arguments<'poll ppoll'>): Pick<Poll, 'watched' | 'clear'> {
+  const list = thread.memory.read(listAt, 8 * count);
   const entries = Array.from({ length: count }, (_, index) => 8 * index);
   return {
     watched: () =>
@@ -98,18 +94,18 @@ function pollList(thread: Thread): Pick<Poll, 'watched' | 'clear'> {
         .map((at) => ({ descriptor: thread.copyOf(list.readInt32LE(at)), events: list.readUInt16LE(at + 4) })),
     clear: () => {
       for (const at of entries) list.writeUInt16LE(0, at + 6);
-      thread.memory.write(address, list);
+      thread.memory.write(listAt, list);
     },
   };
 }
 
-function select(thread: Thread, waiting: Omit<Poll, 'watched' | 'clear'>): void {
-  const count = Math.max(0, thread.int(0));
+function select(thread: Thread, args: Arguments<'select'>, waiting: Omit<Poll, 'watched' | 'clear'>): void {
+  const count = Math.max(0, args.count);
   const size = Math.ceil(count / 8);
   const sets = [
-    { address: thread.argument(1), events: POLL.IN },
-    { address: thread.argument(2), events: POLL.OUT },
-    { address: thread.argument(3), events: POLL.PRIORITY },
+    { address: args.readsAt, events: POLL.IN },
+    { address: args.writesAt, events: POLL.OUT },
+    { address: args.urgentAt, events: POLL.PRIORITY },
   ].filter(({ address }) => address !== 0);
   const listed = sets.flatMap(({ address, events }) => {
     const bits = thread.memory.read(address, size);

@@ -3,22 +3,22 @@ import { AT_FDCWD, pathAt } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { canTakeSignal } from '../signal-state.ts';
 import type { Thread } from '../thread.ts';
-import type { Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 
 const WNOHANG = 1;
 const rusageBytes = 144;
 const siginfo = { pid: 16, times: 32 } as const;
 
 /** Programs try each folder of PATH, so these calls count only when they succeed. */
-export const execCalls: Handlers = {
-  'execve execveat': (thread) => {
+export const execCalls: Handlers = handlers({
+  'execve execveat': (thread, { nameAt = 0 }) => {
     thread.mayEndOthers = true;
     // It may be a script, which the new process does not show as its program.
-    if (thread.callName === 'execve') thread.world.files.add(pathAt(thread.tid, AT_FDCWD, thread.argument(0)));
+    if (thread.callName === 'execve') thread.world.files.add(pathAt(thread.tid, AT_FDCWD, nameAt));
   },
-};
+});
 
-export const processCalls: Handlers = {
+export const processCalls: Handlers = handlers({
   'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
   exit_group: (thread) => {
     thread.mayEndOthers = true;
@@ -28,23 +28,22 @@ export const processCalls: Handlers = {
     const { tid, process } = thread;
     if (tid === process.pid) thread.waitUntil({ isReady: () => process.threads.size === 1 });
   },
-  wait4: (thread) => {
-    const options = thread.int(2);
+  wait4: (thread, { options, usageAt }) => {
     waitForChild(thread, options, () => {
-      const pid = thread.execute({ 2: options | WNOHANG });
-      if (pid > 0 && thread.argument(3) !== 0) thread.memory.write(thread.argument(3), Buffer.alloc(rusageBytes));
+      const pid = thread.execute({ options: options | WNOHANG });
+      if (pid > 0 && usageAt !== 0) thread.memory.write(usageAt, Buffer.alloc(rusageBytes));
       return pid !== 0;
     });
   },
-  waitid: (thread) => {
-    const [options, info] = [thread.int(3), thread.argument(2) || thread.process.space.clockPage + page.path];
+  waitid: (thread, { infoAt, options }) => {
+    const info = infoAt || thread.process.space.clockPage + page.path;
     waitForChild(thread, options, () => {
-      if (thread.execute({ 2: info, 3: options | WNOHANG, 4: 0 }) < 0) return true;
+      if (thread.execute({ infoAt: info, options: options | WNOHANG, usageAt: 0 }) < 0) return true;
       thread.memory.writeWords(info + siginfo.times, 0, 0);
       return thread.memory.readInt(info + siginfo.pid) !== 0;
     });
   },
-};
+});
 
 /** `tryNow` runs the call without waiting, and returns whether it had a result. */
 function waitForChild(thread: Thread, options: number, tryNow: () => boolean): void {

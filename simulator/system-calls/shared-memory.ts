@@ -6,7 +6,7 @@ import { statusAt } from '../disk/name-journal.ts';
 import type { Host } from '../host.ts';
 import type { Process } from '../process.ts';
 import type { Thread } from '../thread.ts';
-import type { Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 
 export const MAP_SHARED = 1;
 export const PROT_WRITE = 2;
@@ -22,22 +22,22 @@ const readingHosts = new WeakSet<Host>();
 const mappers = new WeakSet<Process>();
 
 /** The disk has to know a file before a program can write to it without a call. */
-export const mappingCalls: Handlers = {
-  mmap: (thread) => {
+export const mappingCalls: Handlers = handlers({
+  mmap: (thread, { protection, flags, descriptor }) => {
     const { host } = thread;
-    const file = (thread.int(3) & MAP_ANONYMOUS) === 0 ? thread.inspect(thread.int(4)) : null;
+    const file = (flags & MAP_ANONYMOUS) === 0 ? thread.inspect(descriptor) : null;
     if (file?.isFile !== true || file.device !== host.disk?.device) return;
-    if ((thread.int(2) & PROT_WRITE) === 0) readingHosts.add(host);
+    if ((protection & PROT_WRITE) === 0) readingHosts.add(host);
     else watch(thread, host.disk, file);
   },
-  mprotect: (thread) => {
+  mprotect: (thread, { memoryAt, size }) => {
     const { disk } = thread.host;
     if (!readingHosts.has(thread.host)) return;
-    for (const { device, inode, path } of sharedParts(thread, thread.argument(0), thread.argument(1))) {
+    for (const { device, inode, path } of sharedParts(thread, memoryAt, size)) {
       if (device === disk?.device && statusAt(path)?.ino === inode) watch(thread, disk, { inode, path });
     }
   },
-};
+});
 
 /** Null: the memory at this address is private. */
 export function sharedPlaceAt(thread: Thread, address: number): SharedPlace | null {

@@ -1,40 +1,39 @@
 /** Sending and waiting for signals. A signal never leaves its host. */
 import { fileTextOrNull } from '#foundation';
-import { syscall } from '#simulator/tracer';
+import { type Arguments, syscall } from '#simulator/tracer';
 import { readDuration } from '../clock/time-values.ts';
 import { signalProcess } from '../lifecycle.ts';
 import { CALL, ERROR, SIGNAL } from '../linux.ts';
 import type { Process } from '../process.ts';
 import { noticeSignal, readMask, signalState } from '../signal-state.ts';
 import type { Thread } from '../thread.ts';
-import { type Handlers, runInKernel } from './handlers.ts';
+import { type Handlers, handlers, runInKernel } from './handlers.ts';
 
 /** Whichever thread gets them, they act on the whole process. */
 const forProcess: readonly number[] = [SIGNAL.SIGKILL, SIGNAL.SIGSTOP, SIGNAL.SIGCONT];
 
-export const signalCalls: Handlers = {
-  kill: (thread) => {
-    const [targets, signal] = [targetsOf(thread, thread.int(0)), thread.int(1)];
-    thread.answer(targets.length === 0 && !isZombie(thread.int(0)) ? -ERROR.ESRCH : 0);
+export const signalCalls: Handlers = handlers({
+  kill: (thread, { pid, signal }) => {
+    const targets = targetsOf(thread, pid);
+    thread.answer(targets.length === 0 && !isZombie(pid) ? -ERROR.ESRCH : 0);
     if (signal !== 0) for (const process of targets) signalProcess(process, signal);
   },
-  tgkill: (thread) => signalThread(thread, thread.int(1), thread.int(2)),
-  tkill: (thread) => signalThread(thread, thread.int(0), thread.int(1)),
+  'tkill tgkill': signalThread,
   // With a pending signal, the kernel's own call returns at once.
   pause: (thread) => thread.waitUntil({ onSignal: runInKernel }),
-  rt_sigsuspend: (thread) => thread.waitUntil({ mask: readMask(thread, thread.argument(0)), onSignal: runInKernel }),
-  rt_sigtimedwait: (thread) => {
-    const [awaited, timeout] = [readMask(thread, thread.argument(0)) ?? 0n, thread.argument(2)];
+  rt_sigsuspend: (thread, { maskAt }) => thread.waitUntil({ mask: readMask(thread, maskAt), onSignal: runInKernel }),
+  rt_sigtimedwait: (thread, { maskAt, timeoutAt }) => {
+    const awaited = readMask(thread, maskAt) ?? 0n;
     thread.waitUntil({
       isReady: () => (signalState(thread).pending & awaited) !== 0n,
-      deadline: timeout === 0 ? null : thread.host.clock.after(readDuration(thread, timeout)),
+      deadline: timeoutAt === 0 ? null : thread.host.clock.after(readDuration(thread, timeoutAt)),
       onTimeout: () => thread.answer(-ERROR.EAGAIN),
       mask: signalState(thread).blocked & ~awaited,
       awaited,
       onSignal: () => thread.answer(-ERROR.EINTR),
     });
   },
-};
+});
 
 function targetsOf({ host, process: sender }: Thread, pid: number): readonly Process[] {
   const group = pid === 0 ? syscall(CALL.getpgid, sender.pid) : -pid;
@@ -50,7 +49,7 @@ function isZombie(pid: number): boolean {
 }
 
 /** The kernel runs the call, because the C library checks who sent its own signals. */
-function signalThread(thread: Thread, tid: number, signal: number): void {
+function signalThread(thread: Thread, { tid, signal }: Arguments<'tkill'>): void {
   const target = [...thread.host.threads()].find((candidate) => candidate.tid === tid);
   if (target === undefined) return thread.answer(-ERROR.ESRCH);
   if (forProcess.includes(signal)) {

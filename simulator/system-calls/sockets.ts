@@ -1,5 +1,5 @@
 /** Sockets. TCP over IPv4 is simulated. Unix sockets are real, but reach only programs of the simulation. */
-import { AT_FDCWD, pathAt } from '#simulator/tracer';
+import { type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
 import type { Descriptor } from '../descriptor.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FAMILY, FLAG } from '../linux.ts';
@@ -8,7 +8,7 @@ import type { Socket } from '../network/network.ts';
 import { intBytes, OPTION } from '../network/socket-options.ts';
 import { SOCK_STREAM, withFixedBuffer } from '../network/unix-sockets.ts';
 import type { Thread } from '../thread.ts';
-import { answerMissing, type Handler, type Handlers } from './handlers.ts';
+import { answerMissing, type Handler, type Handlers, handlers } from './handlers.ts';
 import { takeError } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';
 
@@ -22,11 +22,12 @@ const optionBytesMax = 256;
 const F_GETFD = 1;
 const renewals = new WeakMap<Thread, Generator<void>>();
 
-type TcpHandler = (thread: Thread, socket: Socket, descriptor: Descriptor) => void;
+type TcpHandler<Args> = (thread: Thread, args: Args, socket: Socket, descriptor: Descriptor) => void;
+type WithAddress = Arguments<'bind connect'>;
 
-export const socketCalls: Handlers = {
-  socket: (thread) => {
-    const [family, type, protocol] = [thread.int(0), thread.int(1) & 15, thread.int(2)];
+export const socketCalls: Handlers = handlers({
+  socket: (thread, { family, type: typeAndFlags, protocol }) => {
+    const type = typeAndFlags & 15;
     if (family === FAMILY.UNIX || family === FAMILY.NETLINK) return;
     if (family !== FAMILY.INET)
       return answerMissing(
@@ -38,56 +39,57 @@ export const socketCalls: Handlers = {
     if (!isTcp && type !== SOCK_DGRAM)
       return answerMissing(thread, `a socket of type ${type} and protocol ${protocol}`, 'EPROTONOSUPPORT');
     // Programs open datagram sockets to ask about interfaces and routes.
-    adopt(thread, isTcp ? thread.execute({ 0: FAMILY.UNIX, 2: 0 }) : thread.execute(), !isTcp);
+    adopt(thread, isTcp ? thread.execute({ family: FAMILY.UNIX, protocol: 0 }) : thread.execute(), !isTcp);
   },
-  bind: (thread) => {
+  bind: (thread, args) => {
     const { network } = thread.world;
-    const path = unixPathAt(thread, thread.argument(1), thread.int(2));
-    const socket = network.socketOf(thread.inspect(thread.int(0)));
+    const path = unixPathAt(thread, args.addressAt, args.addressSize);
+    const socket = network.socketOf(thread.inspect(args.descriptor));
     refuseDatagrams(thread, socket);
     if (socket === null && path !== null && thread.execute() === 0) network.unixPaths.add(path);
-    onFreshTcp(bind)(thread);
+    onFreshTcp(bind)(thread, args);
   },
-  listen: onFreshTcp((thread, socket, { copy }) =>
+  listen: onFreshTcp((thread, _, socket, { copy }) =>
     thread.answer(thread.world.network.ports.listen(thread.host, socket, copy)),
   ),
-  connect: (thread) => {
-    checkUnixAddress(thread, thread.argument(1), thread.int(2));
-    onFreshTcp(connect)(thread);
+  connect: (thread, args) => {
+    checkUnixAddress(thread, args.addressAt, args.addressSize);
+    onFreshTcp(connect)(thread, args);
   },
-  'accept accept4': (thread) => {
-    const listener = thread.inspect(thread.int(0));
+  'accept accept4': (thread, args) => {
+    const listener = thread.inspect(args.descriptor);
     const socket = thread.world.network.socketOf(listener);
-    const take = (): void => (socket === null ? undefined : accept(thread, socket));
+    const take = (): void => (socket === null ? undefined : accept(thread, args, socket));
     if (listener?.blocks === true && socket?.queue !== null) thread.waitUntil(streamWait(thread, listener, 'in', take));
     else take();
   },
-  shutdown: onTcp((thread, socket) => (stateOf(socket) === STATE.CLOSE ? thread.answer(-ERROR.ENOTCONN) : undefined)),
-  getsockname: onTcp((thread, { address }) => {
-    giveAddress(thread, address);
+  shutdown: onTcp((thread, _, socket) =>
+    stateOf(socket) === STATE.CLOSE ? thread.answer(-ERROR.ENOTCONN) : undefined,
+  ),
+  getsockname: onTcp((thread, args, { address }) => {
+    giveAddress(thread, args, address);
     thread.answer(0);
   }),
-  getpeername: onTcp((thread, socket) => {
+  getpeername: onTcp((thread, args, socket) => {
     if (socket.end === null || stateOf(socket) !== STATE.ESTABLISHED) return thread.answer(-ERROR.ENOTCONN);
-    giveAddress(thread, socket.end.peer.address);
+    giveAddress(thread, args, socket.end.peer.address);
     thread.answer(0);
   }),
-  setsockopt: onTcp((thread, { options, end }) => {
-    const value = thread.memory.read(thread.argument(3), Math.max(0, Math.min(thread.int(4), optionBytesMax)));
-    thread.answer(options.set(`${thread.int(1)}/${thread.int(2)}`, value));
+  setsockopt: onTcp((thread, { level, option, valueAt, size }, { options, end }) => {
+    const value = thread.memory.read(valueAt, Math.max(0, Math.min(size, optionBytesMax)));
+    thread.answer(options.set(`${level}/${option}`, value));
     end?.timeouts.review();
   }),
-  getsockopt: onTcp((thread, socket, descriptor) => {
+  getsockopt: onTcp((thread, { level, option, valueAt, sizeAt }, socket, descriptor) => {
     const { memory } = thread;
-    const sizeAt = thread.argument(4);
     const size = memory.readInt(sizeAt);
     if (size < 0) return thread.answer(-ERROR.EINVAL);
-    const value = optionValue(socket, descriptor, `${thread.int(1)}/${thread.int(2)}`).subarray(0, size);
-    memory.write(thread.argument(3), value);
+    const value = optionValue(socket, descriptor, `${level}/${option}`).subarray(0, size);
+    memory.write(valueAt, value);
     memory.writeInt(sizeAt, value.length);
     thread.answer(0);
   }),
-};
+});
 
 /** @throws Refusal */
 export function refuseDatagrams(thread: Thread, socket: Socket | null): void {
@@ -109,22 +111,22 @@ function unixPathAt({ tid, memory }: Thread, address: number, size: number): str
 }
 
 /** The kernel runs the call for all other descriptors. */
-function onTcp(handle: TcpHandler): Handler {
-  return (thread) => {
-    const descriptor = thread.inspect(thread.int(0));
+function onTcp<Args extends { descriptor: number }>(handle: TcpHandler<Args>): Handler<Args> {
+  return (thread, args) => {
+    const descriptor = thread.inspect(args.descriptor);
     const socket = thread.world.network.socketOf(descriptor);
-    if (descriptor !== null && socket !== null && !socket.isDatagram) handle(thread, socket, descriptor);
+    if (descriptor !== null && socket !== null && !socket.isDatagram) handle(thread, args, socket, descriptor);
   };
 }
 
 /** Like `onTcp`, but a socket whose `connect` has failed is renewed first. */
-function onFreshTcp(handle: TcpHandler): Handler {
-  const handleFresh = onTcp((thread, socket, descriptor) => {
-    if (!socket.hasResult || socket.end?.isEstablished === true) return handle(thread, socket, descriptor);
-    renewals.set(thread, renewal(thread, socket, descriptor.flags & FLAG.NONBLOCK));
+function onFreshTcp<Args extends { descriptor: number }>(handle: TcpHandler<Args>): Handler<Args> {
+  const handleFresh = onTcp<Args>((thread, args, socket, descriptor) => {
+    if (!socket.hasResult || socket.end?.isEstablished === true) return handle(thread, args, socket, descriptor);
+    renewals.set(thread, renewal(thread, args.descriptor, socket, descriptor.flags & FLAG.NONBLOCK));
     renew(thread);
   });
-  return (thread) => (renewals.has(thread) ? renew(thread) : handleFresh(thread));
+  return (thread, args) => (renewals.has(thread) ? renew(thread) : handleFresh(thread, args));
 }
 
 function adopt(thread: Thread, number: number, isDatagram: boolean): Socket | null {
@@ -134,26 +136,26 @@ function adopt(thread: Thread, number: number, isDatagram: boolean): Socket | nu
   return thread.world.network.addSocket(descriptor, isDatagram);
 }
 
-function bind(thread: Thread, socket: Socket, { copy }: Descriptor): void {
-  const address = readAddress(thread, thread.argument(1));
-  thread.answer(addressError(thread) || thread.world.network.ports.bind(thread.host, socket, copy, address));
+function bind(thread: Thread, args: WithAddress, socket: Socket, { copy }: Descriptor): void {
+  const address = readAddress(thread, args.addressAt);
+  thread.answer(addressError(thread, args) || thread.world.network.ports.bind(thread.host, socket, copy, address));
 }
 
 /** Of the address that `bind` or `connect` got: 0, or a negated error number. */
-function addressError(thread: Thread): number {
-  if (thread.int(2) < addressBytes) return -ERROR.EINVAL;
-  const family = thread.memory.peek(thread.argument(1), 2).view.getUint16(0, true);
+function addressError(thread: Thread, { addressAt, addressSize }: WithAddress): number {
+  if (addressSize < addressBytes) return -ERROR.EINVAL;
+  const family = thread.memory.peek(addressAt, 2).view.getUint16(0, true);
   // Old programs leave the family at 0.
   return family === FAMILY.INET || family === 0 ? 0 : -ERROR.EAFNOSUPPORT;
 }
 
-function connect(thread: Thread, socket: Socket, descriptor: Descriptor): void {
+function connect(thread: Thread, args: WithAddress, socket: Socket, descriptor: Descriptor): void {
   const { network } = thread.world;
   if (socket.queue !== null || socket.hasResult) return thread.answer(-ERROR.EISCONN);
   const isFirst = socket.end === null;
-  const wrong = isFirst ? addressError(thread) : 0;
+  const wrong = isFirst ? addressError(thread, args) : 0;
   if (wrong !== 0) return thread.answer(wrong);
-  const { ip, port } = readAddress(thread, thread.argument(1));
+  const { ip, port } = readAddress(thread, args.addressAt);
   const address = { ip: ip || loopback, port };
   const end =
     socket.end ??
@@ -173,18 +175,18 @@ function connect(thread: Thread, socket: Socket, descriptor: Descriptor): void {
 }
 
 /** A unix socket connects only once. So a program that goes on with one after a refusal first makes these calls, in place of its own. */
-function* renewal(thread: Thread, { options, address, isBound }: Socket, typeFlags: number): Generator<void> {
-  const number = thread.int(0);
-  const closesOnExec = thread.execute({ call: CALL.fcntl, 1: F_GETFD }) === 1;
+function* renewal(thread: Thread, number: number, old: Socket, typeFlags: number): Generator<void> {
+  const { options, address, isBound } = old;
+  const closesOnExec = thread.execute({ command: F_GETFD }, CALL.fcntl) === 1;
   yield;
-  const fresh = thread.execute({ call: CALL.socket, 0: FAMILY.UNIX, 1: SOCK_STREAM | typeFlags, 2: 0 });
+  const fresh = thread.execute({ family: FAMILY.UNIX, type: SOCK_STREAM | typeFlags, protocol: 0 }, CALL.socket);
   const socket = adopt(thread, fresh, false);
   if (socket !== null) socket.options = options;
   yield;
   thread.host.streams.forget(number);
-  thread.execute({ call: CALL.dup3, 0: fresh, 1: number, 2: closesOnExec ? FLAG.CLOEXEC : 0 });
+  thread.execute({ source: fresh, descriptor: number, flags: closesOnExec ? FLAG.CLOEXEC : 0 }, CALL.dup3);
   yield;
-  thread.execute({ call: CALL.close, 0: fresh });
+  thread.execute({ descriptor: fresh }, CALL.close);
   if (socket !== null && isBound) thread.world.network.ports.bind(thread.host, socket, thread.copyOf(number), address);
 }
 
@@ -194,12 +196,12 @@ function renew(thread: Thread): void {
 }
 
 /** The kernel hands out connections in the order in which the supervisor made them. */
-function accept(thread: Thread, { queue }: Socket): void {
-  const socket = adopt(thread, thread.execute({ 1: 0, 2: 0 }), false);
+function accept(thread: Thread, args: Arguments<'accept'>, { queue }: Socket): void {
+  const socket = adopt(thread, thread.execute({ addressAt: 0, addressSizeAt: 0 }), false);
   const end = socket === null ? undefined : queue?.shift();
   if (socket === null || end === undefined) return;
   [socket.end, socket.address, socket.hasResult, socket.options] = [end, end.address, true, end.options];
-  giveAddress(thread, end.peer.address);
+  giveAddress(thread, args, end.peer.address);
 }
 
 function stateOf({ end, queue }: Socket): number {

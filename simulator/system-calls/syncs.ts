@@ -7,16 +7,16 @@ import type { SyncRequest } from '../disk/page-cache.ts';
 import { ERROR } from '../linux.ts';
 import { nodePlaces } from '../places.ts';
 import type { Thread } from '../thread.ts';
-import { type Handlers, runInKernel } from './handlers.ts';
+import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 
 export const O_PATH = 0x200000;
 const MS_SYNC = 4;
 
-export const syncCalls: Handlers = {
-  'fsync fdatasync': (thread) =>
+export const syncCalls: Handlers = handlers({
+  'fsync fdatasync': (thread, { descriptor }) =>
     thread.host.rules.apply(thread, () => {
-      const file = openFile(thread);
+      const file = openFile(thread, descriptor);
       if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
       const disk = diskOf(thread, file);
       if (disk === null) return thread.answer(0);
@@ -24,26 +24,24 @@ export const syncCalls: Handlers = {
       sync(thread, disk, { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
     }),
   sync: (thread) => (thread.host.disk === null ? thread.answer(0) : sync(thread, thread.host.disk, 'everything', 0)),
-  syncfs: (thread) => {
-    const file = openFile(thread);
+  syncfs: (thread, { descriptor }) => {
+    const file = openFile(thread, descriptor);
     if (file === null) return;
     const disk = diskOf(thread, file);
     if (disk === null) thread.answer(0);
     else sync(thread, disk, 'everything', 0);
   },
-  msync: (thread) => {
+  msync: (thread, { memoryAt, size, flags }) => {
     const { disk } = thread.host;
-    if (disk === null || (thread.int(2) & MS_SYNC) === 0) return;
-    const parts = sharedParts(thread, thread.argument(0), thread.argument(1)).filter(
-      ({ device }) => device === disk.device,
-    );
+    if (disk === null || (flags & MS_SYNC) === 0) return;
+    const parts = sharedParts(thread, memoryAt, size).filter(({ device }) => device === disk.device);
     if (parts.length === 0) return;
     const result = thread.execute();
     // If a part of the memory is not mapped, Linux still syncs the rest.
     if (result === 0 || result === -ERROR.ENOMEM) sync(thread, disk, { parts, isDataOnly: true }, result);
   },
   sync_file_range: runInKernel, // it makes nothing durable
-};
+});
 
 /** The thread gets `result`, unless the disk is broken. */
 export function sync(thread: Thread, disk: Disk, request: SyncRequest, result: number): void {
@@ -67,8 +65,8 @@ export function diskOf({ host, process, world }: Thread, { device, copy }: Descr
   return isProbe ? node.disk : null;
 }
 
-/** The file in the first argument. Null: the kernel will refuse it. */
-function openFile(thread: Thread): Descriptor | null {
-  const file = thread.inspect(thread.int(0));
+/** Null: the kernel will refuse the descriptor. */
+function openFile(thread: Thread, descriptor: number): Descriptor | null {
+  const file = thread.inspect(descriptor);
   return file === null || (file.flags & O_PATH) !== 0 ? null : file;
 }

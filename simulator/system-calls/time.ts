@@ -4,7 +4,7 @@ import { isWallClock, readDeadline, readDuration, timeWords } from '../clock/tim
 import { ERROR, MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../thread.ts';
 import { callNs } from './count-call.ts';
-import { answering, type Handlers } from './handlers.ts';
+import { answering, type Handlers, handlers } from './handlers.ts';
 
 const TIMER_ABSTIME = 1;
 const yieldNs = 20 * US;
@@ -13,37 +13,36 @@ const sleepMinNs = MS;
 /** The seed draws the length of a very short sleep. Go's monitor thread polls with such sleeps, so it causes fewer stops. */
 const nap = { belowNs: 50 * US, lastsNsMax: 20 * MS } as const;
 
-export const timeCalls: Handlers = {
-  clock_gettime: (thread) => {
-    const id = thread.int(0);
-    const isProcessorTime = id === 2 || id === 3 || id < 0;
+export const timeCalls: Handlers = handlers({
+  clock_gettime: (thread, { clock, resultAt }) => {
+    const isProcessorTime = clock === 2 || clock === 3 || clock < 0;
     const otherNs = isProcessorTime ? thread.process.calls * callNs : thread.host.clock.monotonicNs;
-    thread.memory.writeWords(thread.argument(1), ...(isWallClock(id) ? wallWords(thread, 1) : timeWords(otherNs)));
+    thread.memory.writeWords(resultAt, ...(isWallClock(clock) ? wallWords(thread, 1) : timeWords(otherNs)));
     // The vDSO makes this call only after many readings without any other call.
     if (!isProcessorTime) thread.busyness += 20;
     thread.answer(0);
   },
-  gettimeofday: (thread) => {
-    if (thread.argument(0) !== 0) thread.memory.writeWords(thread.argument(0), ...wallWords(thread, US));
-    if (thread.argument(1) !== 0) thread.memory.writeWords(thread.argument(1), 0);
+  gettimeofday: (thread, { resultAt, zoneAt }) => {
+    if (resultAt !== 0) thread.memory.writeWords(resultAt, ...wallWords(thread, US));
+    if (zoneAt !== 0) thread.memory.writeWords(zoneAt, 0);
     thread.answer(0);
   },
-  time: (thread) => {
+  time: (thread, { resultAt }) => {
     const [seconds] = wallWords(thread, SECOND);
-    if (thread.argument(0) !== 0) thread.memory.writeWords(thread.argument(0), seconds);
+    if (resultAt !== 0) thread.memory.writeWords(resultAt, seconds);
     thread.answer(seconds);
   },
-  nanosleep: (thread) => sleep(thread, relative(thread, thread.argument(0)), thread.argument(1)),
-  clock_nanosleep: (thread) => {
-    if ((thread.int(1) & TIMER_ABSTIME) === 0) sleep(thread, relative(thread, thread.argument(2)), thread.argument(3));
-    else sleep(thread, readDeadline(thread, thread.argument(2), isWallClock(thread.int(0))), 0);
+  nanosleep: (thread, { timeAt, leftAt }) => sleep(thread, relative(thread, timeAt), leftAt),
+  clock_nanosleep: (thread, { clock, flags, timeAt, leftAt }) => {
+    if ((flags & TIMER_ABSTIME) === 0) sleep(thread, relative(thread, timeAt), leftAt);
+    else sleep(thread, readDeadline(thread, timeAt, isWallClock(clock)), 0);
   },
   sched_yield: (thread) => {
     thread.answer(0);
     thread.waitUntil({ deadline: thread.host.clock.after(yieldNs) });
   },
   'settimeofday clock_settime adjtimex clock_adjtime': answering(-ERROR.EPERM),
-};
+});
 
 function wallWords({ host, process }: Thread, unitNs: number): readonly [number, number] {
   host.clock.noteReading(process.name, true);

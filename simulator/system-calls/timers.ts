@@ -9,7 +9,7 @@ import { signalProcess } from '../lifecycle.ts';
 import { CALL, ERROR, POLL, pollNow, SECOND, SIGNAL, US } from '../linux.ts';
 import type { Process } from '../process.ts';
 import type { Thread } from '../thread.ts';
-import type { Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 
 const ITIMER_REAL = 0;
 const TFD_TIMER_ABSTIME = 1;
@@ -74,56 +74,53 @@ export function rescheduleTimers(host: Host): void {
   for (const file of timerFiles.values()) if (file.host === host) file.interval.schedule();
 }
 
-export const timerCalls: Handlers = {
-  alarm: (thread) => {
+export const timerCalls: Handlers = handlers({
+  alarm: (thread, { seconds }) => {
     const alarm = alarmOf(thread.process);
     thread.answer(Math.ceil(alarm.leftNs / SECOND));
-    alarm.set(after(thread, thread.int(0) * SECOND), 0);
+    alarm.set(after(thread, seconds * SECOND), 0);
   },
   // Timers of processor time never expire.
-  'setitimer getitimer': (thread) => {
-    const isSet = thread.callName === 'setitimer';
-    const alarm = thread.int(0) === ITIMER_REAL ? alarmOf(thread.process) : null;
-    const [value, old] = isSet ? [thread.argument(1), thread.argument(2)] : [0, thread.argument(1)];
-    const [everyNs, firstNs] = [readDuration(thread, value, US), readDuration(thread, value + 16, US)];
-    if (alarm === null && old !== 0) thread.memory.writeWords(old, 0, 0, 0, 0);
-    alarm?.give(thread, old, US);
-    if (isSet) alarm?.set(after(thread, firstNs), everyNs);
+  'setitimer getitimer': (thread, { timer, valueAt = 0, oldAt }) => {
+    const alarm = timer === ITIMER_REAL ? alarmOf(thread.process) : null;
+    const [everyNs, firstNs] = [readDuration(thread, valueAt, US), readDuration(thread, valueAt + 16, US)];
+    if (alarm === null && oldAt !== 0) thread.memory.writeWords(oldAt, 0, 0, 0, 0);
+    alarm?.give(thread, oldAt, US);
+    if (thread.callName === 'setitimer') alarm?.set(after(thread, firstNs), everyNs);
     thread.answer(0);
   },
-  timerfd_create: (thread) => {
+  timerfd_create: (thread, { clock }) => {
     const { process, host } = thread;
-    const descriptor = thread.execute({ call: CALL.eventfd2, 0: 0 });
+    const descriptor = thread.execute({ count: 0 }, CALL.eventfd2);
     if (descriptor < 0) return;
     const copy = thread.copyOf(descriptor);
     syscall(CALL.fcntl, copy, F_SETSIG, timerMark);
     const id = timerIdOf(copy);
     const interval = new Interval(host, () => expire(file));
-    const file: TimerFile = { interval, host, isWall: isWallClock(thread.int(0)), place: { process, descriptor } };
+    const file: TimerFile = { interval, host, isWall: isWallClock(clock), place: { process, descriptor } };
     timerFiles.get(id)?.interval.set(null, 0); // the id of a closed file
     timerFiles.delete(id);
     timerFiles.set(id, file);
   },
-  timerfd_settime: (thread) => {
-    const copy = thread.copyOf(thread.int(0));
+  timerfd_settime: (thread, { descriptor, flags, valueAt, oldAt }) => {
+    const copy = thread.copyOf(descriptor);
     const file = timerFiles.get(timerIdOf(copy));
     if (file === undefined) return; // the kernel reports it
     const { interval, isWall } = file;
-    const value = thread.argument(2);
-    const [everyNs, firstNs] = [readDuration(thread, value), readDuration(thread, value + 16)];
-    const isAbsolute = (thread.int(1) & TFD_TIMER_ABSTIME) !== 0 && firstNs !== 0;
-    const deadline = isAbsolute ? readDeadline(thread, value + 16, isWall) : after(thread, firstNs);
-    interval.give(thread, thread.argument(3), 1);
+    const [everyNs, firstNs] = [readDuration(thread, valueAt), readDuration(thread, valueAt + 16)];
+    const isAbsolute = (flags & TFD_TIMER_ABSTIME) !== 0 && firstNs !== 0;
+    const deadline = isAbsolute ? readDeadline(thread, valueAt + 16, isWall) : after(thread, firstNs);
+    interval.give(thread, oldAt, 1);
     if (pollNow([{ descriptor: copy, events: POLL.IN }]) > 0) syscall(CALL.read, copy, drained.address, 8);
     interval.set(deadline, everyNs);
     thread.answer(0);
   },
-  timerfd_gettime: (thread) => {
-    const file = timerFiles.get(timerIdOf(thread.copyOf(thread.int(0))));
-    file?.interval.give(thread, thread.argument(1), 1);
+  timerfd_gettime: (thread, { descriptor, resultAt }) => {
+    const file = timerFiles.get(timerIdOf(thread.copyOf(descriptor)));
+    file?.interval.give(thread, resultAt, 1);
     thread.answer(file === undefined ? -ERROR.EINVAL : 0);
   },
-};
+});
 
 /** Counts an expiry in the file. A timer ends when no process has its file. */
 function expire(file: TimerFile): void {

@@ -16,12 +16,12 @@ const untraced = callNumbers(`
 `);
 
 /** Event loops often look for events without a timeout. A loop of nothing else would also read the clock, which ends its turn. */
-const looks = callNumbers('epoll_wait epoll_pwait').map((call) => ({ call, argument: 3 }));
+const looks = callNumbers('epoll_wait epoll_pwait').map((call) => ({ call, argument: 'timeoutMs' }) as const);
 
 /** Only these can let a program write to a file without a call. */
 const mappings = [
-  { call: callNumber('mmap'), argument: 3, bits: MAP_SHARED },
-  { call: callNumber('mprotect'), argument: 2, bits: PROT_WRITE },
-];
+  { call: callNumber('mmap'), argument: 'flags', bits: MAP_SHARED },
+  { call: callNumber('mprotect'), argument: 'protection', bits: PROT_WRITE },
+] as const;
 
 export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings] };

@@ -1,13 +1,12 @@
 /** Writing. The kernel must never block, because the thread has the turn. So the supervisor makes a large blocking write itself. */
-import { NativeBuffer, syscall } from '#simulator/tracer';
+import { type Arguments, lengthOf, NativeBuffer, type Span, spansOf, syscall } from '#simulator/tracer';
 import { controlDescriptor } from '../ask.ts';
 import type { Descriptor } from '../descriptor.ts';
 import { CALL, MESSAGE } from '../linux.ts';
 import type { Socket } from '../network/network.ts';
 import type { Thread } from '../thread.ts';
-import { lengthOf, type Span, spansOf } from './buffers.ts';
 import { writeFile } from './file-writes.ts';
-import type { Handler, Handlers } from './handlers.ts';
+import { type Handlers, handlers } from './handlers.ts';
 import { answerError, mayFail } from './socket-errors.ts';
 import { checkUnixAddress, refuseDatagrams } from './sockets.ts';
 import { streamWait } from './stream-wait.ts';
@@ -18,58 +17,52 @@ const sureBytes = 4096;
 const controlSizeAt = 40;
 const transfer = new NativeBuffer(65_536);
 
-type Form = Parameters<typeof spansOf>[1];
-
-export const writeCalls: Handlers = {
-  write: (thread) => {
-    if (thread.int(0) === controlDescriptor && thread.process.isController) thread.world.control.takeRequest(thread);
-    else write(thread, 'plain', 0, null);
+export const writeCalls: Handlers = handlers({
+  write: (thread, args) => {
+    const { control } = thread.world;
+    if (args.descriptor === controlDescriptor && thread.process.isController) control.takeRequest(thread, args);
+    else write(thread, args);
   },
-  writev: (thread) => write(thread, 'vector', 0, null),
-  pwrite64: atOffset('plain'),
-  pwritev: atOffset('vector'),
-  sendto: (thread) => {
-    if (thread.argument(4) !== 0) checkUnixAddress(thread, thread.argument(4), thread.int(5));
-    write(thread, 'plain', thread.int(3), null);
+  'writev pwrite64 pwritev': write,
+  sendto: (thread, args) => {
+    if (args.addressAt !== 0) checkUnixAddress(thread, args.addressAt, args.addressSize);
+    write(thread, args);
   },
-  sendmsg: (thread) => {
-    const header = thread.memory.peek(thread.argument(1), 12);
+  sendmsg: (thread, args) => {
+    const header = thread.memory.peek(args.messageAt, 12);
     if (header.word(0) !== 0) checkUnixAddress(thread, header.word(0), header.view.getInt32(8, true));
-    write(thread, 'message', thread.int(2), null);
+    write(thread, args);
   },
-  sendfile: (thread) => {
-    const [target, length] = [thread.inspect(thread.int(0)), thread.argument(3)];
-    if (target?.isFile === true) writeFile(thread, target, null, length);
+  sendfile: (thread, { descriptor, size }) => {
+    const target = thread.inspect(descriptor);
+    if (target?.isFile === true) writeFile(thread, target, null, size);
     if (target === null || answerError(thread, target, 'out') || !target.blocks) return;
-    thread.waitUntil(streamWait(thread, target, 'out', () => thread.execute({ 3: Math.min(length, sureBytes) })));
+    thread.waitUntil(streamWait(thread, target, 'out', () => thread.execute({ size: Math.min(size, sureBytes) })));
   },
-};
+});
 
-function atOffset(form: Form): Handler {
-  return (thread) => write(thread, form, 0, thread.argument(3));
-}
-
-function write(thread: Thread, form: Form, flags: number, offset: number | null): void {
+function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>): void {
+  const { descriptor, offset = null, flags = 0, messageAt } = args;
   const { rules, streams } = thread.host;
   rules.apply(thread, () => {
-    const known = offset === null ? streams.of(thread) : undefined;
-    if (known !== undefined && !mayFail(known.socket)) return sendDirectly(thread, known.socket, form);
-    const target = thread.inspect(thread.int(0));
+    const known = offset === null ? streams.of(thread.process, descriptor) : undefined;
+    if (known !== undefined && !mayFail(known.socket)) return sendDirectly(thread, known.socket);
+    const target = thread.inspect(descriptor);
     if (target === null) return;
-    if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread, form)));
+    if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread.memory, args)));
     const socket = thread.world.network.socketOf(target);
     refuseDatagrams(thread, socket);
     if (!target.isStream || answerError(thread, target, 'out')) return;
     socket?.end?.noteWrite();
-    if (!target.blocks) return streams.add(thread, socket);
+    if (!target.blocks) return streams.add(thread.process, descriptor, socket);
     if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
-    const spans = spansOf(thread, form);
+    const spans = spansOf(thread.memory, args);
     if (lengthOf(spans) <= sureBytes || target.hasDatagrams)
       return thread.waitUntil(streamWait(thread, target, 'out', () => void answerError(thread, target, 'out')));
-    if (form === 'message' && thread.memory.readWord(thread.argument(1) + controlSizeAt) !== 0) {
+    if (messageAt !== undefined && thread.memory.readWord(messageAt + controlSizeAt) !== 0) {
       // Only the program itself can pass its descriptors. It may get a short write.
       return thread.waitUntil(
-        streamWait(thread, target, 'out', () => thread.execute({ 2: flags | MESSAGE.DONT_WAIT })),
+        streamWait(thread, target, 'out', () => thread.execute({ flags: flags | MESSAGE.DONT_WAIT })),
       );
     }
     writeInParts(thread, target, spans);
@@ -77,12 +70,12 @@ function write(thread: Thread, form: Form, flags: number, offset: number | null)
 }
 
 /** A small write to a connection needs no kernel. */
-function sendDirectly(thread: Thread, socket: Socket | null, form: Form): void {
+function sendDirectly(thread: Thread, socket: Socket | null): void {
   refuseDatagrams(thread, socket);
   const end = socket?.end ?? null;
   if (end === null) return;
   end.noteWrite();
-  const spans = spansOf(thread, form);
+  const spans = spansOf(thread.memory, thread.args);
   const size = lengthOf(spans);
   if (!end.hasRoomFor(size)) return;
   for (const { address, length } of spans) end.hand(thread.memory.read(address, length));

@@ -52,9 +52,21 @@ export function callNumbers(text: string): readonly number[] {
   return wordsOf(text).map(callNumber);
 }
 
+/** The numbers of the system calls that `text` lists, by their names. */
+export function callTable<Text extends string>(text: Text): Readonly<Record<Words<Text>, number>> {
+  return Object.fromEntries(wordsOf(text).map((name) => [name, callNumber(name)])) as Record<Words<Text>, number>;
+}
+
 export function callName(call: number): string {
   return names.get(call) ?? `number ${call}`;
 }
+
+/** The words of a text, as a union. */
+export type Words<Text extends string> = Text extends `${infer Line}\n${infer Rest}`
+  ? Words<Line> | Words<Rest>
+  : Text extends `${infer Word} ${infer Rest}`
+    ? Words<Word> | Words<Rest>
+    : Exclude<Text, ''>;
 
 function wordsOf(text: string): readonly string[] {
   return text.trim().split(/\s+/);

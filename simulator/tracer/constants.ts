@@ -1,47 +1,18 @@
 /** Numbers from the kernel's headers, for x86-64. */
+import { constants } from 'node:os';
+import { callTable, type Words } from './call-numbers.ts';
 
-/** The system calls that the tracer makes or injects. `callNumber` knows all others. */
-export const SYS = {
-  read: 0,
-  write: 1,
-  close: 3,
-  fstat: 5,
-  poll: 7,
-  mmap: 9,
-  execve: 59,
-  wait4: 61,
-  kill: 62,
-  fcntl: 72,
-  ptrace: 101,
-  personality: 135,
-  prctl: 157,
-  tkill: 200,
-  sched_setaffinity: 203,
-  pipe2: 293,
-  getcpu: 309,
-  process_vm_readv: 310,
-  process_vm_writev: 311,
-  seccomp: 317,
-  pidfd_open: 434,
-  pidfd_getfd: 438,
-} as const;
+const ownCalls = `
+  read write open close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 poll epoll_create1 epoll_ctl epoll_wait
+  socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
+  execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
+  chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
+`;
 
-export const ERRNO = {
-  EPERM: 1,
-  ENOENT: 2,
-  ESRCH: 3,
-  EINTR: 4,
-  EIO: 5,
-  EBADF: 9,
-  ECHILD: 10,
-  EAGAIN: 11,
-  EACCES: 13,
-  EFAULT: 14,
-  EINVAL: 22,
-  ENOSPC: 28,
-  ENOSYS: 38,
-  ETIMEDOUT: 110,
-} as const;
+/** The system calls that the tracer and the supervisor make themselves, or inject. `callNumber` knows all others. */
+export const SYS: Readonly<Record<Words<typeof ownCalls>, number>> = callTable(ownCalls);
+
+export const ERRNO: typeof constants.errno = constants.errno;
 
 export const SIGNAL = { TRAP: 5, KILL: 9, SEGV: 11, CONT: 18, STOP: 19 } as const;
 

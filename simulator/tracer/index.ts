@@ -1,4 +1,5 @@
 // Importing this loads the FFI package. Only a process that traces does so; others import `#simulator/tracer/availability`, `#simulator/tracer/call-numbers` and `#simulator/tracer/vdso`.
+export { type AnyArguments, type Arguments, placeOf } from './call-arguments.ts';
 export { callName, callNumber, callNumbers } from './call-numbers.ts';
 export { ERRNO, FCNTL, OPEN, POLL, SIGNAL, SYS } from './constants.ts';
 export { Injector } from './injector.ts';
@@ -6,7 +7,6 @@ export { killAndReap, launch, type Program } from './launch.ts';
 export { RemoteMemory } from './memory.ts';
 export { check, letSignalInterrupt, NativeBuffer, syscall } from './native.ts';
 export {
-  type ArgumentIndex,
   EVENT,
   interrupt,
   isStopped,
@@ -22,4 +22,5 @@ export {
   waitFor,
 } from './ptrace.ts';
 export { type Filter, installFilter } from './seccomp.ts';
+export { lengthOf, type Span, spansOf } from './spans.ts';
 export { AT_FDCWD, numbersOfKind, pathAt, stoppedCall, syncsEachWrite } from './stopped-call.ts';

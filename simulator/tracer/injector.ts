@@ -1,7 +1,8 @@
+import { argumentOffsets } from './call-arguments.ts';
 import { SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
-import { type ArgumentIndex, EVENT, REGISTER, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
+import { EVENT, REGISTER, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
 import { readVdso } from './vdso.ts';
 
 const SYSCALL_INSTRUCTION = Buffer.from([0x0f, 0x05]);
@@ -36,7 +37,7 @@ export class Injector {
     registers.setWord(REGISTER.rax, call);
     // Otherwise the kernel would move `rip` back, to restart a call that the stop has interrupted.
     registers.setWord(REGISTER.call, -1);
-    for (const index of [0, 1, 2, 3, 4, 5] satisfies ArgumentIndex[]) registers.setArgument(index, values[index] ?? 0);
+    for (const [index, offset] of argumentOffsets.entries()) registers.setWord(offset, values[index] ?? 0);
     registers.store();
     for (;;) {
       stepOneInstruction(this.#tid);

@@ -2,6 +2,7 @@
  * Thin wrappers of `ptrace` and `wait4`. The tracer is a thread, not a process: all calls for one tracee must come
  * from the thread that seized it. That may be a worker, but never the thread pool of an asynchronous FFI call.
  */
+import { type AnyArguments, argumentsIn } from './call-arguments.ts';
 import { ERRNO, SIGNAL, SYS } from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
 
@@ -26,22 +27,12 @@ export const EVENT = { NONE: 0, FORK: 1, VFORK: 2, CLONE: 3, EXEC: 4, SECCOMP: 7
 export const RETURN_TRAP = 0x85;
 
 /** Offsets in `struct user_regs_struct`. `call` is `orig_rax`; -1 there makes the kernel skip the system call. */
-export const REGISTER = {
-  r10: 56,
-  r9: 64,
-  r8: 72,
-  rax: 80,
-  rcx: 88,
-  rdx: 96,
-  rsi: 104,
-  rdi: 112,
-  call: 120,
-  rip: 128,
-  rsp: 152,
-} as const;
+export const REGISTER = { rax: 80, rcx: 88, rdx: 96, call: 120, rip: 128, rsp: 152 } as const;
 
 /** A copy of the registers of one stopped thread. Use `word` and `setWord` with the offsets of `REGISTER`. */
 export class Registers extends NativeBuffer {
+  /** The arguments of the system call at which the thread stands. */
+  readonly args: AnyArguments = argumentsIn(this);
   readonly #tid: number;
 
   constructor(tid: number) {
@@ -62,24 +53,7 @@ export class Registers extends NativeBuffer {
   get call(): number {
     return this.word(REGISTER.call);
   }
-
-  /** An argument of the system call that is a pointer or a size. */
-  argument(index: ArgumentIndex): number {
-    return this.word(ARGUMENTS[index]);
-  }
-
-  /** An argument that is a C `int`. The upper half of its register may hold anything. */
-  intArgument(index: ArgumentIndex): number {
-    return this.view.getInt32(ARGUMENTS[index], true);
-  }
-
-  setArgument(index: ArgumentIndex, value: number): void {
-    this.setWord(ARGUMENTS[index], value);
-  }
 }
-
-export type ArgumentIndex = 0 | 1 | 2 | 3 | 4 | 5;
-const ARGUMENTS = [REGISTER.rdi, REGISTER.rsi, REGISTER.rdx, REGISTER.r10, REGISTER.r8, REGISTER.r9] as const;
 
 export type Report =
   | { readonly kind: 'stopped'; readonly tid: number; readonly event: number; readonly signal: number }

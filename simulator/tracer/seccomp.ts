@@ -1,3 +1,4 @@
+import { type ArgumentName, placeOf } from './call-arguments.ts';
 import { SYS } from './constants.ts';
 import type { Injector } from './injector.ts';
 import { check } from './native.ts';
@@ -10,7 +11,7 @@ export type Filter =
   | Readonly<{ traced: readonly number[] }>
   | Readonly<{ untraced: readonly number[]; untracedWithZero?: readonly CallArgument[] }>;
 
-export type CallArgument = Readonly<{ call: number; argument: number; bits?: number }>;
+export type CallArgument = Readonly<{ call: number; argument: ArgumentName; bits?: number }>;
 
 const BPF = { LOAD_WORD: 0x20, AND: 0x54, JUMP_IF_EQUAL: 0x15, RETURN: 0x06 } as const;
 const VERDICT = { ALLOW: 0x7fff0000, TRACE: 0x7ff00000 } as const;
@@ -43,7 +44,7 @@ function rule(call: number, verdict: number): Buffer[] {
 function ruleWithZero({ call, argument, bits = 0xffff_ffff }: CallArgument): Buffer[] {
   return [
     instruction(BPF.JUMP_IF_EQUAL, call, 5),
-    instruction(BPF.LOAD_WORD, 16 + 8 * argument),
+    instruction(BPF.LOAD_WORD, 16 + 8 * placeOf(call, argument).index),
     instruction(BPF.AND, bits),
     ...rule(0, VERDICT.ALLOW),
     instruction(BPF.RETURN, VERDICT.TRACE),

@@ -29,24 +29,18 @@ export function stoppedCall(
   const [kind, name] = [kinds.get(registers.call), callName(registers.call)];
   const short = (path: string): string => (path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path);
   if (kind === undefined) return null;
+  const { descriptor = -1, oldFolder = AT_FDCWD, oldNameAt = 0, folder = AT_FDCWD, nameAt = 0 } = registers.args;
   if (kind === 'rename') {
-    const [from, to] =
-      name === 'rename'
-        ? [pathAt(tid, AT_FDCWD, registers.argument(0)), pathAt(tid, AT_FDCWD, registers.argument(1))]
-        : [
-            pathAt(tid, registers.intArgument(0), registers.argument(1)),
-            pathAt(tid, registers.intArgument(2), registers.argument(3)),
-          ];
+    const [from, to] = [pathAt(tid, oldFolder, oldNameAt), pathAt(tid, folder, nameAt)];
     return { kinds: [kind], name, path: short(from), to: short(to), isLog: false };
   }
-  const descriptor = registers.intArgument(0);
   const path = fileOf(tid, descriptor);
   if (path === null) return null;
   const isBesideData = path !== short(path) && !/^data(?:\/|$)/.test(short(path));
   const isLog = isBesideData || (path.startsWith('/') && (path === fileOf(tid, 2) || path === fileOf(tid, 1)));
   const isAlsoSync = kind === 'write' && path.startsWith('/') && syncsEachWrite(tid, descriptor);
   const torn =
-    kind === 'write' && tears !== undefined && path.startsWith('/') ? tornWrite(tid, registers, tears) : null;
+    kind === 'write' && tears !== undefined && path.startsWith('/') ? tornWrite(tid, registers.args, tears) : null;
   return {
     kinds: isAlsoSync ? ['write', 'sync'] : [kind],
     name,

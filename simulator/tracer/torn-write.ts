@@ -1,22 +1,21 @@
 import { closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { fileTextOrNull } from '#foundation';
 import type { TornFiles, TornWrite } from '#interfaces';
-import { callName } from './call-numbers.ts';
+import type { AnyArguments } from './call-arguments.ts';
 import { RemoteMemory } from './memory.ts';
-import type { Registers } from './ptrace.ts';
+import { spansOf } from './spans.ts';
 
 /** A disk writes a sector completely or not at all. */
 const sectorBytes = 512;
 /** A long write is torn within its first bytes. */
 const seenBytesMax = 2 ** 16;
-const spansMax = 1024;
 
 /**
  * What a power failure could leave of the write at which a thread stands: its bytes up to the end of a sector. Null: it goes to another file,
  * or no such cut would differ both from the whole write and from none of it.
  */
-export function tornWrite(tid: number, registers: Registers, { device, sparedInodes }: TornFiles): TornWrite | null {
-  const [name, descriptor] = [callName(registers.call), registers.intArgument(0)];
+export function tornWrite(tid: number, args: AnyArguments, { device, sparedInodes }: TornFiles): TornWrite | null {
+  const { descriptor, offset: ownOffset = -1, writeFlags = 0 } = args;
   const link = `/proc/${tid}/fd/${descriptor}`;
   const file = statSync(link, { throwIfNoEntry: false });
   if (file?.isFile() !== true || file.dev !== device || file.nlink === 0 || sparedInodes.includes(file.ino))
@@ -24,11 +23,10 @@ export function tornWrite(tid: number, registers: Registers, { device, sparedIno
   const [, position, flags] =
     /^pos:\s+(\d+)\s+flags:\s+(\d+)/.exec(fileTextOrNull(`/proc/${tid}/fdinfo/${descriptor}`) ?? '') ?? [];
   // `pwritev2` has flags that change the offset.
-  if (position === undefined || flags === undefined || (name === 'pwritev2' && registers.intArgument(5) !== 0))
-    return null;
-  const offset = name.startsWith('p') && registers.argument(3) >= 0 ? registers.argument(3) : Number(position);
+  if (position === undefined || flags === undefined || writeFlags !== 0) return null;
+  const offset = ownOffset >= 0 ? ownOffset : Number(position);
   const at = (Number.parseInt(flags, 8) & constants.O_APPEND) === 0 ? offset : file.size;
-  const { bytes, lengthBytes } = writtenBytes(new RemoteMemory(tid), registers, name.includes('writev'));
+  const { bytes, lengthBytes } = writtenBytes(new RemoteMemory(tid), args);
   const old = bytesAt(link, at, bytes.length);
   const differs = (byte: number, index: number): boolean => byte !== old[index];
   const [first, last] = [bytes.findIndex(differs), bytes.findLastIndex(differs)];
@@ -39,22 +37,11 @@ export function tornWrite(tid: number, registers: Registers, { device, sparedIno
   return { inode: file.ino, at, lengthBytes, kept, replaced };
 }
 
-function writtenBytes(
-  memory: RemoteMemory,
-  registers: Registers,
-  isVector: boolean,
-): Readonly<{ bytes: Buffer; lengthBytes: number }> {
-  const [address, count] = [registers.argument(1), registers.argument(2)];
-  const spans = isVector
-    ? Array.from(
-        { length: Math.min(count, spansMax) },
-        (_, at) => [memory.readWord(address + 16 * at), memory.readWord(address + 16 * at + 8)] as const,
-      )
-    : [[address, count] as const];
+function writtenBytes(memory: RemoteMemory, args: AnyArguments): Readonly<{ bytes: Buffer; lengthBytes: number }> {
   const parts: Buffer[] = [];
   let lengthBytes = 0;
-  for (const [from, length] of spans) {
-    parts.push(memory.read(from, Math.max(0, Math.min(length, seenBytesMax - lengthBytes))));
+  for (const { address, length } of spansOf(memory, args)) {
+    parts.push(memory.read(address, Math.max(0, Math.min(length, seenBytesMax - lengthBytes))));
     lengthBytes += length;
   }
   return { bytes: Buffer.concat(parts), lengthBytes };

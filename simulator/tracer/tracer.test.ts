@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { missingForTracer } from './availability.ts';
+import { argumentOffsets, placeOf } from './call-arguments.ts';
 import { callName, callNumber } from './call-numbers.ts';
 import { ERRNO, SYS } from './constants.ts';
 import { launch } from './launch.ts';
@@ -26,7 +27,8 @@ test('a launched program stops at the chosen calls, and the tracer can answer in
   resume(pid);
   for (let report = waitFor(pid); report?.kind === 'stopped'; report = waitFor(pid)) {
     const registers = new Registers(pid).load();
-    if (report.event === EVENT.SECCOMP && new RemoteMemory(pid).readText(registers.argument(1)).startsWith('two')) {
+    const { bufferAt = 0 } = registers.args;
+    if (report.event === EVENT.SECCOMP && new RemoteMemory(pid).readText(bufferAt).startsWith('two')) {
       registers.setWord(REGISTER.call, -1);
       registers.setWord(REGISTER.rax, -ERRNO.EIO);
       registers.store();
@@ -36,8 +38,20 @@ test('a launched program stops at the chosen calls, and the tracer can answer in
   expect(readFileSync(join(folder, 'output'), 'utf8')).toBe('one\nfailed\n');
 });
 
-test('the names of system calls agree with the numbers that the tracer uses', () => {
-  for (const [name, call] of Object.entries(SYS)) expect([callName(call), callNumber(name)]).toEqual([name, call]);
+test('the names of system calls have the numbers of the kernel', () => {
+  const known = { read: 0, execve: 59, ptrace: 101, tkill: 200, seccomp: 317, pidfd_open: 434, pidfd_getfd: 438 };
+  for (const [name, call] of Object.entries(known)) expect([callName(call), callNumber(name)]).toEqual([name, call]);
+});
+
+test('the names of arguments follow the current call, and an int ignores the upper half of its register', () => {
+  const registers = new Registers(0);
+  const { args } = registers;
+  for (const [index, offset] of argumentOffsets.entries()) registers.setWord(offset, 2 ** 32 + index);
+  registers.setWord(REGISTER.call, callNumber('openat'));
+  expect([args.folder, args.nameAt, args.flags]).toEqual([0, 2 ** 32 + 1, 2]);
+  registers.setWord(REGISTER.call, callNumber('open'));
+  expect([args.folder, args.nameAt, args.flags]).toEqual([undefined, 2 ** 32, 1]);
+  expect(() => placeOf(registers.call, 'folder')).toThrow('the system call open has no argument "folder"');
 });
 
 test('the vDSO has the clock functions, and nothing after its ELF file', () => {

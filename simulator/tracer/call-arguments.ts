@@ -1,0 +1,147 @@
+/** The arguments of system calls, by name. No other file knows their positions. */
+import { callName, callNumbers, type Words } from './call-numbers.ts';
+import type { NativeBuffer } from './native.ts';
+
+/**
+ * The arguments in their order. Those at the end that nothing uses are left out. An `int` has 32 bits, and the upper half of its register may
+ * hold anything. A `long` has 64. A `ptr` is an address in the memory of the program, and its name ends with `At`.
+ */
+const signatures = {
+  'read write': 'int descriptor, ptr bufferAt, long size',
+  'pread64 pwrite64': 'int descriptor, ptr bufferAt, long size, long offset',
+  'readv writev': 'int descriptor, ptr spansAt, long spanCount',
+  'preadv pwritev': 'int descriptor, ptr spansAt, long spanCount, long offset',
+  pwritev2: 'int descriptor, ptr spansAt, long spanCount, long offset, long offsetHigh, int writeFlags',
+  sendfile: 'int descriptor, int source, ptr offsetAt, long size',
+  'close fsync fdatasync syncfs listen shutdown': 'int descriptor',
+  dup2: 'int source, int descriptor',
+  dup3: 'int source, int descriptor, int flags',
+  ioctl: 'int descriptor, int command, ptr valueAt',
+  fcntl: 'int descriptor, int command, int value',
+  flock: 'int descriptor, int operation',
+
+  open: 'ptr nameAt, int flags',
+  openat: 'int folder, ptr nameAt, int flags',
+  'creat mkdir rmdir unlink mknod execve': 'ptr nameAt',
+  'mkdirat unlinkat mknodat': 'int folder, ptr nameAt',
+  'link symlink rename': 'ptr oldNameAt, ptr nameAt',
+  symlinkat: 'ptr oldNameAt, int folder, ptr nameAt',
+  'linkat renameat': 'int oldFolder, ptr oldNameAt, int folder, ptr nameAt',
+  renameat2: 'int oldFolder, ptr oldNameAt, int folder, ptr nameAt, int flags',
+  'stat lstat': 'ptr nameAt, ptr resultAt',
+  newfstatat: 'int folder, ptr nameAt, ptr resultAt',
+  'fstat timerfd_gettime': 'int descriptor, ptr resultAt',
+  truncate: 'ptr nameAt, long size',
+  ftruncate: 'int descriptor, long size',
+  fallocate: 'int descriptor, int mode, long offset, long size',
+  mmap: 'ptr memoryAt, long size, int protection, int flags, int descriptor',
+  mprotect: 'ptr memoryAt, long size, int protection',
+  msync: 'ptr memoryAt, long size, int flags',
+
+  socket: 'int family, int type, int protocol',
+  'bind connect': 'int descriptor, ptr addressAt, int addressSize',
+  'accept accept4 getsockname getpeername': 'int descriptor, ptr addressAt, ptr addressSizeAt',
+  setsockopt: 'int descriptor, int level, int option, ptr valueAt, int size',
+  getsockopt: 'int descriptor, int level, int option, ptr valueAt, ptr sizeAt',
+  sendto: 'int descriptor, ptr bufferAt, long size, int flags, ptr addressAt, int addressSize',
+  recvfrom: 'int descriptor, ptr bufferAt, long size, int flags, ptr addressAt, ptr addressSizeAt',
+  'sendmsg recvmsg': 'int descriptor, ptr messageAt, int flags',
+
+  epoll_wait: 'int descriptor, ptr eventsAt, int count, int timeoutMs',
+  epoll_pwait: 'int descriptor, ptr eventsAt, int count, int timeoutMs, ptr maskAt',
+  epoll_pwait2: 'int descriptor, ptr eventsAt, int count, ptr timeoutAt, ptr maskAt',
+  poll: 'ptr listAt, int count, int timeoutMs',
+  ppoll: 'ptr listAt, int count, ptr timeoutAt, ptr maskAt',
+  select: 'int count, ptr readsAt, ptr writesAt, ptr urgentAt, ptr timeoutAt',
+  pselect6: 'int count, ptr readsAt, ptr writesAt, ptr urgentAt, ptr timeoutAt, ptr maskPointerAt',
+  futex: 'ptr wordAt, int operation, int value, ptr timeoutAt, ptr otherWordAt, int bitsOrExpected',
+
+  clock_gettime: 'int clock, ptr resultAt',
+  gettimeofday: 'ptr resultAt, ptr zoneAt',
+  nanosleep: 'ptr timeAt, ptr leftAt',
+  clock_nanosleep: 'int clock, int flags, ptr timeAt, ptr leftAt',
+  alarm: 'int seconds',
+  setitimer: 'int timer, ptr valueAt, ptr oldAt',
+  getitimer: 'int timer, ptr oldAt',
+  timerfd_create: 'int clock, int flags',
+  timerfd_settime: 'int descriptor, int flags, ptr valueAt, ptr oldAt',
+  eventfd2: 'int count, int flags',
+
+  'clone personality': 'int flags',
+  wait4: 'int pid, ptr exitStatusAt, int options, ptr usageAt',
+  waitid: 'int idType, int id, ptr infoAt, int options, ptr usageAt',
+  kill: 'int pid, int signal',
+  tkill: 'int tid, int signal',
+  tgkill: 'int pid, int tid, int signal',
+  rt_sigsuspend: 'ptr maskAt',
+  rt_sigtimedwait: 'ptr maskAt, ptr infoAt, ptr timeoutAt',
+
+  'time times uname sysinfo': 'ptr resultAt',
+  getrandom: 'ptr bufferAt, long size',
+  sched_getaffinity: 'int pid, long size, ptr resultAt',
+  getcpu: 'ptr cpuAt, ptr nodeAt',
+  getrusage: 'int who, ptr resultAt',
+  getrlimit: 'int resource, ptr oldAt',
+  setrlimit: 'int resource',
+  prlimit64: 'int pid, int resource, ptr valueAt, ptr oldAt',
+  'getresuid getresgid': 'ptr realAt, ptr effectiveAt, ptr savedAt',
+} as const;
+
+type NamesIn<Signature> = Signature extends `${infer First}, ${infer Rest}`
+  ? NamesIn<First> | NamesIn<Rest>
+  : Signature extends `${'int' | 'long' | 'ptr'} ${infer Name}`
+    ? Name
+    : never;
+type NamesByCall = { [Calls in keyof typeof signatures as Words<Calls>]: NamesIn<(typeof signatures)[Calls]> };
+type NamesOf<Call> = NamesByCall[Call & keyof NamesByCall];
+type OneOf<Call> = Call extends string ? Record<NamesOf<Call>, number> : never;
+
+export type ArgumentName = NamesByCall[keyof NamesByCall];
+
+/** The arguments of one of the calls that `Calls` lists. A name that only some of them have may be undefined. */
+export type Arguments<Calls extends string> = Readonly<OneOf<Words<Calls>>> & AnyArguments<NamesOf<Words<Calls>>>;
+
+/** The arguments of a call that is not known to the type checker. A name that the call lacks is undefined. */
+export type AnyArguments<Name extends string = ArgumentName> = Readonly<Partial<Record<Name, number>>>;
+
+/** The offsets of rdi, rsi, rdx, r10, r8 and r9 in `struct user_regs_struct`. */
+export const argumentOffsets: readonly number[] = [112, 104, 96, 56, 72, 64];
+
+type Place = Readonly<{ index: number; offset: number; isInt: boolean }>;
+type Source = NativeBuffer & Readonly<{ call: number }>;
+
+/** For each name, its place by the number of the call. */
+const places = new Map<string, (Place | undefined)[]>();
+for (const [calls, signature] of Object.entries(signatures)) {
+  for (const [index, declaration] of signature.split(', ').entries()) {
+    const [kind, name = ''] = declaration.split(' ');
+    const byCall = places.get(name) ?? [];
+    const place = { index, offset: argumentOffsets[index] ?? Number.NaN, isInt: kind === 'int' };
+    for (const call of callNumbers(calls)) byCall[call] = place;
+    places.set(name, byCall);
+  }
+}
+
+const getters = {};
+for (const [name, byCall] of places) {
+  Object.defineProperty(getters, name, {
+    get(this: Readonly<{ registers: Source }>): number | undefined {
+      const { registers } = this;
+      const place = byCall[registers.call];
+      if (place === undefined) return undefined;
+      return place.isInt ? registers.view.getInt32(place.offset, true) : registers.word(place.offset);
+    },
+  });
+}
+
+/** A view of the registers. It always shows the arguments of their current call, so a thread needs only one for all its calls. */
+export function argumentsIn(registers: Source): AnyArguments {
+  return Object.create(getters, { registers: { value: registers } });
+}
+
+/** @throws if the call has no argument with this name */
+export function placeOf(call: number, name: string): Place {
+  const place = places.get(name)?.[call];
+  if (place === undefined) throw new Error(`the system call ${callName(call)} has no argument "${name}"`);
+  return place;
+}
