@@ -53,3 +53,11 @@ test('a timer can set and clear others while it runs', () => {
   agenda.runDue();
   expect([ran, agenda.nextNs]).toEqual([['now'], 1]);
 });
+
+test('time cannot go back', () => {
+  const agenda = new Agenda();
+  agenda.nowNs = 5;
+  expect(() => (agenda.nowNs = 4)).toThrow('time never goes back');
+  expect(() => (agenda.nowNs += Number.NaN)).toThrow('time never goes back');
+  expect(agenda.nowNs).toBe(5);
+});

@@ -1,3 +1,5 @@
+import { invariant } from '#foundation';
+
 /** Something that happens at a virtual time. It can be set again and again, and is in the agenda at most once. */
 export class Timer {
   atNs = 0;
@@ -18,9 +20,18 @@ export class Timer {
 
 /** The virtual time, and the timers in a binary heap. */
 export class Agenda {
-  nowNs = 0;
   readonly #heap: Timer[] = [];
+  #nowNs = 0;
   #count = 0;
+
+  get nowNs(): number {
+    return this.#nowNs;
+  }
+
+  set nowNs(ns: number) {
+    invariant(ns >= this.#nowNs, 'time never goes back', { fromNs: this.#nowNs, toNs: ns });
+    this.#nowNs = ns;
+  }
 
   /** Null: no timer is set. */
   get nextNs(): number | null {

@@ -17,7 +17,7 @@ export function runWorld(world: World): void {
       count = 0;
     }
     if (world.end !== null) return;
-    if (thread !== null) takeTurn(thread);
+    if (thread !== null) turns.give(thread, takeTurn);
     else agenda.nowNs = Math.max(agenda.nowNs, agenda.nextNs ?? 0);
   }
 }
@@ -32,6 +32,6 @@ function runClients(world: World): void {
       thread = turns.nextClient();
     }
     if (thread === null) return;
-    takeTurn(thread);
+    turns.give(thread, takeTurn);
   }
 }

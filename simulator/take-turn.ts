@@ -51,6 +51,7 @@ function nextReport(thread: Thread): Report {
   const target = thread.mayEndOthers || signal !== 0 ? -1 : tid;
   thread.mayEndOthers = false;
   thread.signal = 0;
+  world.turns.requireTurn(thread);
   resume(tid, signal);
   for (;;) {
     const report = world.watchdog.waitFor(thread, target);

@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import {
   type AnyArguments,
   callName,
@@ -88,10 +89,19 @@ export class Thread {
     return callName(this.registers.call);
   }
 
+  /** At the stop before a call. Only a thread that waits inside a call may hold copies, as the kernel then holds the files. */
+  enterCall(): void {
+    invariant(this.#copies.length === 0, 'a thread holds no copied descriptor between its calls', { tid: this.tid });
+    this.registers.load();
+    this.hasNewCall = true;
+    this.isCallDone = false;
+  }
+
   /** Completes the call with this result, or negated error number. */
   answer(result: number): void {
     const { registers } = this;
     const { call } = registers;
+    this.world.turns.requireTurn(this);
     registers.setWord(REGISTER.call, -1);
     registers.setWord(REGISTER.rax, result);
     registers.store();
@@ -105,6 +115,7 @@ export class Thread {
    */
   execute(changes?: AnyArguments, call: number = this.registers.call): number {
     const own = this.#scratch;
+    this.world.turns.requireTurn(this);
     if (changes !== undefined) {
       own.bytes.set(this.registers.bytes);
       own.setWord(REGISTER.call, call);

@@ -1,4 +1,4 @@
-import type { Rng } from '#foundation';
+import { invariant, type Rng } from '#foundation';
 import type { Thread } from './thread.ts';
 
 /** The threads that can run, and the choice among them. Clients go first, in the order of their waking; the seed chooses among nodes. */
@@ -9,6 +9,7 @@ export class Turns {
   /** Threads of paused processes and halted hosts. */
   #held: Thread[] = [];
   #preferred: Thread | null = null;
+  #holder: Thread | null = null;
 
   constructor(rng: Rng) {
     this.#rng = rng;
@@ -16,6 +17,19 @@ export class Turns {
 
   add(thread: Thread): void {
     (thread.host.isNode ? this.#nodes : this.#clients).push(thread);
+  }
+
+  /** Gives the thread the turn while `run` runs. */
+  give(thread: Thread, run: (thread: Thread) => void): void {
+    invariant(this.#holder === null && thread.isAwake, 'one thread has the turn, and it is awake', { tid: thread.tid });
+    this.#holder = thread;
+    run(thread);
+    this.#holder = null;
+  }
+
+  /** Call it before a thread runs or its call is answered. */
+  requireTurn(thread: Thread): void {
+    invariant(this.#holder === thread, 'only the thread that has the turn goes on', { tid: thread.tid });
   }
 
   /** This thread of a node runs before the others, if it waits for a turn. */

@@ -1,3 +1,4 @@
+import { invariant } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { Timer } from '../agenda.ts';
 import type { Host } from '../host.ts';
@@ -9,7 +10,8 @@ import { OPTION, SocketOptions } from './socket-options.ts';
 import { type TimedConnection, Timeouts } from './timeouts.ts';
 import { newUnixSocket } from './unix-sockets.ts';
 
-type Packet = { readonly kind: PacketKind; atNs: number; data: Buffer };
+/** `number` counts the packets for one end, in the order of their sending. */
+type Packet = { readonly number: number; readonly kind: PacketKind; atNs: number; data: Buffer };
 
 /** So much unread data makes a unix socket unwritable, which is how a program sees a connect in progress. */
 const ballastBytes = 65_536;
@@ -52,6 +54,8 @@ export class ConnectionEnd implements TimedConnection {
   #handedBytes = 0;
   readonly #arriving: Packet[] = [];
   #arrivingBytes = 0;
+  #lastQueued = 0;
+  #lastDelivered = 0;
   #retryNs = 0;
   readonly #timer = new Timer(() => this.#deliver());
 
@@ -69,7 +73,7 @@ export class ConnectionEnd implements TimedConnection {
     const { held, isDark } = route;
     [this.peer, this.isClosed, route.isDark] = [sender, true, false];
     sender.timeouts.end();
-    this.#arriving.push({ kind: 'FIN', atNs: agenda.nowNs, data: nothing });
+    this.#arriving.push({ number: ++this.#lastQueued, kind: 'FIN', atNs: agenda.nowNs, data: nothing });
     this.#deliver();
     agenda.clear(this.#timer);
     [route.held, route.isDark] = [held, isDark]; // they concern only the packets of programs
@@ -173,7 +177,7 @@ export class ConnectionEnd implements TimedConnection {
     const atNs = agenda.nowNs + network.route(host, peer.host).delayNs(data.length, agenda.nowNs);
     trace.addPacket(host, peer.host, kind, data);
     peer.#arrivingBytes += data.length;
-    if (peer.#arriving.push({ kind, atNs, data }) === 1) agenda.set(peer.#timer, atNs);
+    if (peer.#arriving.push({ number: ++peer.#lastQueued, kind, atNs, data }) === 1) agenda.set(peer.#timer, atNs);
   }
 
   #deliver(): void {
@@ -188,6 +192,9 @@ export class ConnectionEnd implements TimedConnection {
         this.#retryNs = nextRetryNs(this.#retryNs);
         return agenda.set(this.#timer, agenda.nowNs + this.#retryNs);
       }
+      invariant(packet.number > this.#lastDelivered, 'a connection delivers each packet once, in order', {
+        id: this.id,
+      });
       this.#retryNs = 0;
       this.host.hasNews = true;
       const size = packet.data.length;
@@ -201,6 +208,7 @@ export class ConnectionEnd implements TimedConnection {
       // A reset needs no room, and what is before it is lost.
       if (left > 0 && this.peer.#hasSentReset) this.#takeReset();
       else if (left > 0) return agenda.set(this.#timer, agenda.nowNs + (left < size ? 100 * US : 10 * MS));
+      this.#lastDelivered = packet.number;
       this.#arriving.shift();
     }
   }

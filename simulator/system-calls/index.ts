@@ -65,9 +65,8 @@ const busy = { from: 5000, stepNs: US / 10, lastNs: 100 * US, ofQuietCall: 1 / 6
 /** At the stop before a call. Returns whether the thread keeps its turn. */
 export function beginCall(thread: Thread): boolean {
   const { registers, host } = thread;
-  const isCounted = counted[registers.load().call] !== undefined;
-  thread.hasNewCall = true;
-  thread.isCallDone = false;
+  thread.enterCall();
+  const isCounted = counted[registers.call] !== undefined;
   thread.busyness += isCounted ? 1 : busy.ofQuietCall;
   thread.world.spins.note(thread);
   if (isCounted) countCall(thread);

@@ -3,9 +3,10 @@ import { closeSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { firstDifference } from '#simulator';
-import { isSupervisorAbsent, nodes, type Options, type Simulated, simulate } from './testing/simulate.ts';
+import { isSupervisorAbsent, nodes, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], options: Options = {}): Promise<Simulated> {
   return simulate('whole_runs.py', { ...options, args: ['--call', ...words] });
@@ -49,6 +50,21 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
     onTestFinished(() => closeSync(inherited));
     using run = await call(['list_descriptors']);
     expect(run.logs[0]).toBe('0 1 2\n');
+  });
+
+  test.each([
+    ['thread.closeCopies()', 'a thread holds no copied descriptor between its calls'],
+    ['this.#arriving.shift()', 'a connection delivers each packet once, in order'],
+  ])('stops at an invariant if the supervisor leaves out %s', async (expression, fact) => {
+    vi.stubEnv('NODE_OPTIONS', `--import=${pathToFileURL(join(programs, '../sabotage.ts')).href}`);
+    vi.stubEnv('BALLOTPROOF_SABOTAGE', expression);
+    const errors = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      errors.mockRestore();
+    });
+    await expect(call(['race', 'word'])).rejects.toThrow('the supervisor of the simulation ended with status 1');
+    expect(errors.mock.calls.map(([text]) => String(text)).join('')).toContain(`does not hold: ${fact}`);
   });
 
   test('refuses UDP', async () => {
