@@ -1,17 +1,13 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { callNumbers, type Filter, lengthOf, spansOf } from '#simulator/tracer';
 import type { Host } from './host.ts';
-import type { Handlers } from './system-calls/handlers.ts';
 import type { Thread } from './thread.ts';
 
 type Watched = Readonly<{ device: number; inode: number; at: number }>;
 
 const pageBytes = 4096;
 /** The calls that stop only the programs of a node with a watched byte. */
-const extraCalls = 'pread64 preadv munmap';
-
-/** `ReadWatch.note` has seen these calls, and the kernel runs them. */
-export const watchedCalls: Handlers = { [extraCalls]: () => undefined };
+export const watchedCalls = 'pread64 preadv munmap';
 
 /** Notes whether a node reads certain bytes of its files, with a system call or through a mapping. Each byte has a number. */
 export class ReadWatch {
@@ -39,7 +35,7 @@ export class ReadWatch {
   /** The filter for the next start of the node. */
   filter(usual: Filter): Filter {
     if (this.#unread.size === 0 || !('untraced' in usual)) return usual;
-    return { ...usual, untraced: usual.untraced.filter((call) => !callNumbers(extraCalls).includes(call)) };
+    return { ...usual, untraced: usual.untraced.filter((call) => !callNumbers(watchedCalls).includes(call)) };
   }
 
   /** Call it before each system call. */

@@ -32,8 +32,7 @@ const realStartMs = realClock.wallMs();
 const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/|\/node_modules\/))\//;
 
 export const fileCalls: Handlers = handlers({
-  'open openat creat': (thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }) =>
-    open(thread, folder, nameAt, flags),
+  'open openat creat': open,
   'stat lstat fstat newfstatat': giveStatus,
   flock: (thread, { operation }) => {
     if ((operation & LOCK_NB) === 0) lock(thread, { operation: operation | LOCK_NB });
@@ -44,7 +43,7 @@ export const fileCalls: Handlers = handlers({
   },
 });
 
-function open(thread: Thread, folder: number, nameAt: number, flags: number): void {
+function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }: Arguments<'openat creat'>): void {
   const { tid, host, process, world } = thread;
   const path = pathAt(tid, folder, nameAt);
   const { disk } = host;
@@ -82,11 +81,7 @@ function isLog(thread: Thread, path: string): boolean {
 }
 
 /** The changes that lead a call to the file that replaces `path`. Undefined: none does; null: it is hidden. */
-function redirection(
-  thread: Thread,
-  path: string,
-  other: string | null = machinePath(path),
-): AnyArguments | undefined | null {
+function redirection(thread: Thread, path: string, other = machinePath(path)): AnyArguments | undefined | null {
   if (other === null || other === path) return other === null ? null : undefined;
   thread.host.clock.page.bytes.write(`${other}\0`, page.path);
   return { nameAt: thread.process.space.clockPage + page.path };

@@ -6,7 +6,7 @@ import { ERROR } from '../linux.ts';
 import type { FutexWaiter, Process } from '../process.ts';
 import type { Thread } from '../thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
-import { sharedPlaceAt } from './shared-memory.ts';
+import { sharedParts } from './shared-memory.ts';
 
 const OPERATION = { WAIT: 0, WAKE: 1, REQUEUE: 3, COMPARE_AND_REQUEUE: 4, WAIT_BITSET: 9, WAKE_BITSET: 10 } as const;
 const PRIVATE = 128;
@@ -98,8 +98,8 @@ function requeue(thread: Thread, args: Futex, compares: boolean): void {
 }
 
 function keyOf(thread: Thread, { operation, wordAt }: Futex, address = wordAt): Key {
-  const place = (operation & PRIVATE) === 0 ? sharedPlaceAt(thread, address) : null;
-  return place === null ? address : `${place.device}/${place.inode}/${place.offset}`;
+  const part = (operation & PRIVATE) === 0 ? sharedParts(thread, address, 1)[0] : undefined;
+  return part === undefined ? address : `${part.device}/${part.inode}/${part.range.from}`;
 }
 
 function tableOf({ process, world }: Thread, key: Key): Map<Key, FutexWaiter[]> {

@@ -1,6 +1,5 @@
 import { callNumbers } from '#simulator/tracer';
 import { ERROR, US } from '../linux.ts';
-import { watchedCalls } from '../read-watch.ts';
 import type { Thread } from '../thread.ts';
 import { countCall } from './count-call.ts';
 import { descriptorCalls } from './descriptors.ts';
@@ -34,16 +33,7 @@ const missingCalls: Handlers = {
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(
-  fileCalls,
-  mappingCalls,
-  descriptorCalls,
-  readCalls,
-  watchedCalls,
-  execCalls,
-  machineCalls,
-  missingCalls,
-);
+const quiet = byNumber(fileCalls, mappingCalls, descriptorCalls, readCalls, execCalls, machineCalls, missingCalls);
 const counted = byNumber(
   timeCalls,
   timerCalls,

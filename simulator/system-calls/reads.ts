@@ -2,9 +2,10 @@
 import type { Arguments } from '#simulator/tracer';
 import { controlDescriptor } from '../ask.ts';
 import { MESSAGE, POLL, pollNow } from '../linux.ts';
+import { watchedCalls } from '../read-watch.ts';
 import type { Thread } from '../thread.ts';
 import { countCall } from './count-call.ts';
-import { type Handlers, handlers } from './handlers.ts';
+import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { giveRandomBytes } from './machine.ts';
 import { answerError, mayFail } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';
@@ -19,6 +20,7 @@ export const readCalls: Handlers = handlers({
     else if (args.size > 0) read(thread, args);
   },
   readv: read,
+  [watchedCalls]: runInKernel, // `ReadWatch.note` has seen them
   recvfrom: (thread, args) => {
     if (args.addressAt !== 0) hideSender(thread, args.descriptor, args.addressSizeAt);
     read(thread, args);

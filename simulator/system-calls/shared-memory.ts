@@ -12,9 +12,7 @@ export const MAP_SHARED = 1;
 export const PROT_WRITE = 2;
 const MAP_ANONYMOUS = 0x20;
 
-/** A place in a file. `device` is as in `stat`. */
-export type SharedPlace = Readonly<{ device: number; inode: number; offset: number }>;
-
+/** `device` is as in `stat`. */
 export type SharedPart = Readonly<{ device: number; inode: number; range: Range; path: string }>;
 
 /** The hosts that have mapped a file of their disk for reading. Only there can `mprotect` make one writable. */
@@ -38,12 +36,6 @@ export const mappingCalls: Handlers = handlers({
     }
   },
 });
-
-/** Null: the memory at this address is private. */
-export function sharedPlaceAt(thread: Thread, address: number): SharedPlace | null {
-  const [part] = sharedParts(thread, address, 1);
-  return part === undefined ? null : { device: part.device, inode: part.inode, offset: part.range.from };
-}
 
 /** The parts of files that this memory shows. */
 export function sharedParts({ tid }: Thread, address: number, length: number): readonly SharedPart[] {

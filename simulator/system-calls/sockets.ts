@@ -29,12 +29,8 @@ export const socketCalls: Handlers = handlers({
   socket: (thread, { family, type: typeAndFlags, protocol }) => {
     const type = typeAndFlags & 15;
     if (family === FAMILY.UNIX || family === FAMILY.NETLINK) return;
-    if (family !== FAMILY.INET)
-      return answerMissing(
-        thread,
-        family === AF_INET6 ? 'an IPv6 socket' : `a socket of family ${family}`,
-        'EAFNOSUPPORT',
-      );
+    if (family === AF_INET6) return answerMissing(thread, 'an IPv6 socket', 'EAFNOSUPPORT');
+    if (family !== FAMILY.INET) return answerMissing(thread, `a socket of family ${family}`, 'EAFNOSUPPORT');
     const isTcp = type === SOCK_STREAM && (protocol === 0 || protocol === IPPROTO_TCP);
     if (!isTcp && type !== SOCK_DGRAM)
       return answerMissing(thread, `a socket of type ${type} and protocol ${protocol}`, 'EPROTONOSUPPORT');

@@ -18,18 +18,13 @@ export const syncCalls: Handlers = handlers({
     thread.host.rules.apply(thread, () => {
       const file = openFile(thread, descriptor);
       if (file === null || !(file.isFile || fstatSync(file.copy).isDirectory())) return;
-      const disk = diskOf(thread, file);
-      if (disk === null) return thread.answer(0);
       const isDataOnly = thread.callName === 'fdatasync' && file.isFile;
-      sync(thread, disk, { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
+      sync(thread, diskOf(thread, file), { parts: [{ inode: file.inode, range: wholeFile }], isDataOnly }, 0);
     }),
-  sync: (thread) => (thread.host.disk === null ? thread.answer(0) : sync(thread, thread.host.disk, 'everything', 0)),
+  sync: (thread) => sync(thread, thread.host.disk, 'everything', 0),
   syncfs: (thread, { descriptor }) => {
     const file = openFile(thread, descriptor);
-    if (file === null) return;
-    const disk = diskOf(thread, file);
-    if (disk === null) thread.answer(0);
-    else sync(thread, disk, 'everything', 0);
+    if (file !== null) sync(thread, diskOf(thread, file), 'everything', 0);
   },
   msync: (thread, { memoryAt, size, flags }) => {
     const { disk } = thread.host;
@@ -43,8 +38,9 @@ export const syncCalls: Handlers = handlers({
   sync_file_range: runInKernel, // it makes nothing durable
 });
 
-/** The thread gets `result`, unless the disk is broken. */
-export function sync(thread: Thread, disk: Disk, request: SyncRequest, result: number): void {
+/** The thread gets `result`, unless the disk is broken. `disk` null: the file is on no simulated disk. */
+export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, result: number): void {
+  if (disk === null) return thread.answer(result);
   const end = disk.cache.beginSync(request);
   thread.waitUntil({
     deadline: thread.host.clock.after(disk.drawSyncNs()),

@@ -57,15 +57,12 @@ function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev se
     if (!target.blocks) return streams.add(thread.process, descriptor, socket);
     if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
     const spans = spansOf(thread.memory, args);
-    if (lengthOf(spans) <= sureBytes || target.hasDatagrams)
-      return thread.waitUntil(streamWait(thread, target, 'out', () => void answerError(thread, target, 'out')));
-    if (messageAt !== undefined && thread.memory.readWord(messageAt + controlSizeAt) !== 0) {
+    const whenWritable = (go: () => void): void => thread.waitUntil(streamWait(thread, target, 'out', go));
+    if (lengthOf(spans) <= sureBytes || target.hasDatagrams) whenWritable(() => answerError(thread, target, 'out'));
+    else if (messageAt !== undefined && thread.memory.readWord(messageAt + controlSizeAt) !== 0) {
       // Only the program itself can pass its descriptors. It may get a short write.
-      return thread.waitUntil(
-        streamWait(thread, target, 'out', () => thread.execute({ flags: flags | MESSAGE.DONT_WAIT })),
-      );
-    }
-    writeInParts(thread, target, spans);
+      whenWritable(() => thread.execute({ flags: flags | MESSAGE.DONT_WAIT }));
+    } else writeInParts(thread, target, spans);
   });
 }
 

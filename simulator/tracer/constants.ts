@@ -15,9 +15,3 @@ export const SYS: Readonly<Record<Words<typeof ownCalls>, number>> = callTable(o
 export const ERRNO: typeof constants.errno = constants.errno;
 
 export const SIGNAL = { TRAP: 5, KILL: 9, SEGV: 11, CONT: 18, STOP: 19 } as const;
-
-export const FCNTL = { GETFL: 3, SETFL: 4, SETPIPE_SZ: 1031 } as const;
-
-export const OPEN = { NONBLOCK: 0x800, CLOEXEC: 0x80000 } as const;
-
-export const POLL = { IN: 1, OUT: 4 } as const;

@@ -1,9 +1,9 @@
 // Importing this loads the FFI package. Only a process that traces does so; others import `#simulator/tracer/availability`, `#simulator/tracer/call-numbers` and `#simulator/tracer/vdso`.
 export { type AnyArguments, type Arguments, placeOf } from './call-arguments.ts';
 export { callName, callNumber, callNumbers } from './call-numbers.ts';
-export { ERRNO, FCNTL, OPEN, POLL, SIGNAL, SYS } from './constants.ts';
+export { ERRNO, SIGNAL, SYS } from './constants.ts';
 export { Injector } from './injector.ts';
-export { killAndReap, launch, type Program } from './launch.ts';
+export { launch, type Program } from './launch.ts';
 export { RemoteMemory } from './memory.ts';
 export { check, letSignalInterrupt, NativeBuffer, syscall } from './native.ts';
 export {
