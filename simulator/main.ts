@@ -1,15 +1,15 @@
 /** The supervisor of one simulated run. It is the first process of new namespaces, so everything that it starts ends with it. */
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CommandInput } from './command-input.ts';
-import { Controller, tellCommand } from './control.ts';
-import { CoreChoice } from './core-choice.ts';
-import { killProcesses } from './lifecycle.ts';
+import { CommandInput } from './control/command-input.ts';
+import { Controller, tellCommand } from './control/control.ts';
 import { CALL, MS, SECOND } from './linux.ts';
+import { killProcesses } from './processes/lifecycle.ts';
 import type { EndReason } from './protocol.ts';
-import { Refusal } from './refusal.ts';
+import { Refusal } from './refusals/refusal.ts';
+import { Watchdog } from './refusals/watchdog.ts';
 import { runWorld } from './run-world.ts';
-import { prepareSandbox } from './sandbox.ts';
-import { Watchdog } from './watchdog.ts';
+import { CoreChoice } from './sandbox/core-choice.ts';
+import { prepareSandbox } from './sandbox/sandbox.ts';
 import { World } from './world.ts';
 
 /** Unwinds the supervisor from a wait for a thread. */

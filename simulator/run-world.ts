@@ -1,4 +1,4 @@
-import { takeTurn } from './take-turn.ts';
+import { takeTurn } from './processes/take-turn.ts';
 import type { World } from './world.ts';
 
 /** While threads of nodes can run, their sockets are looked at only after this many turns. */

@@ -2,19 +2,19 @@ import { invariant, type Rng, seededRng } from '#foundation';
 import type { Exit } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import type { Arguments } from '#simulator/tracer';
-import { Agenda } from './agenda.ts';
-import { Gaps } from './gaps.ts';
-import { Host } from './host.ts';
+import { Agenda } from './clock/agenda.ts';
+import { Host } from './machine/host.ts';
 import { Network } from './network/network.ts';
 import { places } from './places.ts';
-import type { FutexWaiter } from './process.ts';
-import { ProcessIds } from './process-ids.ts';
+import type { FutexWaiter } from './processes/process.ts';
+import { ProcessIds } from './processes/process-ids.ts';
+import type { Thread } from './processes/thread.ts';
+import { Turns } from './processes/turns.ts';
 import type { ControllerEvent, EndReason, SimulationRequest } from './protocol.ts';
-import { Spins } from './spins.ts';
-import type { Thread } from './thread.ts';
-import { Trace } from './trace.ts';
-import { Turns } from './turns.ts';
-import type { Watchdog } from './watchdog.ts';
+import { Gaps } from './refusals/gaps.ts';
+import { Spins } from './refusals/spins.ts';
+import type { Watchdog } from './refusals/watchdog.ts';
+import { Trace } from './trace-file/trace.ts';
 
 /** How the simulation reaches its controller. */
 export interface ControlChannel {

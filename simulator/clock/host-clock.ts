@@ -1,8 +1,8 @@
 import { closeSync, ftruncateSync, openSync } from 'node:fs';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import type { Agenda } from '../agenda.ts';
 import { CALL, MS, SECOND } from '../linux.ts';
 import type { SeenClocks } from '../protocol.ts';
+import type { Agenda } from './agenda.ts';
 import { page } from './clock-code.ts';
 
 /** A time on one of the clocks of a host. */

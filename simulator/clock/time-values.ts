@@ -1,6 +1,6 @@
 /** `struct timespec` and `struct timeval` in the memory of a program. `unitNs` is 1 for the first, and `US` for the second. */
 import { SECOND } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 import type { Deadline } from './host-clock.ts';
 
 /** REALTIME, REALTIME_COARSE, REALTIME_ALARM and TAI. */

@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import type { Rng } from '#foundation';
-import { Timer } from '../agenda.ts';
-import type { Descriptor } from '../descriptor.ts';
-import type { Host } from '../host.ts';
+import { Timer } from '../clock/agenda.ts';
 import { ERROR, MS, SECOND, US } from '../linux.ts';
-import { bindDirectory, mountMemory, unmount } from '../mounts.ts';
+import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
 import type { DiskTrouble } from '../protocol.ts';
+import { bindDirectory, mountMemory, unmount } from '../sandbox/mounts.ts';
 import { inPages, pageBytes, type Range } from './file-content.ts';
 import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';

@@ -1,7 +1,7 @@
 /** IPv4 addresses as numbers, and `struct sockaddr_in` in the memory of a program. */
 import type { Arguments } from '#simulator/tracer';
 import { FAMILY } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 
 export type Address = Readonly<{ ip: number; port: number }>;
 

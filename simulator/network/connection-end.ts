@@ -1,9 +1,9 @@
 import { invariant } from '#foundation';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { Timer } from '../agenda.ts';
-import type { Host } from '../host.ts';
+import { Timer } from '../clock/agenda.ts';
 import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
-import type { PacketKind } from '../trace-record.ts';
+import type { Host } from '../machine/host.ts';
+import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { Address } from './addresses.ts';
 import { nextRetryNs } from './route.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';

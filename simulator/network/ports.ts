@@ -1,7 +1,7 @@
 import type { Rng } from '#foundation';
-import type { Host } from '../host.ts';
 import { ERROR } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Host } from '../machine/host.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Address, addressText, hostAddress, interfaceAddress, isLoopback } from './addresses.ts';
 import type { ConnectionEnd } from './connection-end.ts';
 import type { Socket } from './network.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Agenda } from '../agenda.ts';
+import { Agenda } from '../clock/agenda.ts';
 import { intBytes, OPTION, SocketOptions } from './socket-options.ts';
 import { Timeouts } from './timeouts.ts';
 

@@ -1,4 +1,4 @@
-import { type Agenda, Timer } from '../agenda.ts';
+import { type Agenda, Timer } from '../clock/agenda.ts';
 import { OPTION, type SocketOptions } from './socket-options.ts';
 
 /** What the timeouts need from their end of a connection. */

@@ -1,5 +1,5 @@
 import { US } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 
 /** What a call costs a node. Computing costs nothing. */
 export const callNs: number = US;

@@ -1,11 +1,11 @@
 /** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
 import { constants } from 'node:fs';
 import { type Arguments, AT_FDCWD, lengthOf, pathAt, spansOf } from '#simulator/tracer';
-import type { Descriptor } from '../descriptor.ts';
 import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { diskOf, sync } from './syncs.ts';
 

@@ -3,8 +3,8 @@ import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDeadline, readDuration } from '../clock/time-values.ts';
 import { ERROR } from '../linux.ts';
-import type { FutexWaiter, Process } from '../process.ts';
-import type { Thread } from '../thread.ts';
+import type { FutexWaiter, Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 

@@ -1,6 +1,6 @@
 import type { AnyArguments, Arguments } from '#simulator/tracer';
 import { ERROR } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 
 /** Handles the call at which a thread stands. It answers the call, or lets the thread wait. If it does neither, the kernel runs the call. */
 export type Handler<Args = AnyArguments> = (thread: Thread, args: Args) => void;

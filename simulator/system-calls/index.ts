@@ -1,6 +1,6 @@
 import { callNumbers } from '#simulator/tracer';
 import { ERROR, US } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 import { countCall } from './count-call.ts';
 import { descriptorCalls } from './descriptors.ts';
 import { fileWriteCalls } from './file-writes.ts';

@@ -1,8 +1,8 @@
 /** What programs ask about their machine and their user. */
 import type { Arguments } from '#simulator/tracer';
 import { ERROR, MS, SECOND } from '../linux.ts';
-import { memoryBytes, userId } from '../machine-files.ts';
-import type { Thread } from '../thread.ts';
+import { memoryBytes, userId } from '../machine/machine-files.ts';
+import type { Thread } from '../processes/thread.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
 
 const RLIMIT_NOFILE = 7;

@@ -4,8 +4,8 @@ import { AT_FDCWD, pathAt } from '#simulator/tracer';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt, withoutLinks } from '../disk/name-journal.ts';
 import { ERROR } from '../linux.ts';
-import { machinePath } from '../machine-files.ts';
-import type { Thread } from '../thread.ts';
+import { machinePath } from '../machine/machine-files.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
 const RENAME_EXCHANGE = 2;

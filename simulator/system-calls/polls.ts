@@ -3,8 +3,8 @@ import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDuration, timeWords } from '../clock/time-values.ts';
 import { ERROR, MS, POLL, pollNow, US, type Watched } from '../linux.ts';
-import { readMask } from '../signal-state.ts';
-import type { Thread } from '../thread.ts';
+import { readMask } from '../processes/signal-state.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 
 /** `timeoutNs` null: none. `watched` is called only if the call may wait. `clear` makes the result say that nothing is ready. */

@@ -1,8 +1,8 @@
-/** Starting, ending and waiting for processes and threads. `lifecycle.ts` handles the events that follow. */
+/** Starting, ending and waiting for processes and threads. `processes/lifecycle.ts` handles the events that follow. */
 import { AT_FDCWD, pathAt } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
-import { canTakeSignal } from '../signal-state.ts';
-import type { Thread } from '../thread.ts';
+import { canTakeSignal } from '../processes/signal-state.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
 const WNOHANG = 1;

@@ -1,9 +1,9 @@
 /** Reading. A read of a file is quiet; one of a stream counts, and may wait. */
 import type { Arguments } from '#simulator/tracer';
-import { controlDescriptor } from '../ask.ts';
+import { controlDescriptor } from '../control/ask.ts';
+import { watchedCalls } from '../disk/read-watch.ts';
 import { MESSAGE, POLL, pollNow } from '../linux.ts';
-import { watchedCalls } from '../read-watch.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 import { countCall } from './count-call.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { giveRandomBytes } from './machine.ts';

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import type { Disk, DiskFile } from '../disk/disk.ts';
 import type { Range } from '../disk/file-content.ts';
 import { statusAt } from '../disk/name-journal.ts';
-import type { Host } from '../host.ts';
-import type { Process } from '../process.ts';
-import type { Thread } from '../thread.ts';
+import type { Host } from '../machine/host.ts';
+import type { Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
 export const MAP_SHARED = 1;

@@ -2,11 +2,11 @@
 import { fileTextOrNull } from '#foundation';
 import { type Arguments, syscall } from '#simulator/tracer';
 import { readDuration } from '../clock/time-values.ts';
-import { signalProcess } from '../lifecycle.ts';
 import { CALL, ERROR, SIGNAL } from '../linux.ts';
-import type { Process } from '../process.ts';
-import { noticeSignal, readMask, signalState } from '../signal-state.ts';
-import type { Thread } from '../thread.ts';
+import { signalProcess } from '../processes/lifecycle.ts';
+import type { Process } from '../processes/process.ts';
+import { noticeSignal, readMask, signalState } from '../processes/signal-state.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 
 /** Whichever thread gets them, they act on the whole process. */

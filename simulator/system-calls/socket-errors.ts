@@ -1,10 +1,10 @@
 /** The errors of TCP sockets. The kernel has only a unix socket, and would show a reset or a timeout as an orderly end. */
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import type { Descriptor } from '../descriptor.ts';
 import { CALL, ERROR } from '../linux.ts';
 import type { Socket } from '../network/network.ts';
 import { SOL_SOCKET } from '../network/unix-sockets.ts';
-import type { Thread } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
 
 const SO_ERROR = 4;
 const ignored = new NativeBuffer(8);

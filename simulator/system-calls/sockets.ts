@@ -1,13 +1,13 @@
 /** Sockets. TCP over IPv4 is simulated. Unix sockets are real, but reach only programs of the simulation. */
 import { type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
-import type { Descriptor } from '../descriptor.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FAMILY, FLAG } from '../linux.ts';
 import { giveAddress, loopback, readAddress } from '../network/addresses.ts';
 import type { Socket } from '../network/network.ts';
 import { intBytes, OPTION } from '../network/socket-options.ts';
 import { SOCK_STREAM, withFixedBuffer } from '../network/unix-sockets.ts';
-import type { Thread } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
 import { answerMissing, type Handler, type Handlers, handlers } from './handlers.ts';
 import { takeError } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';

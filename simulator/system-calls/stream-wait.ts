@@ -1,7 +1,7 @@
-import type { Descriptor } from '../descriptor.ts';
 import { ERROR, POLL, pollNow, SECOND, US } from '../linux.ts';
 import { OPTION } from '../network/socket-options.ts';
-import type { Thread, Wait } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread, Wait } from '../processes/thread.ts';
 import { runInKernel } from './handlers.ts';
 
 const timeLimits = { in: OPTION.RECEIVE_TIMEOUT, out: OPTION.SEND_TIMEOUT } as const;

@@ -1,12 +1,12 @@
 /** Syncs. One of a node's disk takes time, and covers what was written before it began. No sync reaches a real disk. */
 import { fstatSync, readlinkSync } from 'node:fs';
-import type { Descriptor } from '../descriptor.ts';
 import type { Disk } from '../disk/disk.ts';
 import { wholeFile } from '../disk/file-content.ts';
 import type { SyncRequest } from '../disk/page-cache.ts';
 import { ERROR } from '../linux.ts';
 import { nodePlaces } from '../places.ts';
-import type { Thread } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 

@@ -2,7 +2,7 @@
 import type { Deadline } from '../clock/host-clock.ts';
 import { isWallClock, readDeadline, readDuration, timeWords } from '../clock/time-values.ts';
 import { ERROR, MS, SECOND, US } from '../linux.ts';
-import type { Thread } from '../thread.ts';
+import type { Thread } from '../processes/thread.ts';
 import { callNs } from './count-call.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
 

@@ -1,14 +1,14 @@
 /** Timers that send SIGALRM, and timers that are descriptors. */
 import { readdirSync, readFileSync, writeSync } from 'node:fs';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { Timer } from '../agenda.ts';
+import { Timer } from '../clock/agenda.ts';
 import type { Deadline } from '../clock/host-clock.ts';
 import { isWallClock, readDeadline, readDuration, timeWords } from '../clock/time-values.ts';
-import type { Host } from '../host.ts';
-import { signalProcess } from '../lifecycle.ts';
 import { CALL, ERROR, POLL, pollNow, SECOND, SIGNAL, US } from '../linux.ts';
-import type { Process } from '../process.ts';
-import type { Thread } from '../thread.ts';
+import type { Host } from '../machine/host.ts';
+import { signalProcess } from '../processes/lifecycle.ts';
+import type { Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
 const ITIMER_REAL = 0;

@@ -1,10 +1,10 @@
 /** Writing. The kernel must never block, because the thread has the turn. So the supervisor makes a large blocking write itself. */
 import { type Arguments, lengthOf, NativeBuffer, type Span, spansOf, syscall } from '#simulator/tracer';
-import { controlDescriptor } from '../ask.ts';
-import type { Descriptor } from '../descriptor.ts';
+import { controlDescriptor } from '../control/ask.ts';
 import { CALL, MESSAGE } from '../linux.ts';
 import type { Socket } from '../network/network.ts';
-import type { Thread } from '../thread.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
 import { writeFile } from './file-writes.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { answerError, mayFail } from './socket-errors.ts';

@@ -4,7 +4,7 @@
  */
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
-import { ask } from '../ask.ts';
+import { ask } from '../control/ask.ts';
 import type { Control, ControllerEvent } from '../protocol.ts';
 
 const port = 19_000;

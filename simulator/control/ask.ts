@@ -1,5 +1,5 @@
 import { readSync, writeSync } from 'node:fs';
-import type { Control } from './protocol.ts';
+import type { Control } from '../protocol.ts';
 
 /** No file has this descriptor. The supervisor takes what the controller writes to it as a request, and answers the next reads. */
 export const controlDescriptor = 1_000_000;

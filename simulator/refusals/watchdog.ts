@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { callName, letSignalInterrupt, NativeBuffer, type Report, syscall, waitFor } from '#simulator/tracer';
-import { CALL, SECOND, SIGNAL } from './linux.ts';
-import type { Thread } from './thread.ts';
+import { CALL, SECOND, SIGNAL } from '../linux.ts';
+import type { Thread } from '../processes/thread.ts';
 
 const tickMs = 250;
 /** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */

@@ -1,5 +1,5 @@
 import { openSync, writeSync } from 'node:fs';
-import type { Host } from './host.ts';
+import type { Host } from '../machine/host.ts';
 
 /** The limit of a kernel is at least 32768. */
 const ranges = { nodes: [1000, 24_000], clients: [24_000, 32_000] } as const;

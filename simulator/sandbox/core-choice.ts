@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { cpus } from 'node:os';
 import { SystemClock } from '#foundation';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, MS } from './linux.ts';
+import { CALL, MS } from '../linux.ts';
 
 const everyMs = 300;
 const idleShareMin = 0.6;

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL } from './linux.ts';
+import { CALL } from '../linux.ts';
 
 const [MS_BIND, MS_REC] = [0x1000, 0x4000];
 const MNT_DETACH = 2;

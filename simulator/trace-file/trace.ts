@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { crc32, gzipSync } from 'node:zlib';
-import type { Host } from './host.ts';
-import type { Thread } from './thread.ts';
+import type { Host } from '../machine/host.ts';
+import type { Thread } from '../processes/thread.ts';
 import { noReceiver, type PacketKind, packetKinds, record } from './trace-record.ts';
 
 const recordsPerBlock = 16_384;

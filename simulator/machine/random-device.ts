@@ -7,8 +7,8 @@ import { closeSync, fstatSync, openSync, readFileSync, writeFileSync } from 'nod
 import { basename } from 'node:path';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
 import { dynamicSymbols, patchCode } from '#simulator/tracer/vdso';
-import { CALL } from './linux.ts';
-import { places } from './places.ts';
+import { CALL } from '../linux.ts';
+import { places } from '../places.ts';
 
 /** `address`: as the ELF file has it. */
 type Patch = Readonly<{ address: number; code: Buffer }>;

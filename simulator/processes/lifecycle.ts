@@ -3,12 +3,12 @@ import { openSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Command } from '#interfaces';
 import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
-import type { Host } from './host.ts';
-import { CALL, SIGNAL } from './linux.ts';
+import { CALL, SIGNAL } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import { callFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
 import { Process } from './process.ts';
 import { noticeSignal } from './signal-state.ts';
-import { callFilter } from './system-calls/untraced.ts';
 import { Thread } from './thread.ts';
 
 export type Ended = Extract<Report, { kind: 'ended' }>;

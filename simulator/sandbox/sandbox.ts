@@ -1,12 +1,12 @@
 import { closeSync, mkdirSync, openSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, FAMILY, FLAG } from './linux.ts';
-import { machineFiles } from './machine-files.ts';
+import { CALL, FAMILY, FLAG } from '../linux.ts';
+import { machineFiles } from '../machine/machine-files.ts';
+import { interfaceAddress } from '../network/addresses.ts';
+import { packagesFolder, places } from '../places.ts';
+import type { SimulationRequest } from '../protocol.ts';
 import { bindDirectory, mountMemory } from './mounts.ts';
-import { interfaceAddress } from './network/addresses.ts';
-import { packagesFolder, places } from './places.ts';
-import type { SimulationRequest } from './protocol.ts';
 
 const RLIMIT = { STACK: 3, CORE: 4 } as const;
 const INTERFACE = { SET_FLAGS: 0x8914, SET_ADDRESS: 0x8916, UP: 1 } as const;

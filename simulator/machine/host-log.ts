@@ -1,10 +1,10 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { hiddenSecrets } from '#foundation';
-import { Timer } from './agenda.ts';
-import type { Descriptor } from './descriptor.ts';
+import { Timer } from '../clock/agenda.ts';
+import { MS } from '../linux.ts';
+import { nodePlaces } from '../places.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
 import type { Host } from './host.ts';
-import { MS } from './linux.ts';
-import { nodePlaces } from './places.ts';
 
 /** Lines that are written within this time get the time of the first. */
 const gatherNs = 2 * MS;

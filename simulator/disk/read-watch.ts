@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { callNumbers, type Filter, lengthOf, spansOf } from '#simulator/tracer';
-import type { Host } from './host.ts';
-import type { Thread } from './thread.ts';
+import type { Host } from '../machine/host.ts';
+import type { Thread } from '../processes/thread.ts';
 
 type Watched = Readonly<{ device: number; inode: number; at: number }>;
 

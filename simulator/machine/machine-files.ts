@@ -1,6 +1,6 @@
 /** The machine that programs see: one processor, 4 GiB, and one user. Files that tell about the real one are replaced or hidden. */
-import { addressText, hostAddress } from './network/addresses.ts';
-import { places } from './places.ts';
+import { addressText, hostAddress } from '../network/addresses.ts';
+import { places } from '../places.ts';
 
 export const memoryBytes: number = 4 * 2 ** 30;
 export const userId = 1000;

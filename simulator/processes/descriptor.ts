@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, FLAG } from './linux.ts';
-import { SOCK_STREAM, SOL_SOCKET } from './network/unix-sockets.ts';
+import { CALL, FLAG } from '../linux.ts';
+import { SOCK_STREAM, SOL_SOCKET } from '../network/unix-sockets.ts';
 
 const status = new NativeBuffer(144);
 const count = new NativeBuffer(8);

@@ -2,10 +2,10 @@ import { constants, readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, Injector, resumeUntilReturn, waitFor } from '#simulator/tracer';
 import { patchCode, readVdso } from '#simulator/tracer/vdso';
-import { page, virtualVdso } from './clock/clock-code.ts';
-import { MAP_SHARED, READ_AND_WRITE } from './clock/host-clock.ts';
-import { CALL } from './linux.ts';
-import { seedProgram } from './random-device.ts';
+import { page, virtualVdso } from '../clock/clock-code.ts';
+import { MAP_SHARED, READ_AND_WRITE } from '../clock/host-clock.ts';
+import { CALL } from '../linux.ts';
+import { seedProgram } from '../machine/random-device.ts';
 import type { Thread } from './thread.ts';
 
 const [AT_ENTRY, AT_RANDOM] = [9n, 25n];

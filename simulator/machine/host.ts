@@ -1,17 +1,17 @@
 import { createCipheriv, hash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import type { Rng } from '#foundation';
-import { CallRules } from './call-rules.ts';
-import { HostClock } from './clock/host-clock.ts';
-import { Disk } from './disk/disk.ts';
+import { HostClock } from '../clock/host-clock.ts';
+import { Disk } from '../disk/disk.ts';
+import { ReadWatch } from '../disk/read-watch.ts';
+import { isPolledReady, pollNow, SECOND, type Watched } from '../linux.ts';
+import { nodePlaces } from '../places.ts';
+import { KnownStreams } from '../processes/known-streams.ts';
+import type { Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
+import { CallRules } from '../system-calls/call-rules.ts';
+import type { World } from '../world.ts';
 import { HostLog } from './host-log.ts';
-import { KnownStreams } from './known-streams.ts';
-import { isPolledReady, pollNow, SECOND, type Watched } from './linux.ts';
-import { nodePlaces } from './places.ts';
-import type { Process } from './process.ts';
-import { ReadWatch } from './read-watch.ts';
-import type { Thread } from './thread.ts';
-import type { World } from './world.ts';
 
 const clockStepNs = 100;
 

@@ -2,16 +2,16 @@ import { writeFileSync } from 'node:fs';
 import type { Exit } from '#interfaces';
 import type { Link } from '#nemesis';
 import { type Arguments, check, NativeBuffer, syscall } from '#simulator/tracer';
-import type { Disk } from './disk/disk.ts';
-import type { Host } from './host.ts';
-import { killProcesses, signalProcess, startProgram } from './lifecycle.ts';
-import { CALL, FLAG, MS, SIGNAL } from './linux.ts';
-import type { Route } from './network/route.ts';
-import { nodePlaces } from './places.ts';
-import type { Control, ControllerEvent, SupervisorMessage } from './protocol.ts';
-import { rescheduleTimers } from './system-calls/timers.ts';
-import type { Thread } from './thread.ts';
-import type { ControlChannel, World } from './world.ts';
+import type { Disk } from '../disk/disk.ts';
+import { CALL, FLAG, MS, SIGNAL } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import type { Route } from '../network/route.ts';
+import { nodePlaces } from '../places.ts';
+import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { Control, ControllerEvent, SupervisorMessage } from '../protocol.ts';
+import { rescheduleTimers } from '../system-calls/timers.ts';
+import type { ControlChannel, World } from '../world.ts';
 
 const standardOutput = 1;
 

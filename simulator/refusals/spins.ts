@@ -1,6 +1,6 @@
 import { callNumbers } from '#simulator/tracer';
-import { MS, SECOND, US } from './linux.ts';
-import type { Thread } from './thread.ts';
+import { MS, SECOND, US } from '../linux.ts';
+import type { Thread } from '../processes/thread.ts';
 
 /** `ns`: the time that one round stands for. `usual`: so many rounds in a row are no sign of a loop. */
 type Loop = Readonly<{ deed: string; ns: number; usual: number }>;

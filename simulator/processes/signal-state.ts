@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { SIGNAL } from './linux.ts';
+import { SIGNAL } from '../linux.ts';
 import type { Process } from './process.ts';
 import type { Thread } from './thread.ts';
 

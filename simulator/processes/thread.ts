@@ -10,15 +10,15 @@ import {
   resumeUntilReturn,
   syscall,
 } from '#simulator/tracer';
-import { Timer } from './agenda.ts';
-import type { Deadline } from './clock/host-clock.ts';
+import { Timer } from '../clock/agenda.ts';
+import type { Deadline } from '../clock/host-clock.ts';
+import { CALL, type Watched } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import { Refusal } from '../refusals/refusal.ts';
+import type { World } from '../world.ts';
 import { Descriptor } from './descriptor.ts';
-import type { Host } from './host.ts';
-import { CALL, type Watched } from './linux.ts';
 import type { Process } from './process.ts';
-import { Refusal } from './refusal.ts';
 import { canTakeSignal } from './signal-state.ts';
-import type { World } from './world.ts';
 
 /** What a thread waits for in a system call. Each `on…` completes the call; if it does nothing, the kernel runs the call. */
 export type Wait = Readonly<{

@@ -1,6 +1,6 @@
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR, POLL, pollNow } from './linux.ts';
-import type { SimulationRequest } from './protocol.ts';
+import { CALL, ERROR, POLL, pollNow } from '../linux.ts';
+import type { SimulationRequest } from '../protocol.ts';
 
 const standardInput = { descriptor: 0, events: POLL.IN };
 

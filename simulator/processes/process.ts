@@ -1,6 +1,6 @@
 import { check, syscall } from '#simulator/tracer';
-import type { Host } from './host.ts';
-import { CALL } from './linux.ts';
+import { CALL } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
 import type { Thread } from './thread.ts';
 
 /** What belongs to the memory of a process. After `vfork`, parent and child share it. */

@@ -1,6 +1,6 @@
-import { type Address, addressText } from './network/addresses.ts';
-import type { Gap } from './protocol.ts';
-import type { Thread } from './thread.ts';
+import { type Address, addressText } from '../network/addresses.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { Gap } from '../protocol.ts';
 
 /** A port scan must not fill the report. */
 const strangersPerHostMax = 3;
