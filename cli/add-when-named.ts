@@ -1,17 +1,25 @@
 import type { Command } from 'commander';
 
-/**
- * Adds a command with its name and description. `define` adds its arguments, options and action, and runs only if the command
- * line names the command. So no command loads the modules of another.
- */
-export function addWhenNamed(
-  parent: Command,
-  name: string,
-  description: string,
-  define: (command: Command) => void | Promise<void>,
-): void {
-  const command = parent.command(name).description(description);
-  parent.hook('preSubcommand', async (_parent, named) => {
-    if (named === command) await define(command);
+type Add = (command: Command, end: (status: number) => void) => void;
+
+const modules: Readonly<Record<string, () => Promise<Add>>> = {
+  check: async () => (await import('./check.ts')).addCheck,
+  explore: async () => (await import('./explore.ts')).addExplore,
+  findings: async () => (await import('./findings.ts')).addFindings,
+  hunt: async () => (await import('./simulation/commands.ts')).addHunt,
+  mutants: async () => (await import('./mutants.ts')).addMutants,
+  nightly: async () => (await import('./nightly.ts')).addNightly,
+  quorum: async () => (await import('./quorum/commands.ts')).addQuorum,
+  replay: async () => (await import('./simulation/commands.ts')).addReplay,
+  run: async () => (await import('./run-options.ts')).addRun,
+  shrink: async () => (await import('./simulation/commands.ts')).addShrink,
+  systems: async () => (await import('./systems/commands.ts')).addSystems,
+};
+
+/** Gives a command its arguments, options and action only if the command line names it. So no command loads the modules of another. */
+export function addWhenNamed(program: Command, end: (status: number) => void): void {
+  program.hook('preSubcommand', async (_program, named) => {
+    const add = await modules[named.name()]?.();
+    add?.(named, end);
   });
 }

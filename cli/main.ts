@@ -4,7 +4,7 @@ import { errorLine, NoRoute, packageRoot } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { addWhenNamed } from './add-when-named.ts';
-import { builtInHeading, exitStatuses, storeDefault, storeHelp } from './help-texts.ts';
+import { builtInHeading, exitStatuses, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { say } from './print.ts';
 import { errorStatus } from './print-error.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
@@ -65,36 +65,20 @@ export function commandLine(end: (status: number) => void): Command {
       writeErr: () => undefined, // errors are printed once, by `main`
     })
     .exitOverride();
+  addWhenNamed(program, end);
   program.commandsGroup('Test your system:');
-  addWhenNamed(
-    program,
-    'systems',
-    'write (new) and try (check) the definition of your system; list the bundled systems',
-    async (systems) => (await import('./systems/commands.ts')).addSystems(systems, end),
-  );
-  addWhenNamed(program, 'run', 'start a cluster, inject faults while clients work, and check the result', async (run) =>
-    (await import('./run-options.ts')).addRun(run, end),
-  );
-  addWhenNamed(program, 'hunt', 'try random workloads and faults until a run fails', async (hunt) =>
-    (await import('./simulation/commands.ts')).addHunt(hunt, end),
-  );
-  addWhenNamed(program, 'replay', 'repeat a run, and say whether it fails again', async (replay) =>
-    (await import('./simulation/commands.ts')).addReplay(replay, end),
-  );
-  addWhenNamed(program, 'shrink', 'reduce a failing run to a small one that still fails', async (shrink) =>
-    (await import('./simulation/commands.ts')).addShrink(shrink, end),
-  );
-  addWhenNamed(program, 'nightly', 'run a suite of tests for a limited time, and report what is new', async (nightly) =>
-    (await import('./nightly.ts')).addNightly(nightly, end),
-  );
+  program.command('systems').description('write and try the definition of your system, or list the bundled ones');
+  program.command('run').description('start a cluster, inject faults while clients work, and check the result');
+  program.command('hunt').description('try random workloads and faults until a run fails');
+  program.command('replay').description('repeat a run, and say whether it fails again');
+  program.command('shrink').description('reduce a failing run to a small one that still fails');
+  program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.commandsGroup('Results and examples:');
-  addWhenNamed(program, 'check', 'check a stored run or a history file', async (check) =>
-    (await import('./check.ts')).addCheck(check, end),
-  );
+  program.command('check').description('check a stored run or a history file');
   program
     .command('compare <run> <other>')
     .description('show two stored runs or nights side by side')
-    .option('--json', 'print the result as JSON')
+    .option('--json', jsonHelp)
     .addHelpText('after', '\nExample: ballotproof compare store/register/20261122T014915-1 store/latest')
     .action(async (one: string, other: string, options: Readonly<{ json?: boolean }>) =>
       end(await (await import('./compare.ts')).compareCommand(one, other, options)),
@@ -104,16 +88,9 @@ export function commandLine(end: (status: number) => void): Command {
     .description('list the presets of "run"')
     .addHelpText('after', '\nExample: ballotproof list')
     .action(async () => end((await import('./list.ts')).listCommand()));
-  addWhenNamed(
-    program,
-    'findings',
-    'reproduce published findings on databases, each with a control',
-    async (findings) => (await import('./findings.ts')).addFindings(findings, end),
-  );
+  program.command('findings').description('reproduce published findings on databases, each with a control');
   program.commandsGroup('Choose quorums:');
-  addWhenNamed(program, 'quorum', 'check, list, compare, break, measure and change quorum settings', async (quorum) =>
-    (await import('./quorum/commands.ts')).addQuorum(quorum, end),
-  );
+  program.command('quorum').description('check, list, compare, break, measure and change quorum settings');
   program.commandsGroup('This machine:');
   program
     .command('doctor')
@@ -130,15 +107,8 @@ export function commandLine(end: (status: number) => void): Command {
     );
   program.helpCommand('help [command]', 'show the help of a command');
   program.commandsGroup(builtInHeading);
-  addWhenNamed(program, 'explore', 'try every order of events in a small cluster', async (explore) =>
-    (await import('./explore.ts')).addExplore(explore, end),
-  );
-  addWhenNamed(
-    program,
-    'mutants',
-    'verify that deliberately broken protocols are caught and the correct protocol passes',
-    async (mutants) => (await import('./mutants.ts')).addMutants(mutants, end),
-  );
+  program.command('explore').description('try every order of events in a small cluster');
+  program.command('mutants').description('verify that broken protocols are caught and the correct one passes');
   return program;
 }
 
