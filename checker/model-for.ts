@@ -1,3 +1,4 @@
+import { isObject } from '#foundation';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { ModelError } from './models/model.ts';
 import { registerFunctions, storeFunctions, withUsualFunctions } from './usual-functions.ts';
@@ -96,7 +97,7 @@ function spokenFor(known: typeof vocabularies, words: readonly string[]): string
 /** The value shapes of models that read and write but are not registers. */
 const readShapes: readonly (readonly [model: string, isWritten: Looks, isRead: Looks])[] = [
   ['long-fork', isGroup, isGroup],
-  ['bank', () => false, isMap],
+  ['bank', () => false, isObject],
   ['comments', (value) => !Array.isArray(value), Array.isArray],
 ];
 
@@ -121,11 +122,6 @@ function modelOfReads({ functions, values, size, f, type, input, output }: Opera
 /** `[["r", 0, null], ["r", 1, 7]]` */
 function isGroup(value: unknown): boolean {
   return Array.isArray(value) && value.length > 0 && value.every(isMicroOperation);
-}
-
-/** `{"0": 10, "1": 5}` */
-function isMap(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isMicroOperation(value: unknown): boolean {

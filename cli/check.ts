@@ -5,7 +5,7 @@ import { fieldMeanings, formats, historyInStore, historyModels } from '#checker'
 import { UsageError } from '#foundation';
 import { checkHistoryFile, type HistoryCommandOptions, historyDefaults } from './check-history-file.ts';
 import { isStandardInput } from './check-standard-input.ts';
-import { exitStatuses, inLines, jsonHelp } from './help-texts.ts';
+import { collected, exitStatuses, inLines, jsonHelp } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';
 
@@ -23,14 +23,14 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .option(
       '--fields <meaning=name,...>',
       `fields with unusual names, such as outcome=reply.code; meanings: ${fieldMeanings.join(', ')}`,
-      collect,
+      collected,
     )
     .option(
       '--outcomes <word=outcome,...>',
       'outcome words that are not known, such as stored=ok,busy=fail,lost=info',
-      collect,
+      collected,
     )
-    .option('--ignore-fields <name,...>', 'fields that say nothing about the operations', collect)
+    .option('--ignore-fields <name,...>', 'fields that say nothing about the operations', collected)
     .option('--order <by>', 'order of events: lines or time (default: lines, if time gives the same verdict)')
     .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if all values are pairs)')
     .option(
@@ -83,11 +83,6 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     )
     .addHelpText('after', checkHelp)
     .action(async (path: string | undefined, options: CheckCommandOptions) => end(await checkCommand(path, options)));
-}
-
-/** The values of an option that may be repeated. */
-function collect(text: string, earlier: readonly string[] = []): readonly string[] {
-  return [...earlier, text];
 }
 
 const checkHelp = `

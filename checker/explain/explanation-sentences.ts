@@ -1,3 +1,4 @@
+import { counted } from '#foundation';
 import { operationText } from '../linearizability/operation-text.ts';
 import type { ExplainedOperation, LinearizabilityExplanation } from './explain-linearizability.ts';
 
@@ -48,7 +49,7 @@ function misfitSentence(
 
 function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: LinearizabilityExplanation): string {
   const blamed = operations.filter(({ role }) => role === 'blamed').length;
-  const these = `${count(operations.length)} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} illegal in isolation`;
+  const these = `${counted(operations.length, 'operation')} of ${partSize} ${operations.length === 1 ? 'is' : 'are'} illegal in isolation`;
   switch (proof) {
     case 'core': {
       const origins = operations.length - blamed;
@@ -68,8 +69,4 @@ function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: Line
 function described(operation: ExplainedOperation): string {
   const text = operationText(operation.label, operation);
   return operation.role === 'origin' ? `${text}, which wrote a value that was read` : text;
-}
-
-function count(operations: number): string {
-  return operations === 1 ? '1 operation' : `${operations} operations`;
 }

@@ -1,6 +1,7 @@
 import { decimalNumber, UsageError } from '#foundation';
 import { readDelayTable } from '#harness/plan';
-import { nodeNames, parseZoneList, QuorumSettingError, type QuorumSystem, type Zone } from '#quorums';
+import { zonesOfRun } from '#nemesis';
+import { nodeNames, type QuorumSystem } from '#quorums';
 import { type Circumstances, usualCircumstances } from '#quorums/report';
 import { askedSystem } from './asked-system.ts';
 
@@ -23,7 +24,8 @@ export function askedCircumstances(
   if (zoneFailure !== undefined && !systems.some(({ kind }) => kind === 'zones')) {
     throw new UsageError('--zone-failure needs a system with zones, such as examples/three-zones.json.');
   }
-  const asked = zones === undefined ? null : zonesIn(zones, systems);
+  // Each node of every system has to be in one zone.
+  const [asked = null] = zones === undefined ? [] : systems.map((system) => zonesOfRun(zones, nodeNames(system)));
   const known = asked ?? systems.find((system) => system.kind === 'zones')?.zones ?? [];
   return {
     failure: failure === undefined ? usualCircumstances.failure : decimalNumber('--failure', failure, probability),
@@ -32,17 +34,6 @@ export function askedCircumstances(
     zones: asked,
     today: today === undefined ? null : todayIn(today, systems),
   };
-}
-
-/** @throws UsageError unless each node of every system is in one zone */
-function zonesIn(text: string, systems: readonly QuorumSystem[]): readonly Zone[] {
-  try {
-    const [zones = []] = systems.map((system) => parseZoneList(text, nodeNames(system)));
-    return zones;
-  } catch (error) {
-    if (error instanceof QuorumSettingError) throw new UsageError(`--zones ${error.message}.`);
-    throw error;
-  }
 }
 
 /** @throws UsageError unless it has the same nodes as the other systems */

@@ -1,15 +1,6 @@
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { jsonOrNull } from '#foundation';
+import { fileTextOrNull, jsonOrNull } from '#foundation';
 import { readJson, writeJson } from '../run/run-store.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import { indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
@@ -35,7 +26,7 @@ export class NightFiles {
     if (last !== undefined) {
       const files = new NightFiles(store, last);
       const isOpen = !existsSync(join(files.directory, 'summary.json'));
-      if (isOpen && readText(files.suitePath) === suiteText) return files;
+      if (isOpen && fileTextOrNull(files.suitePath) === suiteText) return files;
     }
     const files = new NightFiles(store, nameAt(now));
     mkdirSync(files.directory, { recursive: true });
@@ -88,7 +79,7 @@ export class NightFiles {
 
   /** The commands that have ended so far. An incomplete line is skipped. */
   get records(): readonly NightRecord[] {
-    const lines = (readText(join(this.directory, 'night.jsonl')) ?? '').split('\n');
+    const lines = (fileTextOrNull(join(this.directory, 'night.jsonl')) ?? '').split('\n');
     return lines.flatMap((line) => (jsonOrNull(line) as NightRecord | null) ?? []);
   }
 
@@ -153,10 +144,6 @@ function namesIn(store: string): readonly string[] {
     .map(({ name }) => name)
     .toSorted()
     .toReversed();
-}
-
-function readText(path: string): string | null {
-  return existsSync(path) ? readFileSync(path, 'utf8') : null;
 }
 
 function sizeOf(path: string): number {

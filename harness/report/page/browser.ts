@@ -32,15 +32,11 @@ let dragFromPx: number | null = null;
 let isDrawn = true;
 const colours = new Map<string, string>();
 
-const slowestMs = Math.max(10, ...chunkMaxima(operations.tookMs));
+const slowestMs = operations.tookMs.reduce((most, ms) => Math.max(most, ms), 10);
 const decades = Math.ceil(Math.log10(slowestMs)) + 1;
 
-for (const [id, names] of [
-  ['f', functions],
-  ['node', nodes],
-  ['outcome', outcomeNames],
-] as const)
-  fillChoice(id, names);
+for (const [id, names] of Object.entries({ f: functions, node: nodes, outcome: outcomeNames }))
+  element(id).append(...names.map((name, place) => new Option(name, String(place))));
 for (const id of ['f', 'node', 'outcome', 'process', 'text']) element(id).addEventListener('input', choose);
 for (const [id, act] of Object.entries({
   closer: () => zoom(0.5),
@@ -131,9 +127,8 @@ function showBlamed(): void {
   let last = 0;
   for (const [at, isBlamed] of operations.isBlamed.entries()) {
     if (isBlamed === 0) continue;
-    const startMs = operations.startMs[at] ?? 0;
-    first = Math.min(first, startMs);
-    last = Math.max(last, startMs + Math.max(0, operations.tookMs[at] ?? 0));
+    first = Math.min(first, startOf(at));
+    last = Math.max(last, startOf(at) + Math.max(0, operations.tookMs[at] ?? 0));
   }
   const marginMs = Math.max(50, (last - first) * 0.3);
   if (first <= last) show(first - marginMs, last + marginMs);
@@ -197,10 +192,8 @@ function hover(at: number, event?: PointerEvent): void {
 function nearest(px: number, py: number): number {
   let found = -1;
   let closest = nearPx ** 2;
-  for (const at of shown) {
-    const startMs = operations.startMs[at] ?? 0;
-    if (startMs < fromMs || startMs > toMs) continue;
-    const apart = (xOf(startMs) - px) ** 2 + (yOf(at) - py) ** 2;
+  for (const at of shown.filter(isInView)) {
+    const apart = (xOf(startOf(at)) - px) ** 2 + (yOf(at) - py) ** 2;
     if (apart < closest) [found, closest] = [at, apart];
   }
   return found;
@@ -220,7 +213,7 @@ function describe(at: number): string {
   const where = nodes[operations.node[at] ?? -1] ?? '';
   const what = `${functions[operations.f[at] ?? -1] ?? ''} ${keyOf(at)} ${operations.text[at] ?? ''}`;
   const end = took < 0 ? 'never returned' : `${outcomeNames[operations.outcome[at] ?? 2] ?? ''} after ${took} ms`;
-  return `${((operations.startMs[at] ?? 0) / 1000).toFixed(3)} s, process ${operations.process[at]} at ${where}\n${what.trim()}\n${end}`;
+  return `${(startOf(at) / 1000).toFixed(3)} s, process ${operations.process[at]} at ${where}\n${what.trim()}\n${end}`;
 }
 
 /** Draws once for all changes before the next frame. */
@@ -272,13 +265,11 @@ function drawLatencies(width: number): void {
     pen.fillText(`${10 ** power} ms`, leftPx - 6, y + 4);
   }
   const ofOutcome = [colour('--ok'), colour('--fail'), colour('--info')];
-  for (const at of shown) {
-    const startMs = operations.startMs[at] ?? 0;
-    if (startMs < fromMs || startMs > toMs) continue;
+  for (const at of shown.filter(isInView)) {
     const isBlamed = operations.isBlamed[at] === 1;
     pen.fillStyle = isBlamed ? colour('--bad') : (ofOutcome[operations.outcome[at] ?? 2] ?? '');
     const size = isBlamed || at === hovered ? 8 : 2.5;
-    pen.fillRect(xOf(startMs) - size / 2, yOf(at) - size / 2, size, size);
+    pen.fillRect(xOf(startOf(at)) - size / 2, yOf(at) - size / 2, size, size);
   }
 }
 
@@ -286,7 +277,7 @@ function drawCounts(width: number): void {
   const columns = Math.max(1, Math.floor((width - leftPx) / 5));
   const counts = Array.from({ length: columns }, () => [0, 0, 0]);
   for (const at of shown) {
-    const column = counts[Math.floor((((operations.startMs[at] ?? 0) - fromMs) / (toMs - fromMs)) * columns)];
+    const column = counts[Math.floor(((startOf(at) - fromMs) / (toMs - fromMs)) * columns)];
     const outcome = operations.outcome[at] ?? 2;
     if (column !== undefined) column[outcome] = (column[outcome] ?? 0) + 1;
   }
@@ -350,16 +341,13 @@ function drawTimes(): void {
 
 /** The operations in view as text, for users who cannot see or click the points. */
 function listRows(): void {
-  const inView = shown.filter((at) => {
-    const startMs = operations.startMs[at] ?? 0;
-    return startMs >= fromMs && startMs <= toMs;
-  });
+  const inView = shown.filter(isInView);
   const rows = listed(inView).map((at) => {
     const row = document.createElement('tr');
     if (operations.isBlamed[at] === 1) row.className = 'blamed';
     const took = operations.tookMs[at] ?? -1;
     for (const cell of [
-      ((operations.startMs[at] ?? 0) / 1000).toFixed(3),
+      (startOf(at) / 1000).toFixed(3),
       String(operations.process[at] ?? ''),
       nodes[operations.node[at] ?? -1] ?? '',
       functions[operations.f[at] ?? -1] ?? '',
@@ -408,6 +396,14 @@ function lanesTop(): number {
   return topPx + latencyPx + gapPx + countPx + gapPx;
 }
 
+function startOf(at: number): number {
+  return operations.startMs[at] ?? 0;
+}
+
+function isInView(at: number): boolean {
+  return startOf(at) >= fromMs && startOf(at) <= toMs;
+}
+
 function keyOf(at: number): string {
   return keys[operations.key[at] ?? -1] ?? '';
 }
@@ -421,21 +417,6 @@ function colour(name: string): string {
   tip.style.color = '';
   colours.set(name, computed);
   return computed;
-}
-
-function fillChoice(id: string, names: readonly string[]): void {
-  for (const [place, name] of names.entries()) {
-    const option = element(id).appendChild(document.createElement('option'));
-    option.value = String(place);
-    option.textContent = name;
-  }
-}
-
-/** The maximum of each 1000 values, because the number of call arguments is limited. */
-function chunkMaxima(values: readonly number[]): readonly number[] {
-  const maxima: number[] = [];
-  for (let from = 0; from < values.length; from += 1000) maxima.push(Math.max(...values.slice(from, from + 1000)));
-  return maxima;
 }
 
 function element(id: string): HTMLElement {

@@ -3,6 +3,7 @@ import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, mark
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
+import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
 import { browserScript } from './browser-script.ts';
 import { overviewSvg } from './overview-svg.ts';
@@ -28,16 +29,11 @@ export type ReportPageParts = Readonly<{
 
 type Cell = string | number;
 
+const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Most ms'];
+
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
-export function reportPage({
-  judgement,
-  data,
-  logs,
-  faults,
-  reproduce,
-  explanation,
-  drawing,
-}: ReportPageParts): string {
+export function reportPage(parts: ReportPageParts): string {
+  const { judgement, data, logs, faults, reproduce, explanation, drawing } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
@@ -58,7 +54,7 @@ export function reportPage({
     facts.windows.length > 0 && systemTable(coverageTable(facts.coverage)),
     listSection('Evidence', evidence),
     facts.simulation !== undefined && listSection('Simulation', simulationSentences(facts.simulation)),
-    tableSection('Operations', operationRows(judgement)),
+    tableSection('Operations', [operationHeads, ...operationRows(judgement, (ms) => ms?.toFixed(1) ?? '')]),
     systemTable(facts.system.table && { ...facts.system.table, rows: [['', ''], ...facts.system.table.rows] }),
     scriptWithData(browserScript('chart'), { id: 'data', data }),
     logs !== null && scriptWithData(browserScript('logs'), { id: 'log-data', data: logs }),
@@ -165,23 +161,6 @@ function windowRows({ facts }: Judgement): readonly (readonly Cell[])[] {
       counts.info,
       targets,
       evidence,
-    ]),
-  ];
-}
-
-function operationRows({ summary }: Judgement): readonly (readonly Cell[])[] {
-  const all = { ...summary.byFunction, all: { counts: summary.total, latency: summary.latency } };
-  const ms = (value: number | undefined): string => (value === undefined ? '' : value.toFixed(1));
-  return [
-    ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Most ms'],
-    ...Object.entries(all).map(([f, { counts, latency }]) => [
-      f,
-      counts.ok,
-      counts.fail,
-      counts.info,
-      ms(latency?.p50Ms),
-      ms(latency?.p99Ms),
-      ms(latency?.maxMs),
     ]),
   ];
 }

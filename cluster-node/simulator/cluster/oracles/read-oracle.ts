@@ -1,6 +1,7 @@
 import { type Effect, type ReplicaEvent, roundWords } from '#cluster-node';
 import type { DurableMemory } from './durable-memory.ts';
 import type { ListedSettings } from './listed-settings.ts';
+import { maskOf } from './quorum-masks.ts';
 import { OracleViolation } from './violation.ts';
 
 /** A lease granted by an acceptor: until `untilMs` on its own clock, it promises rounds only to `holder`. */
@@ -80,7 +81,7 @@ export class ReadOracle {
       const basis = readBasis(leader);
       if (basis === null || basis.instance >= instance) continue;
       const deserters = memories.flatMap(({ promised }, other) => (isAbove(promised, basis.round) ? [other] : []));
-      if (quorums.masksOf(basis.round).isHeldBy('phase1', bitsOf(deserters))) continue;
+      if (quorums.masksOf(basis.round).isHeldBy('phase1', maskOf(deserters))) continue;
       this.#fail(
         `${this.#name(node)} exposes instance ${instance} to its clients, while ${this.#name(leader)}, leader of ${this.#round(basis.round)}, serves reads at instance ${basis.instance}`,
       );
@@ -117,7 +118,7 @@ export class ReadOracle {
     const masks = this.#witness.quorums.masksOf(round);
     const arrival = this.#arrivals.get(`${node} ${home} ${id}`) ?? { step: 0, promised: [] };
     const deserters = arrival.promised.flatMap((promised, other) => (isAbove(promised, round) ? [other] : []));
-    if (masks.isHeldBy('phase1', bitsOf(deserters))) {
+    if (masks.isHeldBy('phase1', maskOf(deserters))) {
       this.#fail(
         `${this.#name(node)} answers a read as leader of ${this.#round(round)}, but ${this.#list(deserters)} had promised a higher round`,
       );
@@ -126,13 +127,13 @@ export class ReadOracle {
       const silent = (this.#confirmed[node] ?? []).flatMap((known, other) =>
         known.round === round && known.step > arrival.step ? [] : [other],
       );
-      if (!masks.isHeldBy('phase1', bitsOf(silent))) return;
+      if (!masks.isHeldBy('phase1', maskOf(silent))) return;
       this.#fail(
         `${this.#name(node)} answers a read as leader of ${this.#round(round)}, which ${this.#list(silent)} did not confirm after the read arrived`,
       );
     }
     const free = this.#words.flatMap((word, other) => (this.#isKept(other, node, word) ? [] : [other]));
-    if (masks.isHeldBy('phase1', bitsOf(free))) {
+    if (masks.isHeldBy('phase1', maskOf(free))) {
       this.#fail(
         `${this.#name(node)} answers a read under its lease in ${this.#round(round)}, which has ended for ${this.#list(free)}`,
       );
@@ -165,8 +166,4 @@ export class ReadOracle {
 /** True if `promised` is above `round` and has a different number or owner. */
 function isAbove(promised: number, round: number): boolean {
   return promised - (promised % stepsOfOwner) > round;
-}
-
-function bitsOf(nodes: readonly number[]): number {
-  return nodes.reduce((bits, node) => bits | (1 << node), 0);
 }
