@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup, trusted } from '#foundation';
+import { type Content, type Markup, markup, svgDocument, trusted } from '#foundation';
 import type { ExplainedTransaction, TransactionsExplanation } from './explain-transactions.ts';
 import { shortened } from './shortened.ts';
 import { timelineStyle } from './timeline-svg.ts';
@@ -48,14 +48,13 @@ export function cycleSvg(explanation: TransactionsExplanation): string {
 <text class="number" x="${leftPx + 36}" y="${from + 26}">${type}</text>
 <text x="${leftPx + 36}" y="${from + 44}">${shortened(reason, charactersMax)}</text>`;
   });
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${title}" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}">
-<title>${title}</title><style>${trusted(timelineStyle)}</style>
-${[arrowHead('forth', 'var(--path)'), arrowHead('back', 'var(--bad)')]}
-${boxes.map((transaction, place) => box(transaction, y(place), widthPx - leftPx - 20))}
-${arrows}
-${backArrow(cycle.at(-1), y(0) + boxPx / 2, y(boxes.length - 1))}
-</svg>
-`.text;
+  return svgDocument([widthPx, heightPx], markup`class="timeline" role="img" aria-label="${title}"`, [
+    markup`<title>${title}</title><style>${trusted(timelineStyle)}</style>`,
+    [arrowHead('forth', 'var(--path)'), arrowHead('back', 'var(--bad)')],
+    boxes.map((transaction, place) => box(transaction, y(place), widthPx - leftPx - 20)),
+    arrows,
+    backArrow(cycle.at(-1), y(0) + boxPx / 2, y(boxes.length - 1)),
+  ]);
 }
 
 function backArrow(step: TransactionsExplanation['cycle'][number] | undefined, top: number, bottom: number): Content {

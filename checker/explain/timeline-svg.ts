@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup, trusted } from '#foundation';
+import { type Content, type Markup, markup, svgDocument, trusted } from '#foundation';
 import type { ExplainedOperation, LinearizabilityExplanation } from './explain-linearizability.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { shortened } from './shortened.ts';
@@ -49,7 +49,7 @@ export function timelineSvg(
 ): string {
   const drawing = new Drawing(explanation);
   const style = markup`<style>${trusted(timelineStyle)}\n.timeline{background:var(--paper)}</style>`;
-  return `${drawing.svg([style, drawing.body(), order !== undefined && drawing.order(order)]).text}\n`;
+  return drawing.svg([style, drawing.body(), order !== undefined && drawing.order(order)]);
 }
 
 /** The timeline for a page: each order is a separate group (`order-0`, `order-1`, …), and the page shows one at a time. */
@@ -58,7 +58,7 @@ export function timelineWithOrders(explanation: LinearizabilityExplanation): Mar
   const groups = explanation.orders.map(
     (order, number) => markup`<g class="order order-${number}">${drawing.order(order)}</g>`,
   );
-  return drawing.svg([drawing.body(), groups]);
+  return trusted(drawing.svg([drawing.body(), groups]));
 }
 
 class Drawing {
@@ -85,10 +85,10 @@ class Drawing {
     this.#heightPx = topPx + processes.length * rowPx + 34;
   }
 
-  svg(inside: Content): Markup {
+  svg(inside: Content): string {
     const title = `${this.#explanation.operations.length} operations that have no legal order`;
-    const box = `0 0 ${this.#widthPx} ${this.#heightPx}`;
-    return markup`<svg xmlns="http://www.w3.org/2000/svg" class="timeline" role="img" aria-label="${title}" width="${this.#widthPx}" height="${this.#heightPx}" viewBox="${box}">\n<title>${title}</title>${inside}</svg>`;
+    const attributes = markup`class="timeline" role="img" aria-label="${title}"`;
+    return svgDocument([this.#widthPx, this.#heightPx], attributes, [markup`<title>${title}</title>`, inside]);
   }
 
   /** Rows, times and boxes. */

@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup } from '#foundation';
+import { type Content, type Markup, markup, svgDocument } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, ReportedRequirement } from './check-report.ts';
 import { columnX, type DrawnNode, drawnNodes, namesHeightPx, nodeNamesSvg, nodesRightPx } from './diagram-nodes.ts';
@@ -41,17 +41,13 @@ export function intersectionSvg(system: QuorumSystem, report: CheckReport): stri
   const texts = [title, ...report.requirements.map((requirement) => heading(system, requirement))];
   const textsPx = Math.max(...texts.map((text) => text.length * characterPx)) + 2 * marginPx;
   const widthPx = Math.ceil(Math.max(nodesRightPx(nodes) + marginPx, textsPx));
-  const parts = [
+  return svgDocument([widthPx, bottomPx], markup`font-family="sans-serif" font-size="13"`, [
     markup`<title>${title}</title>`,
     markup`<defs>${hatch('rising', 'M0 8 L8 0')}${hatch('falling', 'M0 0 L8 8')}</defs>`,
     markup`<rect width="100%" height="100%" fill="white"/>`,
     markup`<text x="${marginPx}" y="32" font-size="17" font-weight="bold">${title}</text>`,
     placed,
-  ];
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${bottomPx}" viewBox="0 0 ${widthPx} ${bottomPx}" font-family="sans-serif" font-size="13">
-${parts}
-</svg>
-`.text;
+  ]);
 }
 
 function hatch(id: string, line: string): Markup {

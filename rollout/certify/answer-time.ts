@@ -76,11 +76,12 @@ function reasonFor(
   if (medianMs < predictedMs) return 'The answers came faster than the delays allow: the cause is unknown.';
   if (withoutDelaysMs === null) return busy ?? 'The cause is unknown: there was no time to measure without delays.';
   const expectedMs = predictedMs + withoutDelaysMs;
-  const sum = `Without delays, an answer took ${ms(withoutDelaysMs)} here. Adding the delays gives ${ms(expectedMs)}`;
+  const sum = `Without delays, an answer took ${inMs(withoutDelaysMs)} here. Adding the delays gives ${inMs(expectedMs)}`;
   if (isNear(medianMs, expectedMs)) return [`${sum}, which agrees.`, busy].filter((one) => one !== null).join(' ');
   return `${sum}, which does not agree either. ${busy ?? 'The cause is unknown.'}`;
 }
 
-function ms(value: number): string {
+/** A time with one decimal and its unit. */
+export function inMs(value: number): string {
   return `${value.toFixed(1)} ms`;
 }

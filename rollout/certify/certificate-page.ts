@@ -2,6 +2,7 @@ import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, mark
 import { traitsOf } from '#harness/plan';
 import { pageStyle } from '#harness/report';
 import { zonesText } from '#quorums/report';
+import { inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
@@ -158,10 +159,6 @@ function tightEvents({ trials }: Certificate): Content {
 
 function preformatted(lines: readonly string[]): Markup {
   return markup`<pre class="scroll">${lines.join('\n')}</pre>`;
-}
-
-function inMs(value: number): string {
-  return `${value.toFixed(1)} ms`;
 }
 
 /** Leaves out empty columns. `otherwise`: the text if there are no rows. */

@@ -1,4 +1,4 @@
-import { type Content, type Markup, markup } from '#foundation';
+import { type Content, type Markup, markup, svgDocument } from '#foundation';
 import type { Protocol } from '../options.ts';
 import { commandsPerTurn, type Experiment, type Outcome, type Place, places } from './experiment.ts';
 import type { Figure, FigurePoint } from './figures.ts';
@@ -47,7 +47,7 @@ export function figureSvg(
       return markup`<g transform="translate(${at})">\n${plotSvg(figure, { place, measure }, outcomesOf)}\n</g>`;
     }),
   );
-  const parts = [
+  return svgDocument([widthPx, heightPx], markup`font-family="sans-serif" font-size="13"`, [
     markup`<title>${figure.title}</title>`,
     markup`<rect width="100%" height="100%" fill="white"/>`,
     text([marginPx, 32], figure.title, markup`font-size="17" font-weight="bold"`),
@@ -61,11 +61,7 @@ export function figureSvg(
     ),
     plots,
     notes.map((note, line) => text([marginPx, notesPx + line * linePx], note, markup`font-size="12" fill="${grey}"`)),
-  ];
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}" font-family="sans-serif" font-size="13">
-${parts}
-</svg>
-`.text;
+  ]);
 }
 
 function legend({ curves }: Figure): Content {
