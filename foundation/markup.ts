@@ -30,10 +30,9 @@ export function trusted(text: string): Markup {
 
 function textOf(content: Content): string {
   if (content instanceof Markup) return content.text;
-  if (content === null || content === false) return '';
+  if (typeof content === 'string') return escaped(content);
   if (typeof content === 'number') return String(content);
-  if (!Array.isArray(content)) return escaped(String(content));
-  return content.map(textOf).filter(Boolean).join('\n');
+  return Array.isArray(content) ? content.map(textOf).filter(Boolean).join('\n') : '';
 }
 
 /** Unpaired surrogates and characters that XML forbids. */

@@ -1,5 +1,5 @@
 import { type SystemDefinition } from '#definitions';
-import { counted, textTable, UsageError } from '#foundation';
+import { textTable, UsageError } from '#foundation';
 import { knownSystems } from '#systems';
 
 /** Prints the bundled systems. */
@@ -17,8 +17,9 @@ async function describe(load: () => Promise<SystemDefinition>): Promise<string> 
     const { nodes, workloads, versions, settings = {} } = await load();
     const chosen = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     if (versions !== undefined && settings['version'] === undefined) chosen.push('version=');
+    const count = nodes === 1 ? '1 node' : `${nodes} nodes`;
     return [
-      counted(nodes, 'node'),
+      count,
       Object.keys(workloads).join(', '),
       ...(chosen.length > 0 ? [`settings: ${chosen.join(', ')}`] : []),
     ].join('; ');
