@@ -213,7 +213,7 @@ describe('the answer', () => {
 
   test('warns when one crash stops a path', () => {
     expect(text(cardinality(5, 5, 1, 3))).toContain('WARNING: the crash of a single node may stop the leader change');
-    expect(text(cardinality(5, 3, 3, 4))).not.toContain('MIND');
+    expect(text(cardinality(5, 3, 3, 4))).not.toContain('WARNING');
   });
 
   test('suggests a better setting if one exists', () => {
