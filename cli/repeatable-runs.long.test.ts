@@ -13,7 +13,7 @@ async function written(seed: string): Promise<ReadonlyMap<string, string>> {
   return new Map(files.map((file) => [relative(directory, file), readFileSync(file, 'latin1')]));
 }
 
-test('a simulated run writes byte-identical history, journals and traces each time', async () => {
+test('a simulated run writes byte-identical history, journals and traces for the same seed only', async () => {
   const first = await written('5');
   const second = await written('5');
   expect([...first.keys()].sort()).toEqual([
@@ -21,10 +21,5 @@ test('a simulated run writes byte-identical history, journals and traces each ti
     ...['n1', 'n2', 'n3'].flatMap((node) => [`nodes/${node}/data/journal`, `nodes/${node}/trace.jsonl`]),
   ]);
   for (const [name, bytes] of first) expect(second.get(name) === bytes, name).toBe(true);
-});
-
-test('a different seed produces a different history', async () => {
-  const first = await written('5');
-  const second = await written('6');
-  expect(second.get('history.jsonl')).not.toBe(first.get('history.jsonl'));
+  expect((await written('6')).get('history.jsonl')).not.toBe(first.get('history.jsonl'));
 });

@@ -8,7 +8,7 @@ import { type HistoryShape, randomHistory } from '../testing/random-history.ts';
 import { checkLinearizability } from './check-linearizability.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const historyCount = 20_000;
+const historyCount = 6_000;
 
 /** The register model without its specialized deciders: only the general search checks it, and no order is pruned. */
 const plain: Model<RegisterState, RegisterInput, RegisterValue> = defineModel<

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { tableOfOps } from '../history/table-rows.ts';
 import { attemptOf } from '../linearizability/attempt-of.ts';
@@ -16,7 +17,7 @@ function samplesOf(name: string): readonly Sample<unknown, unknown>[] {
   const random = randomNumbers(7);
   let fresh = 0;
   const requests = Array.from({ length: 12 }, () => shape.request(random, () => fresh++));
-  return requests.flatMap((request) =>
+  const samples = requests.flatMap((request) =>
     shape
       .answers(request)
       .slice(0, 8)
@@ -35,6 +36,8 @@ function samplesOf(name: string): readonly Sample<unknown, unknown>[] {
         }),
       ),
   );
+  // The time of the laws grows with the square of the samples, and many are equal.
+  return samples.filter((sample, place) => samples.findIndex((other) => isDeepStrictEqual(other, sample)) === place);
 }
 
 test.each(Object.keys(objectShapes))('the %s model obeys the laws', (name) => {

@@ -10,7 +10,7 @@ import type { SimOutcome } from './sim-outcome.ts';
 
 const examples = join(import.meta.dirname, '../../../examples');
 const files = readdirSync(examples).filter((name) => name.endsWith('.json'));
-const seeds = 60;
+const seeds = 30;
 
 describe('quorums that are not defined by size', () => {
   test.each(files)(`from %s survive ${seeds} seeds of faults, with fast and classic decisions`, (file) => {

@@ -5,19 +5,12 @@ import { drawScenario, parseScenario, type SimScenario, scenarioText } from '../
 import { convicting, shrunk } from './testing/shrunk.ts';
 
 describe('shrinking', () => {
-  test('returns a scenario that fails again at the same event', async () => {
+  test('returns a minimal scenario that fails again at the same event', async () => {
     const mutant = mutants.get('no-k2a');
     if (mutant === undefined) throw new Error('the mutant exists');
     const small = await shrunk(convicting(mutant, 40));
     if (small === null) throw new Error('it fails');
     expect(simulate(parseScenario(JSON.parse(scenarioText(small.scenario))))).toEqual(small.outcome);
-  });
-
-  test('returns a minimal scenario', async () => {
-    const mutant = mutants.get('no-k2a');
-    if (mutant === undefined) throw new Error('the mutant exists');
-    const small = await shrunk(convicting(mutant, 40));
-    if (small === null) throw new Error('it fails');
     const { scenario, outcome } = small;
     const fails = (candidate: SimScenario): boolean =>
       simulate(candidate).violation?.fingerprint === outcome.violation?.fingerprint;
