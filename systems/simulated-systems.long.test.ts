@@ -1,0 +1,42 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { RunResults } from '#cli';
+import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
+import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+
+const short = '--environment sim --nemesis-interval 4 --time-limit 8 --rate 20 --seed 1';
+
+/** `file` is where Debian installs the system. Each keeps its guarantees with these settings and faults. */
+const systems = [
+  { system: 'etcd', file: '/usr/bin/etcd', options: 'register', faults: 'partition,kill' },
+  // A primary that is cut off serves reads of writes that it then loses.
+  { system: 'redis', file: '/usr/bin/redis-server', options: 'set --set appendonly=yes --set wait=2', faults: 'kill' },
+  {
+    system: 'zookeeper',
+    file: '/usr/share/java/zookeeper.jar',
+    options: 'register --set sync=yes',
+    faults: 'partition,kill',
+  },
+  { system: 'nats', file: '/usr/sbin/nats-server', options: 'set', faults: 'partition,kill' },
+];
+
+async function validRun({ system, options, faults }: (typeof systems)[number]): Promise<RunResults> {
+  const store = mkdtempSync(join(tmpdir(), 'simulated-systems-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const words = `run ${options} --system ${system} --nemesis ${faults} ${short} --json`.split(' ');
+  const { status, stdout, stderr } = await startBallotproof(...words, '--store', store).ended;
+  expect(status, stderr).toBe(0);
+  return JSON.parse(stdout) as RunResults;
+}
+
+test.for(systems)('simulated $system is valid under faults, and repeats with the same hash', async (each, { skip }) => {
+  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+  skip(!existsSync(each.file), `${each.file} is missing; .ci/install installs it`);
+  const { facts } = await validRun(each);
+  const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
+  expect(new Set(effective.map(({ kind }) => kind))).toEqual(new Set(each.faults.split(',')));
+  expect(facts.simulation?.hash).toMatch(/^[\da-f]{64}$/);
+  expect((await validRun(each)).facts.simulation).toEqual(facts.simulation);
+});
