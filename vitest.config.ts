@@ -1,70 +1,33 @@
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import type { ViteUserConfig } from 'vitest/config';
+import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
-// As bin/ballotproof.mjs does: nodes and threads that tests start find their sources compiled.
-process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules', '.cache', 'node-compile');
+/** Clusters run last. They mostly wait for timeouts, so that four at a time share two cores; more would measure the load. */
+const clusters = { maxWorkers: 4, sequence: { groupOrder: 1 } };
 
-const simulation = '**/*.sim.test.ts';
-const processes = '**/*.process.test.ts';
-const containers = '**/*.docker.test.ts';
-/** Run by `npm run test:long` and `npm run acceptance`, each with a configuration of its own. */
-const ownCommands = ['**/*.long.test.ts', '**/*.acceptance.test.ts'];
-const never = ['**/node_modules/**', 'store/**', 'dist/**', ...ownCommands];
-
+/** `npm test`. Long tests and acceptance cases have configurations of their own. */
 const config: ViteUserConfig = {
   test: {
-    reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
-    // Threads start no faster here, and only a process may take signals.
-    pool: 'forks',
-    // Worker threads load TypeScript with Node's type stripper, which is WebAssembly. V8 13.6 sometimes aborts the process when
-    // it frees such code: https://github.com/nodejs/node/issues/64500
-    execArgv: ['--no-wasm-code-gc'],
+    ...commonSettings,
     // By default one processor is left idle, which on a machine with two doubles the time.
     maxWorkers: availableParallelism(),
-    allowOnly: false,
     // To import the sources anew for each of 400 files takes a third of the time. What a test changes for the whole process
     // (assertions, listeners) it has to restore.
     isolate: false,
     projects: [
+      { extends: true, test: { name: 'lint', include: ['**/*.lint.test.ts'] } },
       {
         extends: true,
         test: {
           name: 'unit',
           include: ['**/*.test.{ts,mjs}'],
-          exclude: [...never, simulation, processes, containers],
+          exclude: ['**/*.{lint,sim,process,docker,long,acceptance}.test.ts'],
           testTimeout: 30_000,
         },
       },
-      {
-        extends: true,
-        test: { name: 'sim', include: [simulation], exclude: never, testTimeout: 600_000 },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'process',
-          include: [processes],
-          exclude: never,
-          // Clusters mostly wait for timeouts, so that four at a time share two cores; more would measure the load.
-          maxWorkers: 4,
-          sequence: { groupOrder: 1 },
-          testTimeout: 600_000,
-          hookTimeout: 60_000,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'docker',
-          include: [containers],
-          exclude: never,
-          maxWorkers: 4,
-          sequence: { groupOrder: 1 },
-          testTimeout: 600_000,
-          hookTimeout: 120_000,
-        },
-      },
+      { extends: true, test: { name: 'sim', include: ['**/*.sim.test.ts'] } },
+      { extends: true, test: { name: 'process', include: ['**/*.process.test.ts'], ...clusters } },
+      { extends: true, test: { name: 'docker', include: ['**/*.docker.test.ts'], ...clusters } },
     ],
   },
 };

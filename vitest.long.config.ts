@@ -1,48 +1,52 @@
 import { availableParallelism } from 'node:os';
 import type { ViteUserConfig } from 'vitest/config';
-
-const never = ['**/node_modules/**', 'store/**', 'dist/**'];
+import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
-  'cluster-node/simulator/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
   'cli/quorum/simulated-paxos',
   'cli/simulation/{exact-search,simulation}',
+  'cluster-node/simulator/**/*',
+  'cluster-node/specification/{play-behaviour,search}',
+  'cluster-node/system/replay/play/shrink-for-nodes',
+  'dev/scripts/*',
   'harness/environments/compose/read-project',
   'harness/environments/supervised/{native-comparison,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
-  'harness/report/page/instance-drawing',
+  'harness/report/page/*',
   'harness/run/data-bugs',
-  'cluster-node/specification/{play-behaviour,search}',
-  'cluster-node/system/replay/play/shrink-for-nodes',
+  'systems/simulated-systems',
 ].map((name) => `${name}.long.test.ts`);
 
-/** Tests that take minutes: `npm run test:long`. */
+/** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
+const waiting = [
+  'cli/{append,call-faults,custom-faults,installed-package,local-reads,own-system,secrets,versions}',
+  'cli/simulation/{hunt-system,stored-plan}',
+  'cli/systems/check',
+  'cluster-node/specification/check-records',
+  'definitions/yaml/program-client',
+  'harness/environments/compose/external-cluster',
+  'harness/environments/docker/{own-image,reach-containers,revival,relay/relayed-links}',
+  'harness/judge/{defined-systems,sabotaged-processes}',
+].map((name) => `${name}.long.test.ts`);
+
+/** Tests that take minutes: `npm run test:long`. The groups run one after the other. */
 const config: ViteUserConfig = {
   test: {
-    reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
-    pool: 'forks',
-    // Avoids a crash of V8; see vitest.config.ts.
-    execArgv: ['--no-wasm-code-gc'],
-    allowOnly: false,
-    testTimeout: 600_000,
-    hookTimeout: 120_000,
+    ...commonSettings,
     projects: [
-      {
-        extends: true,
-        test: { name: 'computing', include: computing, exclude: never, maxWorkers: availableParallelism() },
-      },
+      { extends: true, test: { name: 'computing', include: computing, maxWorkers: availableParallelism() } },
+      { extends: true, test: { name: 'waiting', include: waiting, maxWorkers: 2, sequence: { groupOrder: 1 } } },
       {
         extends: true,
         test: {
           name: 'alone',
           include: ['**/*.long.test.ts'],
-          exclude: [...never, ...computing],
-          // Clusters must not compete with other tests for the processors.
+          exclude: [...computing, ...waiting],
           maxWorkers: 1,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ],

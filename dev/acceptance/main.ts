@@ -4,24 +4,27 @@ import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { errorMessage } from '#foundation';
 import { caseFile, caseNamed, caseNames } from './case-files.ts';
+import { turnOf } from './rota.ts';
 import { endProcessGroup } from './testing/end-process-group.ts';
 import { projectDirectory } from './testing/shell.ts';
 
 // `npm run acceptance`: runs acceptance cases by name with vitest. Exit status: 0 all passed, 1 some failed or none ran,
 // 254 wrong usage.
 
-const usage = `Usage: npm run acceptance -- [NAME…] [--short]
+const usage = `Usage: npm run acceptance -- [NAME…] [--short] | --rota
   NAME      case to run (default: all of them)
-  --short   short runs, for continuous integration; tests without a short form are skipped
+  --short   short runs; tests without a short form are skipped
+  --rota    short runs of the few cases that CI runs for this commit
   --list    list the tests of every case
 Example: npm run acceptance -- counterexamples`;
 
-const config = ['--config', 'dev/acceptance/vitest.config.ts'];
+const config = ['--config', 'vitest.acceptance.config.ts'];
 
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(argv: string[]): Promise<number> {
-  const options = { short: { type: 'boolean' }, list: { type: 'boolean' }, help: { type: 'boolean' } } as const;
+  const flag = { type: 'boolean' } as const;
+  const options = { short: flag, rota: flag, list: flag, help: flag };
   let asked: ReturnType<typeof parseArgs<{ options: typeof options; allowPositionals: true }>>;
   try {
     asked = parseArgs({ args: argv, options, allowPositionals: true });
@@ -34,6 +37,8 @@ async function main(argv: string[]): Promise<number> {
     return 0;
   }
   if (values.list) return list();
+  if (values.rota)
+    return positionals.length === 0 ? runTurn() : refuse('--rota selects the cases itself; give no names.');
   const unknown = positionals.find((name) => caseNamed(name) === null);
   if (unknown !== undefined) return refuse(`there is no case "${unknown}"; there are ${caseNames().join(', ')}.`);
   const names = [...new Set(positionals.map((name) => caseNamed(name) ?? name))];
@@ -59,6 +64,14 @@ async function list(): Promise<number> {
     }
   }
   return 0;
+}
+
+/** Outside a git checkout, the turn is that of the first case. */
+async function runTurn(): Promise<number> {
+  const head = await execa('git', ['rev-parse', 'HEAD'], { cwd: projectDirectory, reject: false });
+  const names = turnOf(head.failed ? '0' : head.stdout);
+  process.stdout.write(`The turn of this commit: npm run acceptance -- --short ${names.join(' ')}\n`);
+  return run(names, true);
 }
 
 async function run(names: readonly string[], isShort: boolean): Promise<number> {

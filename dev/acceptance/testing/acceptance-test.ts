@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { test as base, type TestAPI } from 'vitest';
 import { Shell } from './shell.ts';
 
-/** Short runs, for continuous integration: `npm run acceptance -- --short`. */
+/** Short runs: `npm run acceptance -- --short`, or `--rota`. */
 export const isShort: boolean = process.env['ACCEPTANCE_SHORT'] === 'true';
 
 /** Declares an acceptance test. `shell` starts programs as a user would, in a separate directory for each test. */

@@ -1,0 +1,30 @@
+/**
+ * The cases that CI runs by turns, with the approximate seconds of their short form on two idle cores.
+ *
+ * A failure here stops all work, so a case must give the same result on a slow machine and on a fast one. That rules out the cases
+ * that compare speeds or limit a duration, and those whose real nodes have to hit a bug by chance. The others are left out because they
+ * have no short form, download from elsewhere than the package mirrors, or only repeat what `npm test` has just shown.
+ */
+export const rota: Readonly<Record<string, number>> = {
+  'in-memory-cluster': 40,
+  'quorum-tables': 5,
+  'replayed-runs': 40,
+  'small-scopes': 15,
+  'shrunk-workloads': 60,
+  leases: 10,
+  specification: 35,
+  variants: 5,
+};
+
+/** The time for the cases of one commit. */
+export const budgetSeconds = 120;
+
+/** The cases for a commit: its hash selects the first, and the following ones fill the budget. */
+export function turnOf(commit: string): readonly string[] {
+  const cases = Object.entries(rota);
+  const first = Number.parseInt(commit.slice(0, 8), 16) % cases.length;
+  let seconds = 0;
+  return [...cases.slice(first), ...cases.slice(0, first)]
+    .filter(([, needed]) => (seconds += needed) <= budgetSeconds)
+    .map(([name]) => name);
+}

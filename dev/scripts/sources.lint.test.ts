@@ -1,0 +1,20 @@
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+
+// Each tool gets one thread, like a test file. Other tests run beside it, and several threads would repeat work.
+
+test.each([
+  ['types', 'tsc -p . --singleThreaded'],
+  ['lint', 'oxlint --type-aware --deny-warnings --threads 1'],
+  ['format', 'biome check --error-on-warnings .'],
+])('the sources pass the check of %s: %s', async (_, command) => {
+  const [file = '', ...args] = command.split(' ');
+  const { failed, message } = await execa(file, args, {
+    cwd: join(import.meta.dirname, '../..'),
+    env: { GOMAXPROCS: '1', BIOME_THREADS: '1' },
+    preferLocal: true,
+    reject: false,
+  });
+  expect(failed, message).toBe(false);
+});
