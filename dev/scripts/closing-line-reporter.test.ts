@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -11,6 +11,8 @@ const bad = `import { test } from 'vitest'; test('bad', () => { throw new Error(
 const skipped = `import { test } from 'vitest'; test.skip('skipped', () => {});`;
 const notImportable = `import './there-is-no-such-file.js';`;
 const lateError = `import { test } from 'vitest'; test('good', () => { Promise.reject(new Error('late')); });`;
+const badHook = `import { beforeAll, describe, test } from 'vitest';
+  describe('suite', () => { beforeAll(() => { throw new Error('hook'); }); test('never run', () => {}); });`;
 let root = '';
 
 beforeEach(() => {
@@ -28,8 +30,12 @@ test.each([
     line: '1 passed, 1 failed, 1 skipped',
     status: 1,
   },
-  { what: 'a file that does not import', files: { good, notImportable }, line: '1 passed, 1 failed', status: 1 },
-  { what: 'an error outside its tests', files: { lateError }, line: '1 passed, 1 failed', status: 1 },
+  {
+    what: 'a file that does not import, a hook that fails and an error outside its tests',
+    files: { notImportable, badHook, lateError },
+    line: '1 passed, 3 failed, 1 skipped',
+    status: 1,
+  },
 ])('a run with $what ends with: $line', async ({ files, line, status }) => {
   for (const [name, source] of Object.entries(files)) writeFileSync(join(root, `${name}.test.js`), source);
   const run = await vitestRun();
@@ -37,10 +43,19 @@ test.each([
   expect(run.status).toBe(status);
 });
 
-function vitestRun(): Promise<{ lines: string[]; status: number | null }> {
+test('in CI a skip fails the run unless it is listed, and the slowest files are named', async () => {
+  mkdirSync(join(root, 'checker'));
+  writeFileSync(join(root, 'checker/corpora.test.ts'), skipped);
+  writeFileSync(join(root, 'other.test.js'), skipped);
+  const { lines, status } = await vitestRun('fail');
+  expect([lines.at(-1), status]).toEqual(['0 passed, 1 failed, 1 skipped', 1]);
+  expect(lines).toContainEqual(expect.stringContaining('FAIL  other.test.js > skipped: skipped.'));
+  expect(lines).toContainEqual(expect.stringMatching(/^ +\d+\.\d s {2}other\.test\.js$/));
+});
+
+function vitestRun(skips = ''): Promise<{ lines: string[]; status: number | null }> {
   const reporter = join(import.meta.dirname, 'closing-line-reporter.ts');
-  const env = { ...process.env };
-  delete env['BALLOTPROOF_TEST_COUNTS'];
+  const env = { ...process.env, BALLOTPROOF_SKIPS: skips, BALLOTPROOF_TEST_COUNTS: undefined };
   return new Promise((resolve) => {
     const args = [join(projectRoot, 'node_modules/vitest/vitest.mjs'), 'run', '--root', root];
     const child = spawn(process.execPath, [...args, '--reporter=default', `--reporter=${reporter}`], { env });

@@ -1,16 +1,30 @@
 import { writeFileSync } from 'node:fs';
-import type { Reporter, TestModule } from 'vitest/node';
+import type { Reporter, TestCase, TestModule } from 'vitest/node';
 
 /** The result of a test run. `failed` includes files that could not be loaded and errors outside of tests. */
 export type TestCounts = Readonly<{ passed: number; failed: number; skipped: number }>;
 
+/** The only tests that may be skipped if `BALLOTPROOF_SKIPS` is `fail`, as in CI. Each pattern matches `FILE > NAME`. */
+const allowedSkips: readonly RegExp[] = [
+  // The histories of other projects are not part of this repository.
+  /^checker\/(corpora|transactions\/elle-cases)\.test\.ts/,
+  // No package brings io_uring to a kernel that forbids it.
+  /traced-calls\.process\.test\.ts > .*io_uring/,
+  // `--short` leaves out the tests that have no short form.
+  /^dev\/acceptance\/[\w-]+\.acceptance\.test\.ts/,
+];
+
+const slowFilesMax = 10;
+
 /**
- * Closes a run with the line `N passed, N failed` (`, N skipped` if any), after everything else that is printed. When
- * `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a caller that adds its own.
+ * Lists the slowest files, and closes a run with the line `N passed, N failed` (`, N skipped` if any), after everything else that is
+ * printed. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a caller that prints more.
  */
 export default class ClosingLineReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
+    if (modules.length > 1) printSlowest(modules);
     const counts = testCounts(modules, unhandledErrors.length);
+    if (counts.failed > 0) process.exitCode = 1;
     const countsFile = process.env['BALLOTPROOF_TEST_COUNTS'];
     if (countsFile !== undefined) writeFileSync(countsFile, JSON.stringify(counts));
     else process.once('exit', () => console.log(closingLine(counts)));
@@ -18,19 +32,35 @@ export default class ClosingLineReporter implements Reporter {
 }
 
 /** For example `12 passed, 1 failed`. */
-export function closingLine({ passed, failed, skipped }: TestCounts): string {
+function closingLine({ passed, failed, skipped }: TestCounts): string {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+}
+
+function printSlowest(modules: readonly TestModule[]): void {
+  const slowest = modules.toSorted((one, other) => other.diagnostic().duration - one.diagnostic().duration);
+  console.log('The slowest files:');
+  for (const module of slowest.slice(0, slowFilesMax)) {
+    console.log(`${(module.diagnostic().duration / 1000).toFixed(1).padStart(7)} s  ${module.relativeModuleId}`);
+  }
 }
 
 function testCounts(modules: readonly TestModule[], unhandledErrors: number): TestCounts {
   const counts = { passed: 0, failed: unhandledErrors, skipped: 0 };
   for (const module of modules) {
-    // A file that fails to load has errors and no tests. Without this, a failed run could end with "0 failed".
-    counts.failed += module.errors().length;
-    for (const test of module.children.allTests()) {
-      const { state } = test.result();
-      counts[state === 'passed' || state === 'failed' ? state : 'skipped'] += 1;
-    }
+    // A file that fails to load, or a hook that fails, has errors but no failed test. A failed run must not end with "0 failed".
+    for (const part of [module, ...module.children.allSuites()]) counts.failed += part.errors().length;
+    for (const test of module.children.allTests()) counts[outcomeOf(test)] += 1;
   }
   return counts;
+}
+
+/** Prints each skip that counts as a failure. */
+function outcomeOf(test: TestCase): keyof TestCounts {
+  const { state } = test.result();
+  if (state === 'passed' || state === 'failed') return state;
+  const name = `${test.module.relativeModuleId} > ${test.fullName}`;
+  if (process.env['BALLOTPROOF_SKIPS'] !== 'fail' || allowedSkips.some((allowed) => allowed.test(name)))
+    return 'skipped';
+  console.log(` FAIL  ${name}: skipped. "npx ballotproof doctor" shows what this machine lacks.`);
+  return 'failed';
 }

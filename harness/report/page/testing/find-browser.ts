@@ -10,10 +10,8 @@ export function findBrowser(): string | null {
   return paths.find(isExecutable) ?? null;
 }
 
-const isRequired = process.env['BALLOTPROOF_BROWSER'] === 'required';
-
-/** Whether tests in a browser are skipped: there is none, and `BALLOTPROOF_BROWSER` is not `required`. */
-export const isBrowserAbsent: boolean = findBrowser() === null && !isRequired;
+/** Whether tests in a browser are skipped, because there is none. */
+export const isBrowserAbsent: boolean = findBrowser() === null;
 if (isBrowserAbsent) console.warn('Tests in a browser are skipped: Chromium is missing ("npm run browser:setup").');
 
 function isExecutable(path: string): boolean {
