@@ -56,8 +56,8 @@ Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     });
 }
 
-function shrinksPlan(directory: string): boolean {
-  return existsSync(runFiles(directory).plan) && repeatableRun(directory, 'shrink') !== null;
+async function shrinksPlan(directory: string): Promise<boolean> {
+  return existsSync(runFiles(directory).plan) && (await repeatableRun(directory, 'shrink')) !== null;
 }
 
 /** Returns 0 if nothing needs attention, 1 if something does, and 2 if the night proved nothing. */

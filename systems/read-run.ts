@@ -1,11 +1,5 @@
 import { realpathSync } from 'node:fs';
-import {
-  checkJournals,
-  type PaxosRunPlan,
-  paxosProfile,
-  repeatablePaxosRun,
-  withCurrentFields,
-} from '#cluster-node/system';
+import { checkJournals, type PaxosRunPlan, paxosProfile, withCurrentFields } from '#cluster-node/system';
 import {
   type CheckedClaims,
   checkRunClaims,
@@ -14,13 +8,10 @@ import {
   definedProfile,
 } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
-import type { RunPlan, TestedSystem } from '#harness/plan';
 import { type RunFiles, readPlan, runFiles } from '#harness/run';
-import { isSupervised } from '#harness/runner';
 import type { RepeatableRun } from '#harness/search';
 import type { QuorumSystem } from '#quorums';
 import { controller, loadDefinition } from './load-definition.ts';
-import { loadSystem } from './load-system.ts';
 
 /** A stored run, with the tools that its system has for it. */
 export type RunWithTools = JudgedRun &
@@ -28,7 +19,7 @@ export type RunWithTools = JudgedRun &
     /** Checks only the promises, votes and choices of the nodes. `asked` null: against the quorums of the run. @throws UsageError */
     checkClaims(asked: QuorumSystem | null): Promise<CheckedClaims>;
     /** The run, if `command` works on its plan. Null: the system has a more exact way. */
-    repeatable(command: 'replay' | 'shrink'): RepeatableRun | null;
+    repeatable(command: 'replay' | 'shrink'): Promise<RepeatableRun | null>;
     /** The plan with the rules and variants of the protocol, as the specification needs them; absent: they are unknown. */
     protocolPlan?: PaxosRunPlan;
   }>;
@@ -43,36 +34,22 @@ export function readRun(files: RunFiles): RunWithTools {
     plan,
     profile: paxosProfile(plan),
     checkClaims: (asked) => checkJournals(files, plan, asked),
-    repeatable: (command) => repeatablePaxosRun(files, plan, command),
+    repeatable: async (command) => (await import('./repeatable-runs.ts')).repeatablePaxosRun(files, plan, command),
     protocolPlan: plan,
   };
 }
 
 /** The stored run in `directory`, if `command` works on its plan. @throws OperatingError RUN_UNREADABLE */
-export function repeatableRun(directory: string, command: 'replay' | 'shrink'): RepeatableRun | null {
+export function repeatableRun(directory: string, command: 'replay' | 'shrink'): Promise<RepeatableRun | null> {
   return readRun(runFiles(realpathSync(directory))).repeatable(command); // a link such as `latest` may move
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
-  const { source, quorums, isForeign } = plan.system;
-  const profile = definedProfile(
-    plan,
-    async () => customWorkloadsOf((await loadDefinition(source)).definition),
-    controller,
-  );
-  let system: Promise<TestedSystem> | undefined;
-  const open = async (one: RunPlan) => {
-    system ??= loadSystem(source);
-    return (await system).open(one);
-  };
-  // Declared quorums and external containers fix the number of nodes.
-  const resize = (one: RunPlan, count: number) =>
-    quorums !== undefined || isForeign === true ? null : { ...one, nodes: one.nodes.slice(0, count) };
+  const custom = async () => customWorkloadsOf((await loadDefinition(plan.system.source)).definition);
+  const run = { files, plan, profile: definedProfile(plan, custom, controller) };
   return {
-    files,
-    plan,
-    profile,
+    ...run,
     checkClaims: (asked) => checkRunClaims(files, plan, asked),
-    repeatable: () => ({ files, plan, open, resize, isSupervised: isSupervised({ plan, profile }) }),
+    repeatable: async () => (await import('./repeatable-runs.ts')).repeatableDefinedRun(run),
   };
 }

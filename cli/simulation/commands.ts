@@ -61,7 +61,7 @@ export function addReplay(command: Command, end: (status: number) => void): void
 
 async function replayCommand(what: string, options: ReplayOptions & PlanOptions): Promise<number> {
   const asked = findRun(what, options);
-  const run = asked.kind === 'stored' ? repeatableRun(asked.directory, 'replay') : null;
+  const run = asked.kind === 'stored' ? await repeatableRun(asked.directory, 'replay') : null;
   if (run !== null) return replayPlanCommand(run, options);
   if (options.tries !== undefined) {
     throw new UsageError(

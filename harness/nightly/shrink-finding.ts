@@ -15,7 +15,7 @@ export type ShrinkPlace = Readonly<{
   store: string;
   leftMs: number;
   signal: AbortSignal;
-  shrinksPlan: (directory: string) => boolean;
+  shrinksPlan: (directory: string) => Promise<boolean>;
 }>;
 
 /** Reduces a failure in the time that is left, and writes the result to the directory of its run. */
@@ -25,7 +25,7 @@ export async function shrinkFinding(
 ): Promise<void> {
   if (directory === null) return;
   const run = join(store, directory);
-  const secondsMax = shrinksPlan(run) ? Math.min(planSeconds, leftMs / 4000) : scenarioSeconds;
+  const secondsMax = (await shrinksPlan(run)) ? Math.min(planSeconds, leftMs / 4000) : scenarioSeconds;
   const seconds = Math.floor(Math.min(secondsMax, leftMs / 1000 - aroundSeconds));
   if (seconds < 1) return;
   const options = ['--out', join(run, shrunkName), '--time-limit', String(seconds), '--store', store];
