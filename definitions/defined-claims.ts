@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import { isObject, type Secrets, UsageError } from '#foundation';
-import { type NodeForm } from '#harness/plan';
+import { type Secrets, UsageError } from '#foundation';
+import type { NodeForm } from '#harness/plan';
 import type { System } from '#interfaces';
 import { type ClaimParser, collectClaims } from './claims/collect-claims.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -58,22 +58,4 @@ export function plannedClaims(
     );
   }
   return { claims: { file } };
-}
-
-/** Why a value cannot be the key `claims` of a module; null if it can. */
-export function claimsObjection(claims: unknown): string | null {
-  if (claims === 'log') return null;
-  if (!isObject(claims)) return `"claims" has to be 'log', or an object such as { parse: (line) => null }.`;
-  const types: Readonly<Record<string, string>> = { file: 'string', parse: 'function', id: 'function' };
-  for (const [key, value] of Object.entries(claims)) {
-    if (!Object.hasOwn(types, key)) return `"claims" has the unknown key "${key}"; it takes file, parse and id.`;
-    if (value !== undefined && typeof value !== types[key]) return `"${key}" of "claims" has to be a ${types[key]}.`;
-  }
-  return typeof claims['file'] === 'string' ? claimsFileObjection(claims['file']) : null;
-}
-
-/** Why a path cannot be the file with the claims; null if it can. */
-export function claimsFileObjection(file: string): string | null {
-  if (!/^$|\/$|[{}]|(^|\/)\.\.(\/|$)/.test(file)) return null;
-  return `"file" of "claims" has to be a file in the node's data, without placeholders and "..", such as votes.log.`;
 }

@@ -2,7 +2,6 @@ import { statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { UsageError } from '#foundation';
 import type { SystemDefinition } from './definition.ts';
-import { moduleDefinition } from './module-definition.ts';
 
 /** A definition with its name. */
 export type LoadedDefinition = Readonly<{
@@ -15,7 +14,7 @@ export type LoadedDefinition = Readonly<{
   controller?: URL;
 }>;
 
-/** The definition in a YAML file or a module. @throws UsageError */
+/** The definition in a YAML file or a module. Their readers load only now, because `check` must start without zod. @throws UsageError */
 export async function definitionIn(path: string): Promise<SystemDefinition> {
   const expected = 'a definition is a .yaml, .json, .mts or .mjs file';
   if (statSync(path).isDirectory()) throw new UsageError(`--system ${path} is a folder; ${expected}.`);
@@ -26,7 +25,7 @@ export async function definitionIn(path: string): Promise<SystemDefinition> {
   if (!/^(\.[cm]?[jt]s)?$/i.test(extension)) {
     throw new UsageError(`--system ${path}: the extension ${extension} is unknown; ${expected}.`);
   }
-  if (extension === extension.toLowerCase()) return moduleDefinition(path);
+  if (extension === extension.toLowerCase()) return (await import('./module-definition.ts')).moduleDefinition(path);
   throw new UsageError(
     `--system ${path}: Node loads a module only if its extension is ${extension.toLowerCase()}; rename the file.`,
   );

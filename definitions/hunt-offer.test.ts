@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type FixedOptions, likelyCombinations } from '#harness/search';
 import type { SystemDefinition } from './definition.ts';
-import { huntObjection } from './hunt-offer.ts';
 import { testedDefinition } from './tested-definition.ts';
 import { loadYamlDefinition } from './yaml/load-yaml-definition.ts';
 
@@ -93,17 +92,6 @@ test.each<[Partial<SystemDefinition>, FixedOptions, string]>([
   expect(() => drawn(added, fixed, 0)).toThrow(message);
 });
 
-test.each([
-  [['kill'], 'has to be an object'],
-  [{ fault: [] }, 'unknown key "fault" in "hunt"'],
-  [{ faults: 'power' }, '"hunt.faults" has to be a list'],
-  [{ settings: { other: ['1'] } }, 'unknown setting "other"'],
-  [{ settings: { batch: [] } }, 'a list of strings'],
-  [{ settings: { batch: ['many'] } }, 'batch=many, which "choices" does not allow'],
-])('the offer %j is wrong', (hunt, message) => {
-  expect(huntObjection({ hunt, settings: { batch: '1' }, choices: { batch: 'number' } })).toContain(message);
-});
-
 test('a YAML definition has the same key, and an error names its line', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hunt-offer-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -116,7 +104,6 @@ test('a YAML definition has the same key, and an error names its line', () => {
   expect(load('{ settings: { batch: [1, 64] }, faults: [kill] }').hunt).toEqual({
     settings: { batch: ['1', '64'] },
     faults: ['kill'],
-    without: [],
   });
   expect(() => load('{ settings: { bach: [1] } }')).toThrow(/store\.yaml:3.*unknown setting "bach"/);
 });

@@ -19,7 +19,6 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition } from './definition-file.ts';
-export { checkedDefinition } from './module-definition.ts';
 export { definedSystem } from './nodes/defined-system.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
@@ -27,6 +26,7 @@ export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
+export { checkedDefinition } from './schema/checked-definition.ts';
 export { systemOf } from './system-of.ts';
 export { capabilitiesOf, type DefinedRunPlan, definitionOptions, testedDefinition } from './tested-definition.ts';
 export { customWorkloadsOf } from './workload-definition.ts';

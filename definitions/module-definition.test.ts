@@ -21,9 +21,12 @@ const cases = {
   ],
   'port.mjs': [`export default { port: 80, image: 'x', ${rest} };`, '"port" exists only in YAML'],
   'files.mjs': [`export default { files: {}, image: 'x', ${rest} };`, '"files" has to be a function, such as'],
-  'agree.mjs': [`export default { agreeSeconds: '5', image: 'x', ${rest} };`, '"agreeSeconds" has to be a number'],
+  'agree.mjs': [
+    `export default { agreeSeconds: 'soon', image: 'x', ${rest} };`,
+    'agreeSeconds takes a number of seconds',
+  ],
   'nothing.mjs': ['export const a = 1;', 'nothing.mjs: it has to export its definition'],
-  'no-image.mjs': [`export default { ${rest} };`, 'it specifies no image'],
+  'no-image.mjs': [`export default { ${rest} };`, 'the image is missing'],
   'throws.mjs': ['\nthrow new Error("no driver");', 'throws.mjs:2: no driver'],
   'no-javascript.mjs': ['\n\nconst = 3;', 'no-javascript.mjs:3: Unexpected token'],
 } as const;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logPattern, logPatternsObjection, logPatternText } from './log-pattern.ts';
+import { logPattern, logPatternObjection, logPatternText } from './log-pattern.ts';
 
 test.each([
   ['/[1-9] lost/', '3 lost', '0 lost'],
@@ -18,11 +18,9 @@ test.each([
 });
 
 test.each([
-  [['/[a/'], '"alarms" has "/[a/", which is no regular expression (Unterminated character class);'],
-  [['/a|/'], 'which matches every line'],
-  [[''], 'which matches every line'],
-  ['lost', 'has to be a list'],
-  [[3], 'has to be a list'],
-])('%j is refused', (entries, objection) => {
-  expect(logPatternsObjection('alarms', entries)).toContain(objection);
+  ['/[a/', 'which is no regular expression (Unterminated character class);'],
+  ['/a|/', 'which matches every line'],
+])('%j is unusable as a pattern, and counts as a text', (entry, objection) => {
+  expect(logPatternObjection(entry)).toContain(objection);
+  expect([`in ${entry}`, 'a'].map(logPattern(entry))).toEqual([true, false]);
 });

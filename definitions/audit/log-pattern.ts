@@ -2,31 +2,25 @@
 
 /** Whether a line has the text, or matches the regular expression. A text that only looks like one is found too. */
 export function logPattern(entry: string): (line: string) => boolean {
-  const expression = expressionOf(entry);
+  const expression = logPatternObjection(entry) === null ? expressionOf(entry) : null;
   return (line) => line.includes(entry) || expression?.test(line) === true;
 }
 
 /** The entry as a plan stores it. The group keeps `/word/` from being read as a path. */
 export function logPatternText(entry: string | RegExp): string {
-  return typeof entry === 'string' ? entry : `/(?:${entry.source})/${entry.flags.replaceAll(/[dgy]/g, '')}`;
+  return entry instanceof RegExp ? `/(?:${entry.source})/${entry.flags.replaceAll(/[dgy]/g, '')}` : String(entry);
 }
 
-/** Why the value of `key` is unusable; null: it is fine. */
-export function logPatternsObjection(key: string, entries: unknown): string | null {
-  if (!Array.isArray(entries) || !entries.every((entry) => typeof entry === 'string' || entry instanceof RegExp)) {
-    return `"${key}" has to be a list of texts and regular expressions, such as ["bad checksum", "/[1-9] lost pages/"].`;
+/** Why an entry cannot be used as it is meant; null: it can. */
+export function logPatternObjection(entry: string): string | null {
+  try {
+    const expression = expressionOf(entry);
+    const matchesAll = entry === '' || (expression?.test('') === true && expression.test('x'));
+    return matchesAll ? 'which matches every line; name words that the line must have.' : null;
+  } catch (error) {
+    const reason = (error as SyntaxError).message.split(': ').at(-1);
+    return `which is no regular expression (${reason}); correct it, or put \\ before each special character.`;
   }
-  for (const entry of entries as readonly (string | RegExp)[]) {
-    const has = `"${key}" has ${typeof entry === 'string' ? JSON.stringify(entry) : String(entry)}`;
-    try {
-      const matches = logPattern(logPatternText(entry));
-      if (matches('') && matches('x')) return `${has}, which matches every line; name words that the line must have.`;
-    } catch (error) {
-      const reason = (error as SyntaxError).message.split(': ').at(-1);
-      return `${has}, which is no regular expression (${reason}); correct it, or put \\ before each special character.`;
-    }
-  }
-  return null;
 }
 
 /** One word is a pattern, unless it is a usual folder or no plain word. */

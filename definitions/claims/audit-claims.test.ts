@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { strongestVerdict } from '#checker';
-import { YamlValue } from '#harness/yaml';
+import { type is, YamlValue } from '#harness/yaml';
 import type { QuorumSystem } from '#quorums';
 import { OutputByLife } from '../../harness/environments/output-by-life.ts';
 import { definedClaims, plannedClaims } from '../defined-claims.ts';
 import type { SystemDefinition } from '../definition.ts';
+import { yamlKeys } from '../schema/yaml-keys.ts';
 import { claimsField } from '../yaml/claims-field.ts';
 import { auditClaims, type ClaimsAudit } from './audit-claims.ts';
 
@@ -25,7 +26,10 @@ const sizes = (phase1: number, classic: number, fast: number | null = null): Quo
   classic,
   fast,
 });
-const inYaml = (text: string) => claimsField(YamlValue.parse('kv.yaml', text));
+function inYaml(text: string): ReturnType<typeof claimsField> {
+  const file = YamlValue.read('kv.yaml', text);
+  return claimsField(file.parsed(yamlKeys['claims'] as is.Schema<Parameters<typeof claimsField>[0]>), file);
+}
 const patterns = inYaml(String.raw`
 id: 1.{number}
 promise: 'promised (?P<round>\S+)'
@@ -221,13 +225,12 @@ test('a function sees no secret, and its error makes the verdict unknown', async
 });
 
 test.each([
-  ['logs', '"claims" takes "log"'],
   ["vote: '(?<round>'", 'kv.yaml:1: "vote" is not a regular expression'],
   ["vote: '(?<round>.) (?<value>.)'", 'needs the group "instance"'],
   ["promise: '(?<ballot>.)'", 'unknown group "ballot"'],
   ["promise: '(?<round>.)'", 'none for "vote"'],
-  ['file: ../votes', 'has to be a file in the node'],
-  ['id: same', '"id" needs {node}'],
+  ['file: ../votes', 'takes a file in the node'],
+  ['id: same', 'id takes a text with {node}'],
 ])('claims: %s is refused', (text, words) => {
   expect(() => inYaml(text)).toThrow(words);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { planTests } from '#harness/runner';
 import { defineSystem, type SystemDefinition } from '../definition.ts';
-import { checkedDefinition } from '../module-definition.ts';
+import { checkedDefinition } from '../schema/checked-definition.ts';
 import { testedDefinition } from '../tested-definition.ts';
 import { imageSource } from './versions.ts';
 
@@ -32,7 +32,7 @@ test.each([
   [{ versions }, 'needs a default'],
   [{ versions, settings: { version: 'latest' } }, 'takes a number'],
   [{ versions: { conda: ['other::kv'] }, image: 'kv' }, 'takes names of packages'],
-  [{ versions: { conda: [] }, image: 'kv' }, 'takes names of packages'],
+  [{ versions: { conda: [] }, image: 'kv' }, '"versions.conda" is empty'],
 ] satisfies [Partial<SystemDefinition>, string][])('a definition with %j is refused', (keys, message) => {
   expect(() => checkedDefinition({ ...withoutImage, ...keys }, 'kv', '/')).toThrow(message);
 });

@@ -2,12 +2,9 @@ import { UsageError } from '#foundation';
 import { type NodeForm } from '#harness/plan';
 import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
-
-/** The keys of `versions`. */
-export const versionKeys = ['conda', 'debian'] as const;
+import type { DefinitionData } from '../schema/key-types.ts';
 
 const versionNumber = /^\d+(\.\d+)*$/;
-const packageName = /^\w[\w.+-]*$/;
 
 /** The settings of a definition with their defaults. `versions` adds the setting `version`. */
 export function defaultSettings({
@@ -18,18 +15,11 @@ export function defaultSettings({
 }
 
 /** What is wrong with `versions` of a definition; null if nothing is. */
-export function versionsObjection(definition: Partial<SystemDefinition>): string | null {
-  const { versions, settings: { version = '' } = {}, packages, image, dockerfile, compose, containers } = definition;
+export function versionsObjection(definition: DefinitionData & Readonly<{ process?: unknown }>): string | null {
+  const { versions, settings, packages, image, dockerfile, compose, containers } = definition;
   if (versions === undefined) return null;
-  const lists = Object.entries(versions ?? {});
-  const isList = ([key, names]: readonly [string, unknown]): boolean =>
-    versionKeys.some((known) => known === key) &&
-    Array.isArray(names) &&
-    names.length > 0 &&
-    names.every((name) => typeof name === 'string' && packageName.test(name));
-  if (lists.length === 0 || !lists.every(isList)) {
-    return '"versions" takes names of packages for "conda", "debian" or both, such as { conda: ["etcd"], debian: ["etcd-server"] }.';
-  }
+  if ((versions.conda ?? versions.debian) === undefined) return '"versions" is empty; add "conda", "debian" or both.';
+  const version = settings?.['version'] ?? '';
   if (version !== '') {
     return versionNumber.test(version) ? null : `the setting "version" takes a number such as 12.3, not "${version}".`;
   }

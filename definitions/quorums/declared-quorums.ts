@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '#foundation';
 import { looksLikeSetting, nodeNames, parseQuorumSystem, type QuorumSystem, systemJson } from '#quorums';
-import type { Settings, SystemDefinition } from '../definition.ts';
+import type { Settings } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
+import type { DefinitionData } from '../schema/key-types.ts';
 import { readQuorumSystem } from './quorums-file.ts';
 
 /** The quorums with which the nodes of a run start; null if its definition declares none. */
@@ -41,7 +42,7 @@ export function quorumsArgument(system: QuorumSystem): string {
 export function checkedQuorums(
   text: string,
   folder: string,
-  { nodes, needs, settings = {}, secrets = [] }: Partial<Record<'nodes' | 'needs', unknown>> & NamesOfValues,
+  { nodes, needs, settings = {}, secrets = [] }: DefinitionData,
 ): Readonly<{ quorums: string; nodes: number }> {
   const path = resolve(folder, text);
   const isFile = existsSync(path) || !(looksLikeSetting(text) || text.trimStart().startsWith('{'));
@@ -57,16 +58,3 @@ export function checkedQuorums(
   }
   return { quorums: quorumsArgument(system), nodes: count };
 }
-
-/** Why `changeQuorums` of a definition cannot be used; null if it can, or is absent. */
-export function changeObjection(
-  keys: Partial<Record<'changeQuorums' | 'quorums' | 'compose' | 'containers', unknown>>,
-): string | null {
-  if (keys.changeQuorums === undefined) return null;
-  if (keys.changeQuorums !== 'rolling-restart') return '"changeQuorums" has to be "rolling-restart".';
-  if (keys.quorums === undefined) return '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".';
-  if (keys.compose === undefined && keys.containers === undefined) return null;
-  return '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.';
-}
-
-type NamesOfValues = Pick<SystemDefinition, 'settings' | 'secrets'>;

@@ -1,8 +1,8 @@
 import { errorMessage, suggestion } from '#foundation';
 import type { YamlValue } from '#harness/yaml';
 import type { Claim } from '../claims/claim.ts';
-import { claimsFileObjection } from '../defined-claims.ts';
 import type { SystemDefinition } from '../definition.ts';
+import type { YamlDefinition } from '../schema/key-types.ts';
 import { filled, placeholderObjection } from './template.ts';
 
 /** The named groups of the pattern for each event. */
@@ -15,28 +15,20 @@ const groups = {
 
 const events = ['promise', 'vote', 'choice', 'election'] as const;
 
-/** Parses the key `claims`: `log`, or a file, the names of the nodes and patterns. @throws UsageError */
-export function claimsField(value: YamlValue): NonNullable<SystemDefinition['claims']> {
-  if (!value.isMap) {
-    if (value.text() === 'log') return 'log';
-    throw value.error(`"claims" takes "log", or keys such as "claims: { file: votes.log }", not "${value.text()}".`);
-  }
-  const fields = value.fields(['file', 'id', ...events]);
-  const file = checkedText(fields.get('file'), claimsFileObjection);
-  const id = checkedText(fields.get('id'), (text) =>
-    /\{(node|index|number)\}/.test(text)
-      ? placeholderObjection(text, ['node', 'index', 'number'])
-      : '"id" needs {node}, {index} or {number}, such as "1.{number}".',
+/** Makes a parser from the patterns of `claims`, which the file has at `place`. @throws UsageError */
+export function claimsField(
+  claims: NonNullable<YamlDefinition['claims']>,
+  place: YamlValue,
+): NonNullable<SystemDefinition['claims']> {
+  if (claims === 'log') return claims;
+  const { file, id } = claims;
+  const objection = placeholderObjection(id ?? '', ['node', 'index', 'number']);
+  if (objection !== null) throw place.at('id').error(objection);
+  const patterns = events.flatMap((event) =>
+    (claims[event] ?? []).map((text, index) => ({ event, pattern: patternIn(text, place.at(event, index), event) })),
   );
-  const patterns = events.flatMap((event) => {
-    const given = fields.get(event);
-    return (given?.isList === true ? given.items() : [given ?? []].flat()).map((one) => ({
-      event,
-      pattern: patternIn(one, event),
-    }));
-  });
   if (patterns.length > 0 && !patterns.some(({ event }) => event === 'vote')) {
-    throw value.error('"claims" has patterns, but none for "vote"; add it.');
+    throw place.error('"claims" has patterns, but none for "vote"; add it.');
   }
   return {
     ...(file !== undefined && { file }),
@@ -53,30 +45,24 @@ export function claimsField(value: YamlValue): NonNullable<SystemDefinition['cla
   };
 }
 
-function checkedText(value: YamlValue | undefined, objectionTo: (text: string) => string | null): string | undefined {
-  const objection = value === undefined ? null : objectionTo(value.text());
-  if (value !== undefined && objection !== null) throw value.error(objection);
-  return value?.text();
-}
-
-function patternIn(value: YamlValue, event: Claim['event']): RegExp {
-  const source = value.text().replaceAll('(?P<', '(?<'); // as Python and Go write named groups
+function patternIn(text: string, place: YamlValue, event: Claim['event']): RegExp {
+  const source = text.replaceAll('(?P<', '(?<'); // as Python and Go write named groups
   let pattern: RegExp;
   try {
     pattern = new RegExp(source);
   } catch (error) {
-    throw value.error(`"${event}" is not a regular expression: ${errorMessage(error).split(': ').at(-1)}.`);
+    throw place.error(`"${event}" is not a regular expression: ${errorMessage(error).split(': ').at(-1)}.`);
   }
   const named = Object.keys(new RegExp(`|${source}`).exec('')?.groups ?? {});
   const { needed, optional } = groups[event];
   const known: readonly string[] = [...needed, ...optional];
   const unknown = named.find((name) => !known.includes(name));
   if (unknown !== undefined)
-    throw value.error(`"${event}" has the unknown group "${unknown}"; ${suggestion(unknown, known)}`);
+    throw place.error(`"${event}" has the unknown group "${unknown}"; ${suggestion(unknown, known)}`);
   const needsRound = named.includes('voters') || named.includes('owner');
   const missing = [...needed, ...(needsRound ? ['round'] : [])].find((name) => !named.includes(name));
   if (missing !== undefined)
-    throw value.error(`"${event}" needs the group "${missing}": add (?<${missing}>...) to it.`);
+    throw place.error(`"${event}" needs the group "${missing}": add (?<${missing}>...) to it.`);
   return pattern;
 }
 

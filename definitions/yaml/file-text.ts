@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { YamlValue } from '#harness/yaml';
 
 /** The text of a file that `value` names. `path` is relative to `folder`. @throws UsageError at the line of `value` */
-export function fileText(value: YamlValue, folder: string, path: string = value.text()): string {
+export function fileText(value: YamlValue, folder: string, path: string): string {
   const file = resolve(folder, path);
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));

@@ -1,22 +1,55 @@
 import { dirname, resolve } from 'node:path';
 import { YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
-import { nodeFields, nodeKeys } from './node-fields.ts';
-import { programClient, programKeys } from './program-client.ts';
-import { registerClient, registerKeys } from './register-client.ts';
+import { yamlSchema } from '../schema/definition-schema.ts';
+import { brokenRules, isExternal, origins } from '../schema/key-rules.ts';
+import type { YamlDefinition } from '../schema/key-types.ts';
+import { resolvedData } from '../schema/resolved-data.ts';
+import { warnOnce } from '../schema/warn-once.ts';
+import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
+import { nodeFields } from './node-fields.ts';
+import { programClient } from './program-client.ts';
+import { registerClient } from './register-client.ts';
 
 /**
- * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/definitions.md describes
- * the format.
+ * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference.md lists its keys.
  * @throws UsageError with the file, the line and the expected value
  */
 export function loadYamlDefinition(path: string): SystemDefinition {
   const file = YamlValue.read(path);
-  const client = file.entries().get('client');
-  const fields = file.fields([...nodeKeys, ...(client === undefined ? [...registerKeys, 'client'] : programKeys)]);
-  const folder = resolve(dirname(path));
+  const keys = file.parsed(yamlSchema) as YamlDefinition;
+  for (const { path: steps, message, acceptedIn } of brokenRules(keys)) {
+    if (acceptedIn !== 'both') throw file.at(...steps).error(message);
+    warnOnce(file.at(...steps).place, message);
+  }
+  checkKeysInUse(file, keys);
+  const source = { file, keys, folder: resolve(dirname(path)) };
   return {
-    ...nodeFields(file, fields, folder),
-    ...(client === undefined ? registerClient(file, fields, folder) : programClient(file, client, fields, folder)),
+    ...resolvedData(keys, source.folder, file.at('quorums').place),
+    ...nodeFields(source),
+    ...(keys.client === undefined ? registerClient(source) : programClient(source, keys.client)),
   };
+}
+
+/** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */
+function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
+  const refuse = (names: readonly (keyof YamlDefinition)[], why: string): void => {
+    const name = names.find((one) => keys[one] !== undefined);
+    if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
+  };
+  if (keys.client === undefined) refuse(keysOfProgram, 'without "client"; add it, or remove this key.');
+  else refuse(['register', ...keysOfRegister], 'with "client"; remove one of them.');
+  if (isExternal(keys)) {
+    const keysOfStart = ['nodes', 'command', 'process', 'processes', 'environment', 'files', 'data', 'start'] as const;
+    refuse(keysOfStart, 'on nodes that are defined elsewhere; remove it.');
+  } else if (keys.versions !== undefined || origins.some((key) => keys[key] !== undefined)) {
+    if (keys.port === undefined) throw file.error('"port" is missing: the client port, such as "port: 8080".');
+  } else {
+    refuse(['processes', 'files'], 'without an image. Remove it, or add an image.');
+    const hints = { port: ': a node has to listen on {port}', data: ': a node keeps its data in {data}', command: '' };
+    for (const [key, hint] of Object.entries(hints)) {
+      if (key in keys)
+        warnOnce(file.at(key).place, `"${key}" has no effect without an image${hint}. Remove it, or add an image.`);
+    }
+  }
 }

@@ -1,24 +1,12 @@
-import type { Fields } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
-import { portsObjection } from '../nodes/named-ports.ts';
+import type { DefinitionData } from '../schema/key-types.ts';
 import { eachName, listed, type PlaceholderValue } from './template.ts';
 
 type Placeholder = Exclude<PlaceholderValue, string>;
 
-/** The further ports of a definition file, by name. @throws UsageError */
-export function namedPortsIn(fields: Fields): Readonly<Record<string, number>> {
-  const value = fields.get('ports');
-  if (value === undefined) return {};
-  const entries = value.isMap ? [...value.entries()] : null;
-  const ports = entries && Object.fromEntries(entries.map(([name, port]) => [name, port.wholeNumber(1, 65_535)]));
-  const objection = portsObjection(ports);
-  if (objection !== null) throw value.error(objection);
-  return ports ?? {};
-}
-
-/** The placeholders for the named ports of a definition file, such as `port:raft`. */
-export function portPlaceholders(fields: Fields): readonly string[] {
-  return Object.keys(namedPortsIn(fields)).flatMap((name) => [`port:${name}`, `address:${name}`]);
+/** The placeholders for the named ports of a definition, such as `port:raft`. */
+export function portPlaceholders({ ports = {} }: DefinitionData): readonly string[] {
+  return Object.keys(ports).flatMap((name) => [`port:${name}`, `address:${name}`]);
 }
 
 /** What the placeholders of a node mean without the name of a port. `hosts`: the text for `@` by node; `form`: the default one. */

@@ -1,51 +1,37 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import type { Fields, YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
-import { accessOf, bundledWorkload, bundledWorkloads, type Intent, usualAliases } from '#workloads';
+import { accessOf, bundledWorkload, type Intent } from '#workloads';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { clientPort } from './client-port.ts';
-import { namesIn, portIn, quotingQuorums, secretsIn, templateIn } from './node-fields.ts';
+import { checkPlaceholders, namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { filled } from './template.ts';
 import { tryRegister } from './try-register.ts';
 
-/** The keys of a definition file that describe clients of any language. */
-export const programKeys = ['client', 'workloads', 'without', 'keys', 'deduplicates'] as const;
+type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'workloads'>;
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'deduplicates' | 'workloads'>;
-
-/** Parses the client program fields of a definition file. @throws UsageError */
-export function programClient(file: YamlValue, client: YamlValue, fields: Fields, folder: string): ClientPart {
-  const port = portIn(file, fields);
-  const template = templateIn(client, [
-    'node',
-    'address',
-    'port',
-    'nodes',
-    'peers',
-    ...portPlaceholders(fields),
-    'workload',
-    ...namesIn(fields),
-  ]);
+/** The clients of a definition file with a client program, whose command is `template`. @throws UsageError */
+export function programClient({ keys, file, folder }: YamlSource, template: string): ClientPart {
+  const { port = null, workloads: names = ['register'], without = [] } = keys;
+  const client = file.at('client');
+  const places = ['node', 'address', 'port', 'nodes', 'peers', ...portPlaceholders(keys)];
+  checkPlaceholders(client, template, [...places, 'workload', ...namesIn(keys)]);
   if (!/\{(address|nodes)[:}]/.test(template)) {
     throw client.error(
       'the program needs the address of its node; add {address}, for example "client: ./client {address} {port}".',
     );
   }
-  const known = [...bundledWorkloads.map(({ name }) => name), ...Object.keys(usualAliases)];
-  const names = fields.get('workloads')?.textsAmong(known) ?? ['register'];
-  const without = fields.get('without')?.textsAmong(['cas']) ?? [];
-  const secretsOf = secretsAmong(secretsIn(fields));
-  const hasNumberKeys = fields.get('keys')?.oneOf(['strings', 'numbers']) === 'numbers';
+  const secretsOf = secretsAmong(keys.secrets ?? []);
+  const hasNumberKeys = keys.keys === 'numbers';
   const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => {
     const place = { node: at.name, ...clientPlaceValues(at, (node) => clientPort(port, node)) };
     const secrets = secretsOf(s);
     const command = withSecretVariables(
-      quotingQuorums(fields)(filled(template, { workload, ...s, ...secretMarks(secrets), ...place }), s),
+      withQuotedQuorums(filled(template, { workload, ...s, ...secretMarks(secrets), ...place }), keys, s),
       secrets,
     );
     return new ProgramSession({ command, folder, secrets, workload, hasNumberKeys });
@@ -71,8 +57,6 @@ export function programClient(file: YamlValue, client: YamlValue, fields: Fields
       const failed = await tryRegister({ open: () => open('register', at, s), hasCas: !without.includes('cas') });
       if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);
     },
-    without,
-    deduplicates: fields.get('deduplicates')?.oneOf(['true', 'false']) === 'true',
     workloads: Object.fromEntries(names.map((name) => [name, (at, s) => open(name, at, s)])),
   };
 }

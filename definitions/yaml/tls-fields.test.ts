@@ -50,7 +50,7 @@ test('each node gets its own file from this machine', () => {
 });
 
 test.each([
-  ['tls: { cert: client.pem, key: client.key }', '"ca" is missing'],
+  ['tls: { cert: client.pem, key: client.key }', '"tls.ca" is missing'],
   ['tls: { ca: n1.pem, cert: client.pem }', 'go together'],
   ['tls: { ca: n1.pem, cert: client.pem, key: n1.key }', 'the key must match'],
   ['tls: { ca: n1.key }', 'must be in PEM'],

@@ -7,11 +7,10 @@ import { fileText } from './file-text.ts';
 /** In PEM: the authority that has signed the certificates of the nodes, and the certificate and key of the clients. */
 export type ClientTls = Readonly<{ ca: string; cert?: string; key?: string }>;
 
-/** The value of `tls` in a definition file. Paths are relative to `folder`. @throws UsageError */
-export function tlsFields(tls: YamlValue, folder: string): ClientTls {
-  const texts = [...tls.fields(['ca', 'cert', 'key'])].map(([name, path]) => [name, fileText(path, folder)] as const);
-  const { ca, ...client } = Object.fromEntries(texts);
-  if (ca === undefined) throw tls.error('"ca" is missing: the certificate that signed the node certificates.');
+/** Reads the files of `tls`. Their paths are relative to `folder`. @throws UsageError */
+export function tlsFields(paths: ClientTls, tls: YamlValue, folder: string): ClientTls {
+  const texts = Object.entries(paths).map(([name, path]) => [name, fileText(tls.at(name), folder, path)] as const);
+  const { ca = '', ...client } = Object.fromEntries(texts);
   if (Object.keys(client).length === 1) throw tls.error('"cert" and "key" go together; specify both or neither.');
   try {
     createSecureContext({ ca: new X509Certificate(ca).toString(), ...client });

@@ -1,5 +1,7 @@
-import { oneOf } from '#foundation';
-import { type Fields, YamlValue } from '../yaml/yaml-value.ts';
+import * as z from 'zod/mini';
+import { oneOf, suggestion, UsageError } from '#foundation';
+import * as is from '../yaml/schema-values.ts';
+import { YamlValue } from '../yaml/yaml-value.ts';
 
 /** A suite of tests for one night. */
 export type Suite = Readonly<{
@@ -20,77 +22,86 @@ export type SuiteTest = Readonly<{ command: string; weight: number }>;
 /** A finding that is being worked on. It does not fail a night before `until`. */
 export type KnownFinding = Readonly<{ fingerprint: string; ticket: string; until: string | null }>;
 
-const commands = ['run', 'hunt'] as const;
-const keepDefaultBytes = 10 ** 9;
 const combinationsMax = 1000;
+
+const commandLine = is.scalar(
+  (given) => {
+    const line = given.replace(/^(npx )?ballotproof /, '');
+    oneOf('the command', line.split(/\s+/)[0] ?? '', ['run', 'hunt']);
+    return line;
+  },
+  { type: 'string', pattern: String.raw`^\s*((npx )?ballotproof )?(run|hunt)(\s|$)` },
+);
+
+const testKeys = {
+  command: is.required(commandLine, 'A command in which each other key replaces `{KEY}` by each of its values.'),
+  weight: is.optional(is.wholeNumber(1, 1000), 'A greater weight gets more time (default: 1).'),
+};
+const testEntry = is.either(commandLine, z.catchall(z.object(testKeys), is.list(is.text)));
+
+const date = is.scalar(
+  (given) => {
+    if (z.regexes.date.test(given)) return given;
+    throw new UsageError(`"${given}" is not a date; write year, month and day, such as 2027-01-31.`);
+  },
+  { type: 'string', pattern: String.raw`^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$`, label: 'date' },
+);
+
+const knownFinding = is.fields({
+  fingerprint: is.required(is.text, 'Copy it from the nightly report page.'),
+  ticket: is.optional(is.text, 'Where the finding is tracked.'),
+  until: is.optional(date, 'When it fails nights again, such as `2027-01-31`.'),
+});
+
+const suiteFile = is.fields({
+  tests: is.required(is.items(testEntry, 1), 'Commands of `run` and `hunt`, such as `run register --environment sim`.'),
+  controls: is.optional(is.items(testEntry), 'Tests that must fail, because something in them is broken on purpose.'),
+  known: is.optional(is.items(knownFinding), 'Findings that do not fail a night.'),
+  'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
+  keep: is.optional(is.size, 'The limit for the files of passed runs (default: `1GB`, which is 10⁹ bytes).'),
+  $schema: is.schemaKey,
+});
+
+/** The keys of a suite file. `npm run schemas` makes schemas/suite.json and their reference from it. */
+export const suiteSchema: is.Schema = suiteFile;
 
 /** Reads a suite file. @throws UsageError with the line */
 export function readSuite(path: string): Suite {
   const file = YamlValue.read(path);
-  const fields = file.fields(['time-limit', 'keep', 'tests', 'controls', 'known']);
-  const tests = testsIn(fields.get('tests'));
-  const controls = testsIn(fields.get('controls'));
-  if (tests.length === 0) throw file.error('"tests" is missing: commands such as "- run register --environment sim".');
+  const given = file.parsed(suiteFile);
+  const testsIn = (key: 'tests' | 'controls'): readonly Readonly<{ test: SuiteTest; place: string }>[] =>
+    (given[key] ?? []).flatMap((item, index) =>
+      combinations(item, file.at(key, index)).map((test) => ({ test, place: file.at(key, index).place })),
+    );
+  const [tests, controls] = [testsIn('tests'), testsIn('controls')];
   return {
-    timeLimitMs: fields.get('time-limit')?.durationMs() ?? 15 * 60_000,
-    keepBytes: fields.get('keep')?.sizeBytes({ kilobyte: 1000 }) ?? keepDefaultBytes,
+    timeLimitMs: given['time-limit'] ?? 15 * 60_000,
+    keepBytes: given.keep ?? 10 ** 9,
     tests: tests.map(({ test }) => test),
     controls: controls.map(({ test }) => test),
-    known: (fields.get('known')?.items() ?? []).map(knownFinding),
+    known: (given.known ?? []).map(({ fingerprint, ticket = '', until = null }) => ({ fingerprint, ticket, until })),
     places: new Map([...controls, ...tests].map(({ test, place }) => [test.command, place])),
   };
 }
 
-function testsIn(list: YamlValue | undefined): readonly Readonly<{ test: SuiteTest; place: string }>[] {
-  return (list?.items() ?? []).flatMap((item) => {
-    const tests = item.isMap ? combinations(item) : [{ command: commandIn(item), weight: 1 }];
-    return tests.map((test) => ({ test, place: item.place }));
-  });
-}
-
 /** One test for each combination of the values of the placeholders. */
-function combinations(item: YamlValue): readonly SuiteTest[] {
-  const entries = item.entries();
-  const command = entries.get('command');
-  if (command === undefined)
-    throw item.error('"command" is missing, such as "command: run register --environment {environment}".');
-  const weight = entries.get('weight')?.wholeNumber(1, 1000) ?? 1;
-  let texts: readonly string[] = [commandIn(command)];
-  for (const [name, value] of entries) {
-    if (name === 'command' || name === 'weight') continue;
-    const placeholder = `{${name}}`;
-    if (!texts[0]?.includes(placeholder)) throw value.error(`the command has no ${placeholder}.`);
-    const words = value.texts();
+function combinations(given: z.output<typeof testEntry>, item: YamlValue): readonly SuiteTest[] {
+  if (typeof given === 'string') return [{ command: given, weight: 1 }];
+  const { command, weight = 1, ...values } = given;
+  let texts: readonly string[] = [command];
+  for (const [name, words] of Object.entries(values)) {
+    const [placeholder, value] = [`{${name}}`, item.at(name)];
+    if (!texts[0]?.includes(placeholder)) {
+      const known = ['weight', ...(command.match(/(?<=\{)[\w-]+(?=\})/g) ?? [])];
+      throw value.error(`the command has no ${placeholder}; ${suggestion(name, known)}`);
+    }
     if (words.length === 0)
       throw value.error(`"${name}" has no values, so this test would never run; add one, or remove the test.`);
-    texts = texts.flatMap((text) => words.map((word) => text.replaceAll(placeholder, () => word)));
+    texts = texts.flatMap((line) => words.map((word) => line.replaceAll(placeholder, () => word)));
     if (texts.length > combinationsMax) throw value.error(`there are more than ${combinationsMax} combinations.`);
   }
   const left = /\{[\w-]+\}/.exec(texts[0] ?? '')?.[0];
   if (left !== undefined)
     throw item.error(`${left} has no values; add a line such as "${left.slice(1, -1)}: [one, other]".`);
-  return texts.map((text) => ({ command: text, weight }));
-}
-
-function commandIn(value: YamlValue): string {
-  const text = value.text().replace(/^(npx )?ballotproof /, '');
-  value.located(() => oneOf('the command', text.split(/\s+/)[0] ?? '', commands));
-  return text;
-}
-
-function knownFinding(item: YamlValue): KnownFinding {
-  const fields: Fields = item.fields(['fingerprint', 'ticket', 'until']);
-  const fingerprint = fields.get('fingerprint');
-  if (fingerprint === undefined) throw item.error('"fingerprint" is missing: copy it from the nightly report page.');
-  const until = fields.get('until');
-  if (until !== undefined && !isDate(until.text()))
-    throw until.error(`"${until.text()}" is not a date; write year, month and day, such as 2027-01-31.`);
-  return { fingerprint: fingerprint.text(), ticket: fields.get('ticket')?.text() ?? '', until: until?.text() ?? null };
-}
-
-function isDate(text: string): boolean {
-  const [, year = 0, month = 0, day = 0] = (/^(\d{4})-(\d{2})-(\d{2})$/.exec(text) ?? []).map(Number);
-  const isLeapYear = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-  const days = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0;
-  return day >= 1 && day <= days;
+  return texts.map((line) => ({ command: line, weight }));
 }

@@ -1,2 +1,3 @@
-export type { Fields } from './yaml-value.ts';
+export { checked, keyName, type Problem } from './schema-problems.ts';
+export * as is from './schema-values.ts';
 export { YamlValue } from './yaml-value.ts';

@@ -26,6 +26,7 @@ export class YamlFile {
   /** The node that each alias names. */
   readonly #targets = new Map<unknown, unknown>();
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string, Pair>>();
+  readonly #plain = new Map<unknown, object>();
 
   /** @throws UsageError if the text is not YAML */
   constructor(path: string, text: string) {
@@ -53,6 +54,22 @@ export class YamlFile {
   /** The node itself, or the node that it is an alias of. */
   resolved(node: unknown): unknown {
     return this.#targets.get(node) ?? node;
+  }
+
+  /**
+   * A node as objects, arrays and strings. Scalars are read as they are written, so version 3.10 does not become 3.1. Each node is
+   * converted once, however many aliases it has.
+   */
+  plain(alias: unknown): unknown {
+    const node = this.resolved(alias);
+    if (isScalar(node) && node.value !== null) return typeof node.value === 'string' ? node.value.trim() : node.source;
+    if (!isMap(node) && !isSeq(node)) return null;
+    if (this.#plain.has(node)) return this.#plain.get(node);
+    const made = isMap(node) ? (Object.create(null) as object) : [];
+    this.#plain.set(node, made);
+    if (isMap(node)) for (const [key, { value }] of this.pairsOf(node)) Reflect.set(made, key, this.plain(value));
+    else for (const [index, item] of node.items.entries()) Reflect.set(made, index, this.plain(item));
+    return made;
   }
 
   /** The pairs of a map by key, with those that `<<` merges. The map's own keys win, then the first merged map. @throws UsageError */

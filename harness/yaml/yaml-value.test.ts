@@ -2,7 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import * as z from 'zod/mini';
 import { loadDefinition } from '../../systems/load-definition.ts';
+import * as is from './schema-values.ts';
 import { YamlValue } from './yaml-value.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'yaml-value-'));
@@ -13,14 +15,12 @@ function saved(name: string, content: string | Uint8Array): string {
   return join(folder, name);
 }
 
-/** The key `it` of a file. */
-function valueIn(text: string): YamlValue {
-  return YamlValue.parse('f.yaml', text).entries().get('it') ?? expect.fail('the key is missing');
+/** The key `it` of a file, as `schema` reads it. */
+function valueIn<Value>(text: string, schema: is.Schema<Value>): Value {
+  return YamlValue.read('f.yaml', text).parsed(z.object({ it: schema })).it;
 }
 
-function textsOf(value: YamlValue): Readonly<Record<string, string>> {
-  return Object.fromEntries(Array.from(value.entries(), ([name, entry]) => [name, entry.text()]));
-}
+const texts = is.byName(is.text, '{ a: b }');
 
 describe('a merge key', () => {
   const maps = 'one: &one { a: 1, b: 1 }\ntwo: &two { <<: *one, b: 2, c: 2 }\n';
@@ -31,7 +31,7 @@ describe('a merge key', () => {
     ['{ <<: *two }', { a: '1', b: '2', c: '2' }],
     ['{ <<: [*one, *two] }', { a: '1', b: '1', c: '2' }],
   ])('in %s gives %o', (map, expected) => {
-    expect(textsOf(valueIn(`${maps}it: ${map}`))).toEqual(expected);
+    expect(valueIn(`${maps}it: ${map}`, texts)).toEqual(expected);
   });
 
   test.each([
@@ -39,53 +39,61 @@ describe('a merge key', () => {
     ['it: &it { <<: *it }', 'f.yaml:1: "<<" merges a map into itself'],
     ['it:\n  <<: *missing', 'f.yaml:2: *missing has no anchor'],
   ])('is refused in %j', (text, why) => {
-    expect(() => valueIn(text).entries()).toThrow(why);
+    expect(() => valueIn(text, texts)).toThrow(why);
   });
 
   test('reads each map once, however often it is merged', () => {
     const levels = Array.from({ length: 60 }, (_, n) => `m${n + 1}: &m${n + 1} { <<: [*m${n}, *m${n}] }`);
-    expect(textsOf(valueIn(['m0: &m0 { a: 1 }', ...levels, 'it: *m60'].join('\n')))).toEqual({ a: '1' });
+    expect(valueIn(['m0: &m0 { a: 1 }', ...levels, 'it: *m60'].join('\n'), texts)).toEqual({ a: '1' });
   });
 
   test('can take its map from an extra key, which must hold an anchor', () => {
-    const keysOf = (text: string): readonly string[] => [...YamlValue.parse('f.yaml', text).fields(['a']).keys()];
+    const keysOf = (text: string): readonly string[] =>
+      Object.keys(YamlValue.read('f.yaml', text).parsed(is.fields({ a: is.text })));
     expect(keysOf('x-base: &base { a: 1 }\n.more: { inner: &inner 1 }\n<<: *base')).toEqual(['a']);
     expect(() => keysOf('x-base: { a: 1 }')).toThrow('unknown key "x-base"');
     expect(() => keysOf('base: &base { a: 1 }')).toThrow('name it "x-base"');
   });
 });
 
-test('amounts take units', () => {
-  expect([
-    valueIn('it: 2m').durationMs(),
-    valueIn('it: 1k').sizeBytes(),
-    valueIn('it: 1k').wholeNumber(1, 1e6),
-  ]).toEqual([120_000, 1024, 1000]);
-  expect(() => valueIn('\nit: 2G').durationMs()).toThrow('f.yaml:2: it takes a time');
+test('scalars are read as they are written', () => {
+  expect(valueIn('it: { a: 3.10, b: 010, c: off, d: " x " }', texts)).toEqual({
+    a: '3.10',
+    b: '010',
+    c: 'off',
+    d: 'x',
+  });
 });
 
-test('a list is refused where one value is expected', () => {
-  const list = valueIn('it: [5, 7]');
-  for (const read of [
-    () => list.wholeNumber(1, 9),
-    () => list.durationMs(),
-    () => list.oneOf(['5']),
-    () => list.text(),
-  ]) {
-    expect(read).toThrow('f.yaml:1: "it" takes one value, not a list.');
-  }
+test('amounts take units', () => {
+  const amounts = [valueIn('it: 2m', is.time), valueIn('it: 1k', is.size), valueIn('it: 1k', is.wholeNumber(1, 1e6))];
+  expect(amounts).toEqual([120_000, 1024, 1000]);
+  expect(() => valueIn('\nit: 2G', is.time)).toThrow('f.yaml:2: it takes a time');
+});
+
+test.each([
+  ['it: [5, 7]', is.text, 'f.yaml:1: "it" takes one value, not a list.'],
+  ['it:', is.text, 'f.yaml:1: "it" has no value; add one, or remove it.'],
+  ['it: &it [*it]', is.list(is.text), 'f.yaml:1: "it" takes one value, not a list.'],
+  [
+    'it:\n  - 1\n  - "a\\nb"',
+    is.list(is.wholeNumber(1, 9)),
+    'f.yaml:3: it has to be a whole number from 1 to 9, not "a\\nb".',
+  ],
+])('%j is refused at its line', (text, schema: is.Schema, message) => {
+  expect(() => valueIn(text, schema)).toThrow(message);
 });
 
 test.each(['[', '{"a":', '- ', '? '])('a file with 100,000 levels of %j is refused in one line', (opening) => {
-  expect(() => YamlValue.parse('f.yaml', `it:\n  ${opening.repeat(100_000)}`)).toThrow(
+  expect(() => YamlValue.read('f.yaml', `it:\n  ${opening.repeat(100_000)}`)).toThrow(
     /^f\.yaml:2: the file is nested more than 100 levels deep\.$/,
   );
 });
 
 test('a file in UTF-16 is read', () => {
   const bytes = Buffer.from('\uFEFFa: é\r\n', 'utf16le');
-  expect(textsOf(YamlValue.read(saved('little.yaml', bytes)))).toEqual({ a: 'é' });
-  expect(textsOf(YamlValue.read(saved('big.yaml', bytes.swap16())))).toEqual({ a: 'é' });
+  expect(YamlValue.read(saved('little.yaml', bytes)).parsed(texts)).toEqual({ a: 'é' });
+  expect(YamlValue.read(saved('big.yaml', bytes.swap16())).parsed(texts)).toEqual({ a: 'é' });
 });
 
 describe('the file of a definition', () => {

@@ -1,43 +1,26 @@
 import { readFileSync } from 'node:fs';
-import { isMap, isNode, isScalar, isSeq } from 'yaml';
-import {
-  countIn,
-  type DurationRange,
-  decodedText,
-  durationMs,
-  type SizeRange,
-  sizeBytes,
-  suggestion,
-  UsageError,
-} from '#foundation';
+import { isMap, isNode, isSeq } from 'yaml';
+import { decodedText, isObject, UsageError } from '#foundation';
+import { checked } from './schema-problems.ts';
+import type { Schema } from './schema-values.ts';
 import { startOf, YamlFile } from './yaml-file.ts';
-
-/** The values of an object, by key. */
-export type Fields = ReadonlyMap<string, YamlValue>;
 
 /** A value in a YAML file. Errors include the file and the line. */
 export class YamlValue {
   readonly #file: YamlFile;
-  readonly #name: string;
   readonly #node: unknown;
   readonly #offset: number;
 
-  private constructor(file: YamlFile, name: string, { node, offset }: Readonly<{ node: unknown; offset: number }>) {
+  private constructor(file: YamlFile, node: unknown, offset: number) {
     this.#file = file;
-    this.#name = name;
     this.#node = file.resolved(node);
     this.#offset = offset;
   }
 
   /** The whole content of a file. @throws UsageError when it cannot be read, or is neither YAML nor JSON */
-  static read(path: string): YamlValue {
-    return YamlValue.parse(path, textIn(path));
-  }
-
-  /** The whole content of a file that has this text. @throws UsageError when it is neither YAML nor JSON */
-  static parse(path: string, text: string): YamlValue {
+  static read(path: string, text: string = textIn(path)): YamlValue {
     const file = new YamlFile(path, text);
-    return new YamlValue(file, 'the file', { node: file.contents, offset: 0 });
+    return new YamlValue(file, file.contents, 0);
   }
 
   /** The file and the line of this value, such as `my-kv.yaml:7`. */
@@ -45,139 +28,39 @@ export class YamlValue {
     return this.#file.placeOf(this.#offset);
   }
 
-  /** An error at the line of this value. */
-  error(message: string): UsageError {
-    return this.#file.error(this.#offset, message);
-  }
-
-  /** Reports a harmless mistake that an earlier release accepted, with its line. */
-  warn(message: string): void {
-    process.stderr.write(`${this.error(message).message}\n`);
-  }
-
-  get isList(): boolean {
-    return isSeq(this.#node);
-  }
-
-  /** Whether nothing follows the key. */
-  get isEmpty(): boolean {
-    return !isNode(this.#node) || (isScalar(this.#node) && this.#node.value === null);
-  }
-
-  get isMap(): boolean {
-    return isMap(this.#node);
-  }
-
-  /** The values of an object with any keys. @throws UsageError for anything else */
-  entries(): Fields {
-    const node = this.#node;
-    if (!isMap(node)) throw this.error(`${this.#name} has to be lines of the form "key: value".`);
-    return new Map(
-      Array.from(this.#file.pairsOf(node), ([name, { key, value }]) => [
-        name,
-        new YamlValue(this.#file, name, { node: value, offset: startOf(key) ?? this.#offset }),
-      ]),
-    );
+  /** The value to which keys and indexes lead, or the last one on the way that the file has. */
+  at(...[step, ...rest]: readonly PropertyKey[]): YamlValue {
+    if (step === undefined) return this;
+    const pair = isMap(this.#node) ? this.#file.pairsOf(this.#node).get(String(step)) : undefined;
+    const item = isSeq(this.#node) ? this.#node.items[Number(step)] : undefined;
+    const offset = startOf(pair?.key ?? item);
+    return offset === undefined ? this : new YamlValue(this.#file, pair?.value ?? item, offset).at(...rest);
   }
 
   /**
-   * The values of an object whose keys must be in `known`. As in Compose and GitLab files, a key that begins with `x-` or a dot may hold
-   * an anchor for other keys; it is left out.
-   * @throws UsageError with the nearest known key
+   * The object that `schema` reads. As in Compose and GitLab files, a key that begins with `x-` or a dot may hold an anchor for other
+   * keys; it is left out.
+   * @throws UsageError for the first problem
    */
-  fields(known: readonly string[]): Fields {
-    const entries = new Map(this.entries());
-    for (const [name, value] of entries) {
-      if (known.includes(name)) continue;
-      const hasAnchor = holdsAnchor(value.#node);
-      if (!hasAnchor || !/^(x-|\.)/.test(name)) {
-        const hint = hasAnchor ? ` If it only holds an anchor, name it "x-${name}".` : '';
-        throw value.error(`unknown key "${name}"; ${suggestion(name, known)}${hint}`);
-      }
-      entries.delete(name);
+  parsed<Value>(schema: Schema<Value>): Value {
+    const data = this.#file.plain(this.#node);
+    if (!isObject(data)) throw this.error('the file has to be lines of the form "key: value".');
+    const { value, problems } = checked(schema, data);
+    if (value !== undefined) return value;
+    const unknownKeys = problems.filter(({ code }) => code === 'unrecognized_keys');
+    for (const { path, message } of unknownKeys.length > 0 ? unknownKeys : problems) {
+      const [place, key] = [this.at(...path), String(path.at(-1))];
+      if (unknownKeys.length === 0 || !holdsAnchor(place.#node)) throw place.error(message);
+      if (!/^(x-|\.)/.test(key)) throw place.error(`${message} If it only holds an anchor, name it "x-${key}".`);
+      const owner = path.slice(0, -1).reduce<object>((outer, step) => Reflect.get(outer, step) as object, data);
+      Reflect.deleteProperty(owner, key);
     }
-    return entries;
+    return this.parsed(schema); // the file keeps its plain data, now without these keys
   }
 
-  /** A string as it is written; numbers are read as strings too. @throws UsageError */
-  text(): string {
-    const node = this.#node;
-    if (isScalar(node) && typeof node.value === 'string') return node.value.trim();
-    if (isScalar(node) && node.value !== null && node.source !== undefined) return node.source;
-    if (isSeq(node)) throw this.error(`"${this.#name}" takes one value, not a list.`);
-    throw this.error(`"${this.#name}" must be a string.`);
-  }
-
-  /** A list of strings; a single string counts as a list of one. @throws UsageError */
-  texts(): readonly string[] {
-    const node = this.#node;
-    if (!isSeq(node)) return [this.text()];
-    return node.items.map((item) =>
-      new YamlValue(this.#file, this.#name, { node: item, offset: startOf(item) ?? this.#offset }).text(),
-    );
-  }
-
-  /** The items of a list. @throws UsageError for anything else */
-  items(): readonly YamlValue[] {
-    const node = this.#node;
-    if (!isSeq(node)) throw this.error(`"${this.#name}" has to be a list: lines that begin with "- ".`);
-    return node.items.map(
-      (item) => new YamlValue(this.#file, this.#name, { node: item, offset: startOf(item) ?? this.#offset }),
-    );
-  }
-
-  /** A list of texts, each one of `words`. @throws UsageError with the nearest valid word */
-  textsAmong(words: readonly string[]): readonly string[] {
-    const texts = this.texts();
-    const unknown = texts.find((text) => !words.includes(text));
-    if (unknown !== undefined)
-      throw this.error(`${this.#name}: "${unknown}" is unknown; ${suggestion(unknown, words)}`);
-    return texts;
-  }
-
-  /** @throws UsageError */
-  oneOf<Word extends string>(words: readonly Word[]): Word {
-    const text = this.text();
-    const word = words.find((candidate) => candidate === text);
-    if (word === undefined) throw this.error(`${this.#name}: "${text}" is unknown; ${suggestion(text, words)}`);
-    return word;
-  }
-
-  /** A whole number, such as `3` or `10k`. @throws UsageError */
-  wholeNumber(min: number, max: number): number {
-    return this.#wholeNumberIn(this.text(), min, max);
-  }
-
-  /** @throws UsageError */
-  wholeNumbers(min: number, max: number): readonly number[] {
-    return this.texts().map((text) => this.#wholeNumberIn(text, min, max));
-  }
-
-  /** A duration such as `2m`, in milliseconds. @throws UsageError */
-  durationMs(range?: DurationRange): number {
-    const text = this.text();
-    return this.located(() => durationMs(this.#name, text, range));
-  }
-
-  /** A size such as `500MB`, in bytes. @throws UsageError */
-  sizeBytes(range?: SizeRange): number {
-    const text = this.text();
-    return this.located(() => sizeBytes(this.#name, text, range));
-  }
-
-  /** Calls `read`, and adds the file and the line of this value to its UsageError. */
-  located<Value>(read: () => Value): Value {
-    try {
-      return read();
-    } catch (error) {
-      throw error instanceof UsageError ? this.error(error.message) : error;
-    }
-  }
-
-  #wholeNumberIn(text: string, min: number, max: number): number {
-    const number = countIn(text) ?? Number.NaN;
-    if (Number.isInteger(number) && number >= min && number <= max) return number;
-    throw this.error(`${this.#name} has to be a whole number from ${min} to ${max}, not "${text}".`);
+  /** An error at the line of this value. */
+  error(message: string): UsageError {
+    return this.#file.error(this.#offset, message);
   }
 }
 

@@ -1,4 +1,4 @@
-import { JsonReader, nearestWord } from '#foundation';
+import { isObject, JsonReader, nearestWord } from '#foundation';
 import { type CardinalitySetting, QuorumSettingError } from '../cardinality.ts';
 import { fromLamport } from '../lamport.ts';
 import { nodeSetNodesMax } from '../node-set.ts';
@@ -22,7 +22,7 @@ import type { QuorumSystem } from './system.ts';
  * @throws QuorumSettingError with one line that contains the place, the problem and a correction
  */
 export function parseQuorumSystem(value: unknown): QuorumSystem {
-  return parseSystem(new JsonReader(value, 'the quorum system', QuorumSettingError));
+  return parseSystem(fileReader(value));
 }
 
 /**
@@ -30,7 +30,7 @@ export function parseQuorumSystem(value: unknown): QuorumSystem {
  * "majority", "nodes": 3}, ...]}`. @throws QuorumSettingError
  */
 export function parseRoundFamilies(value: unknown): readonly QuorumSystem[] {
-  const reader = new JsonReader(value, 'the quorum system', QuorumSettingError);
+  const reader = fileReader(value);
   if (reader.field('system').text() !== 'per-round') {
     throw new QuorumSettingError('quorums for each round have the form {"system": "per-round", "rounds": [...]}');
   }
@@ -38,6 +38,12 @@ export function parseRoundFamilies(value: unknown): readonly QuorumSystem[] {
   const rounds = field('rounds').list(parseSystem);
   assertMeaningfulRounds(rounds);
   return rounds;
+}
+
+/** Leaves out the key `$schema`, which is for editors. */
+function fileReader(value: unknown): JsonReader {
+  const { $schema: _, ...keys } = isObject(value) ? value : {};
+  return new JsonReader(isObject(value) ? keys : value, 'the quorum system', QuorumSettingError);
 }
 
 const forms: Readonly<Record<string, (reader: JsonReader) => QuorumSystem>> = {

@@ -1,0 +1,55 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { suiteSchema } from '../../harness/nightly/suite.ts';
+import { yamlSchema } from './definition-schema.ts';
+import { origins } from './key-rules.ts';
+import { partOf, publishedSchema } from './testing/json-schema.ts';
+import { keyTypesText } from './testing/key-types-text.ts';
+import { quorumsSchema } from './testing/quorum-keys.ts';
+import { referencePage } from './testing/reference-page.ts';
+import { keysOfProgram, keysOfRegister } from './yaml-keys.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+const anyKeyOf = (...keys: readonly string[]): object => ({
+  anyOf: [...keys, '<<'].map((key) => ({ required: [key] })),
+});
+const needing = (needed: string, keys: readonly string[]): object =>
+  Object.fromEntries(keys.map((key) => [key, anyKeyOf(needed)]));
+
+/** The rules between keys that help most while a definition is written. Loading it checks all of them. */
+const rules = {
+  allOf: [
+    anyKeyOf(...origins, 'versions', 'process'),
+    anyKeyOf('register', 'client'),
+    { not: { required: ['register', 'client'] } },
+  ],
+  dependencies: {
+    ...needing('register', keysOfRegister),
+    ...needing('client', keysOfProgram),
+    ...needing('command', ['processes']),
+    ...needing('quorums', ['changeQuorums']),
+    ...needing('compose', ['profiles']),
+  },
+};
+
+const files: Readonly<Record<string, () => string>> = {
+  'definitions/schema/key-types.ts': keyTypesText,
+  'schemas/definition.json': () =>
+    publishedSchema({ title: 'Ballotproof definition', ...partOf(yamlSchema), ...rules }, { isYaml: true }),
+  'schemas/suite.json': () =>
+    publishedSchema({ title: 'Ballotproof nightly suite', ...partOf(suiteSchema) }, { isYaml: true }),
+  'schemas/quorums.json': () =>
+    publishedSchema({ title: 'Ballotproof quorum file', ...partOf(quorumsSchema) }, { isYaml: false }),
+  'docs/reference.md': referencePage,
+};
+
+test.each(Object.entries(files))('%s is what the schemas give; "npm run schemas" writes it', async (path, textOf) => {
+  const options = { cwd: root, input: textOf(), encoding: 'utf8', timeout: 20_000 } as const;
+  const biome = join(root, 'node_modules/.bin/biome');
+  const text = path.endsWith('.md')
+    ? options.input
+    : execFileSync(biome, ['format', '--stdin-file-path', path], options);
+  await expect(text).toMatchFileSnapshot(join(root, path));
+});

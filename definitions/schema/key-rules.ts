@@ -1,0 +1,107 @@
+import { suggestion } from '#foundation';
+import type { Problem } from '#harness/yaml';
+import { logPatternObjection, logPatternText } from '../audit/log-pattern.ts';
+import { versionsObjection } from '../nodes/versions.ts';
+import type { DefinitionData } from './key-types.ts';
+
+/** `acceptedIn`: the formats in which an earlier release accepted it. There it is a warning. */
+export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
+
+type Keys = DefinitionData & Readonly<{ command?: unknown; process?: unknown; processes?: object }>;
+
+/** The keys that say where the nodes come from. */
+export const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;
+
+/** The number of nodes of a definition that names none. */
+export const nodesDefault = 3;
+
+/** Whether a Compose file or running containers define the nodes. */
+export function isExternal({ compose, containers }: DefinitionData): boolean {
+  return compose !== undefined || containers !== undefined;
+}
+
+/** The rules between keys that a definition breaks. They are the same for YAML and for modules. */
+export function brokenRules(keys: Keys): readonly BrokenRule[] {
+  return [...originRules(keys), ...nodeRules(keys), ...settingRules(keys), ...alarmRules(keys)];
+}
+
+function broken(key: string | null, message: string, acceptedIn?: BrokenRule['acceptedIn']): BrokenRule {
+  return { path: key === null ? [] : [key], message, acceptedIn };
+}
+
+function* originRules(keys: Keys): Iterable<BrokenRule> {
+  const given = origins.filter((key) => keys[key] !== undefined);
+  const remedy =
+    'write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.';
+  if (given.length === 0 && (keys.versions ?? keys.process) === undefined)
+    yield broken(null, `the image is missing; ${remedy}`);
+  if (given.length > 1)
+    yield broken(
+      null,
+      `${given.join(' and ')} cannot be combined; ${remedy}`,
+      isExternal(keys) ? undefined : 'modules',
+    );
+  if (keys.profiles !== undefined && keys.compose === undefined)
+    yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.', 'modules');
+  if (keys.services !== undefined && !isExternal(keys))
+    yield broken(
+      'services',
+      '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.',
+      'modules',
+    );
+  const objection = versionsObjection(keys);
+  if (objection !== null) yield broken('versions', objection);
+}
+
+function* nodeRules(keys: Keys): Iterable<BrokenRule> {
+  const { needs, nodes = nodesDefault, quorums, changeQuorums, processes, command } = keys;
+  if (typeof needs === 'number' && needs > nodes && quorums === undefined && !isExternal(keys))
+    yield broken('needs', `needs has to be a whole number from 1 to ${nodes}, not "${needs}".`, 'modules');
+  if (changeQuorums !== undefined && quorums === undefined)
+    yield broken('changeQuorums', '"changeQuorums" needs "quorums"; add it, such as "quorums: 5/3/3".');
+  if (changeQuorums !== undefined && isExternal(keys))
+    yield broken(
+      'changeQuorums',
+      '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.',
+    );
+  // A process name becomes a target of faults, and a part of file names.
+  for (const name of Object.keys(processes ?? {})) {
+    if (command === undefined) yield broken('processes', '"processes" run beside "command"; add it.');
+    if (!/^[a-z][\w-]*$/i.test(name))
+      yield broken('processes', `a process name may contain only letters, digits and "-", not "${name}".`);
+    if (/^(n\d+|one|minority|majority|all|leader|zone)$/.test(name))
+      yield broken('processes', `"${name}" is already a fault target; give the process another name.`);
+  }
+}
+
+function* settingRules({ settings = {}, versions, choices = {}, hunt }: Keys): Iterable<BrokenRule> {
+  const known = Object.keys(settings);
+  const remedy = (name: string): string => (known.length > 0 ? suggestion(name, known) : 'add it to "settings".');
+  const refusal = (name: string, value: string): string | null => {
+    const allowed = choices[name];
+    if (allowed === 'number' ? /^\d+$/.test(value) : !Array.isArray(allowed) || allowed.includes(value)) return null;
+    return `${name}=${value}, which "choices" does not allow; ${Array.isArray(allowed) ? suggestion(value, allowed) : 'write a number.'}`;
+  };
+  for (const name of Object.keys(choices)) {
+    const isKnown = known.includes(name) || (name === 'version' && versions !== undefined);
+    if (!isKnown) yield broken('choices', `"choices" has the unknown setting "${name}"; ${remedy(name)}`, 'modules');
+    const wrong = settings[name] ? refusal(name, String(settings[name])) : null; // an empty default means "not set"
+    if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`, 'modules');
+  }
+  for (const [name, values] of Object.entries(hunt?.settings ?? {})) {
+    if (!known.includes(name)) yield broken('hunt', `"hunt" offers the unknown setting "${name}"; ${remedy(name)}`);
+    for (const wrong of values.flatMap((value) => refusal(name, value) ?? []))
+      yield broken('hunt', `"hunt" offers ${wrong}`);
+  }
+}
+
+function* alarmRules(keys: Keys): Iterable<BrokenRule> {
+  for (const key of ['alarms', 'allowedAlarms'] as const) {
+    for (const entry of [keys[key] ?? []].flat()) {
+      const objection = logPatternObjection(logPatternText(entry));
+      const shown = typeof entry === 'string' ? JSON.stringify(entry) : String(entry);
+      if (objection !== null)
+        yield broken(key, `"${key}" has ${shown}, ${objection}`, key === 'alarms' ? 'both' : undefined);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import { resolve } from 'node:path';
+import { UsageError } from '#foundation';
+import { checkedQuorums } from '../quorums/declared-quorums.ts';
+import { dataKeys } from './data-keys.ts';
+import { isExternal, nodesDefault } from './key-rules.ts';
+import type { DefinitionData } from './key-types.ts';
+
+/**
+ * The data keys of a definition, with absolute paths and the number of nodes. Paths begin at `folder`.
+ * @throws UsageError for wrong quorums, which begins with `place`
+ */
+export function resolvedData(keys: DefinitionData, folder: string, place: string): DefinitionData {
+  const { dockerfile, compose, quorums, nodes = nodesDefault } = keys;
+  const beside = (path: string): string => resolve(folder, path);
+  try {
+    const declared = quorums === undefined ? undefined : checkedQuorums(quorums, folder, keys);
+    return {
+      ...Object.fromEntries(Object.entries(keys).filter(([key]) => Object.hasOwn(dataKeys, key))),
+      ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
+      ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
+      ...(declared !== undefined && { quorums: declared.quorums }),
+      ...(!isExternal(keys) && { nodes: declared?.nodes ?? nodes }),
+    };
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${place}: ${error.message}`) : error;
+  }
+}

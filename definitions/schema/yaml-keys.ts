@@ -1,0 +1,95 @@
+import { is } from '#harness/yaml';
+import { bundledWorkloads, usualAliases } from '#workloads';
+import { claimsFile, port } from './data-keys.ts';
+import { unknownKey } from './unknown-key.ts';
+
+const { byName, either, fields, items, list, optional, required, text, textLike, wholeNumber, word } = is;
+
+/** The workloads for which a definition can have clients, besides its own. */
+export const workloadNames: readonly string[] = [
+  ...bundledWorkloads.map(({ name }) => name),
+  ...Object.keys(usualAliases),
+];
+
+/** The keys that have an effect only beside `register`, and only beside `client`. */
+export const keysOfRegister = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader'] as const;
+export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
+
+const headers = byName(text, '{ Accept: text/plain }');
+const request = is.noted(
+  either(
+    text,
+    fields({
+      request: required(text, 'A line such as `GET /kv/{key}`.'),
+      headers: optional(headers, 'Its own headers.'),
+    }),
+  ),
+  { label: 'request', tsType: 'YamlRequest' },
+);
+const statuses = list(wholeNumber(300, 599));
+const copiedFile = fields({ from: required(text, 'A file of this machine to copy.') });
+
+const claimKeys = {
+  file: claimsFile,
+  id: optional(
+    textLike(/\{(node|index|number)\}/, 'a text with {node}, {index} or {number}'),
+    'The name of a node among voters, such as `1.{number}`.',
+  ),
+  promise: optional(list(text), 'Patterns with the group `round`.'),
+  vote: optional(list(text), 'Patterns with the groups `instance`, `round` and `value`.'),
+  choice: optional(list(text), 'Patterns with the groups `instance` and `value`.'),
+  election: optional(list(text), 'Patterns with the groups `round` and `voters`.'),
+};
+
+/** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
+export const yamlKeys: is.Shape = {
+  port: optional(port, 'The client port of a container; required with an image.'),
+  command: optional(
+    either(text, items(text, 1)),
+    "Runs a node in its container, in the foreground (default: the image's command). A list needs no shell.",
+  ),
+  process: optional(
+    text,
+    'Runs a node as a local process or in the simulator. It needs no image.',
+    'The node has to listen on `{port}`, and may keep its data in `{data}`.',
+  ),
+  processes: optional(
+    byName(text, '{ agent: ./agent }'),
+    'Commands that run beside `command`, for `kill@NAME` and `pause@NAME`.',
+  ),
+  environment: optional(byName(text, '{ NODE_ID: "{number}" }'), 'The environment variables of a node.'),
+  files: optional(
+    byName(either(text, copiedFile), '{ /etc/motd: hello }'),
+    'The files to create in a container: path and text.',
+  ),
+  claims: optional(
+    either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
+    'Where nodes report promises, votes and choices, which every run checks. `log`: as JSON in their logs.',
+  ),
+  register: optional(
+    fields({
+      read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
+      write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
+      cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
+      version: optional(text, "The part of a read's answer that `cas` gets as `{version}`."),
+    }),
+    'The HTTP requests of the clients. Required, unless there is a `client`.',
+  ),
+  ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
+  leader: optional(request, 'Tells whether a node leads: `GET /status -> leader`.'),
+  headers: optional(headers, 'Headers of all requests.'),
+  tls: optional(
+    fields({
+      ca: required(text, 'The certificate that signed the node certificates.'),
+      cert: optional(text, 'The certificate of the clients.'),
+      key: optional(text, 'Its private key.'),
+    }),
+    'PEM files for HTTPS.',
+  ),
+  fail: optional(statuses, 'Statuses after which a request certainly had no effect.'),
+  notLeader: optional(statuses, 'Statuses with which followers reject requests.'),
+  client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
+  workloads: optional(list(word(...workloadNames)), 'The workloads of `client` (default: `register`).'),
+  keys: optional(word('strings', 'numbers'), 'The keys that `client` gets (default: `strings`).'),
+  $schema: is.schemaKey,
+};
