@@ -6,6 +6,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   'checker/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
+  'cli/documented-steps',
   'cli/quorum/simulated-paxos',
   'cli/simulation/{exact-search,simulation}',
   'cluster-node/simulator/**/*',

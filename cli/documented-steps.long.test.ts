@@ -37,8 +37,7 @@ test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug',
       writeFileSync(join(cwd, step.name), step.text);
       continue;
     }
-    // simulation/exact-search.long.test.ts shrinks a run of this store to the end.
-    const command = step.command.replaceAll('~', home).replace(/( shrink .* --time-limit) \S+/, '$1 20s');
+    const command = cheaper(step.command.replaceAll('~', home));
     if (command.startsWith('cd ')) cwd = command.slice('cd '.length);
     else if (!runByCi.includes(command)) await expectStep({ ...step, command }, cwd);
   }
@@ -48,6 +47,11 @@ test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug',
   expect(readFileSync(join(root, 'examples/systems/cached-kv/server.py'), 'utf8')).toContain(shown);
   expect(readFileSync(join(cwd, 'cached-kv/server.py'), 'utf8')).not.toContain(shown);
 });
+
+/** Saves CPU time: one worker starts no runs in advance, and one seed is enough after the fix. */
+function cheaper(command: string): string {
+  return command.replace(/^npx ballotproof (?:hunt|shrink) .*/, '$& --workers 1').replace(/--seeds \d+/, '--seeds 1');
+}
 
 /** `output`: the sample output below the command; empty: there is none. */
 type CommandStep = Readonly<{ kind: 'command'; command: string; status: number; output: string }>;
