@@ -73,6 +73,7 @@ test.each<[object, 'error' | 'warning', string]>([
   [{ settings: { sync: 'of' }, choices: { sync: ['off', 'always'] } }, 'warning', 'allow; did you mean "off"?'],
   [{ secrets: ['MY TOKEN'] }, 'warning', 'secrets takes names of environment variables'],
   [{ data: { path: '/data' } }, 'warning', '"data" has to be a list.'],
+  [{ hunt: { faults: null } }, 'warning', '"hunt.faults" has to be a list.'],
   [{ zones: null }, 'warning', '"zones" has no value'],
   [{ packages: ['kv'] }, 'warning', 'packages and image cannot be combined'],
 ])('%j gets the same line from YAML and from a module, where it is reported as %s', (keys, inModule, part) => {

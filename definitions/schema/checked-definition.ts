@@ -60,8 +60,10 @@ const uncheckedKeys = new Set(
   ),
 );
 
-function wasAccepted({ path: [key] }: Problem, given: Given): boolean {
-  const { nodes, workloads } = given;
+function wasAccepted({ path: [key, inner = ''] }: Problem, given: Given): boolean {
+  const { nodes, hunt, workloads } = given;
+  if (key === 'hunt')
+    return isObject(hunt) && ['settings', 'faults', 'without'].some((one) => one === inner && hunt[one] === null);
   if (key === 'nodes') return isExternal(given) || (Number.isInteger(nodes) && Number(nodes) > 0);
   return key === 'workloads' ? typeof workloads === 'object' && workloads !== null : uncheckedKeys.has(String(key));
 }

@@ -66,7 +66,7 @@ export const dataKeys: is.Shape = {
   ),
   choices: optional(
     byName(either(items(text, 1), word('number')), '{ sync: [always, never] }'),
-    'The values that a setting may have (default: any); `number`: whole numbers from 0.',
+    'The values that a setting may have (default: any): a list, or `number` for whole numbers from 0.',
   ),
   hunt: optional(
     fields({
@@ -86,7 +86,10 @@ export const dataKeys: is.Shape = {
     'Their values are also among the settings.',
   ),
   data: optional(list(text), 'The data directories of a container, for the faults `power` and `disk`.'),
-  start: optional(word('together', 'first-alone'), '`first-alone`: the others start when the first node is ready.'),
+  start: optional(
+    word('together', 'first-alone'),
+    '`first-alone`: the others start when the first node is ready (default: `together`).',
+  ),
   startSeconds: optional(seconds(1, 3600), 'The time that a node may take to become ready (default: 60).'),
   needs: optional(
     wholeNumber(1, 31, 'majority'),
@@ -115,7 +118,7 @@ export const dataKeys: is.Shape = {
     }),
     'The default load. The command line overrides it.',
   ),
-  without: optional(list(word('cas')), 'Unsupported operations, which the workloads omit.'),
+  without: optional(list(word('cas')), '`cas`: the system has no compare-and-set, so the workloads omit it.'),
   promisesRecovery: optional(
     flag,
     'The system serves clients again within 20 seconds after the last heal.',

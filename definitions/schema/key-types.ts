@@ -44,7 +44,7 @@ export type DefinitionData = Readonly<{
   ports?: Readonly<Record<string, number>>;
   /** The settings of `--set`, with their defaults. Others are refused. */
   settings?: Readonly<Record<string, string>>;
-  /** The values that a setting may have (default: any); `number`: whole numbers from 0. */
+  /** The values that a setting may have (default: any): a list, or `number` for whole numbers from 0. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
   /** What `hunt` may draw. */
   hunt?: Readonly<{
@@ -59,7 +59,7 @@ export type DefinitionData = Readonly<{
   secrets?: readonly string[];
   /** The data directories of a container, for the faults `power` and `disk`. */
   data?: readonly string[];
-  /** `first-alone`: the others start when the first node is ready. */
+  /** `first-alone`: the others start when the first node is ready (default: `together`). */
   start?: 'together' | 'first-alone';
   /** The time that a node may take to become ready (default: 60). */
   startSeconds?: number;
@@ -85,7 +85,7 @@ export type DefinitionData = Readonly<{
       keys?: 'even' | 'skewed';
     }>;
   }>;
-  /** Unsupported operations, which the workloads omit. */
+  /** `cas`: the system has no compare-and-set, so the workloads omit it. */
   without?: readonly string[];
   /**
    * The system serves clients again within 20 seconds after the last heal. A run that does not recover is `invalid` if this is set,
