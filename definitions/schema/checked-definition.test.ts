@@ -51,6 +51,7 @@ test.each<[object, 'error' | 'warning', string]>([
   [{ claims: { fiel: 'votes' } }, 'error', 'unknown key "fiel"; did you mean "file"?'],
   [{ claims: 'logs' }, 'error', 'claims: "logs" is unknown; did you mean "log"?'],
   [{ changeQuorums: 'rolling' }, 'error', 'did you mean "rolling-restart"?'],
+  [{ ports: [] }, 'warning', 'ports'],
   [{ ports: { raft: 70_000 } }, 'error', 'ports.raft has to be a whole number from 1 to 65535, not "70000".'],
   [{ ports: { 'my port': 1 } }, 'error', '"ports.my port" cannot be a name here'],
   [{ nodes: 0 }, 'error', 'nodes has to be a whole number from 1 to 31, not "0".'],

@@ -61,7 +61,8 @@ const uncheckedKeys = new Set(
 );
 
 function wasAccepted({ path: [key, inner = ''] }: Problem, given: Given): boolean {
-  const { nodes, hunt, workloads } = given;
+  const { nodes, hunt, ports, workloads } = given;
+  if (key === 'ports') return Array.isArray(ports) && ports.length === 0;
   if (key === 'hunt')
     return isObject(hunt) && ['settings', 'faults', 'without'].some((one) => one === inner && hunt[one] === null);
   if (key === 'nodes') return isExternal(given) || (Number.isInteger(nodes) && Number(nodes) > 0);
