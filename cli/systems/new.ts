@@ -21,7 +21,7 @@ export function newSystem(given: string, folder: string): number {
   const ownImage = [`./${name}`, '.'].find((path) => existsSync(join(folder, path, 'Dockerfile')));
   const files = ownImage === undefined ? ['server.py'] : ['server.py', 'Dockerfile'];
   const definition = `# yaml-language-server: $schema=${schemaPath(folder)}
-# A system for Ballotproof to test. docs/definitions.md in its package has all keys and placeholders.
+# A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
 ${ownImage === undefined ? '' : imageKeys(code, ownImage)}${exampleText('my-kv-process.yaml', code)}`;
   try {
     mkdirSync(join(folder, code));
