@@ -10,7 +10,7 @@ export const rota: Readonly<Record<string, number>> = {
   'quorum-tables': 5,
   'replayed-runs': 40,
   'small-scopes': 15,
-  'shrunk-workloads': 60,
+  'shrunk-workloads': 80,
   leases: 10,
   specification: 35,
   variants: 5,
