@@ -141,6 +141,7 @@ export function capabilitiesOf(
     shell: isInContainers,
     'bad-links': isVirtual || (isInContainers && isOwn),
     'link-delay': isOwn,
+    cues: true,
   };
   return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
 }

@@ -20,4 +20,5 @@ export type Capability =
   | 'calls'
   | 'shell'
   | 'bad-links'
-  | 'link-delay';
+  | 'link-delay'
+  | 'cues';

@@ -47,6 +47,14 @@ export type CollectedNode = Readonly<{
   version?: string | null;
 }>;
 
+/** Something that a node has just done. `write`: it has acknowledged one to a client. Only a simulator sees syncs, renames and lines. */
+export type NodeEvent =
+  | Readonly<{ kind: 'start' | 'exit' | 'write' | 'sync' | 'rename'; node: string }>
+  | Readonly<{ kind: 'log-line'; node: string; line: string }>;
+
+/** Calls `listener` for each event of these kinds, until the result is disposed. */
+export type NodeEvents = (kinds: readonly NodeEvent['kind'][], listener: (event: NodeEvent) => void) => Disposable;
+
 /** A running cluster. Disposing it removes all its processes, proxies and containers; disposing it again does nothing. */
 export interface Cluster extends AsyncDisposable {
   readonly nodes: readonly string[];
@@ -54,6 +62,8 @@ export interface Cluster extends AsyncDisposable {
   readonly faults: FaultInjector;
   /** Null or absent unless the cluster was started `steered`. */
   readonly steering?: Steering | null;
+  /** Absent: its nodes cannot be watched. */
+  readonly listen?: NodeEvents;
   /** Opens a client of `node`. It connects on its first attempt. */
   connect(node: string): Endpoint;
   /** Null when the node does not answer within `timeoutMs`. */

@@ -6,4 +6,6 @@ export type HuntOffer = Readonly<{
   faults?: readonly string[];
   /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */
   without?: readonly string[];
+  /** The numbers of nodes that dense runs take in turn; the first is the usual one. */
+  nodes?: readonly number[];
 }>;

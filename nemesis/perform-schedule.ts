@@ -1,9 +1,9 @@
-import { errorMessage, InvariantViolation, invariant } from '#foundation';
-import type { ActiveFault, Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
+import { InvariantViolation, invariant } from '#foundation';
+import type { Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
+import { FaultActions, type WindowActive } from './fault-actions.ts';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
 import { findLeader } from './find-leader.ts';
-import type { NemesisEvent } from './nemesis-event.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
 import type { FaultStep } from './schedule.ts';
@@ -20,7 +20,6 @@ const settledRoundMs = 150;
 const overlapGaps = 6;
 
 type Found = Readonly<{ fault: WindowFault; target: string | null; leader?: string }>;
-type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs'> & Readonly<{ fault: WindowFault }>;
 
 export type SchedulePerformance = Readonly<{
   schedule: readonly FaultStep[];
@@ -48,17 +47,15 @@ class Performer {
   readonly #schedule: readonly FaultStep[];
   readonly #cluster: Cluster;
   readonly #quorums: QuorumFamily | null;
-  readonly #recorder: Recorder;
+  readonly #actions: FaultActions;
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #signal: AbortSignal;
-  /** The latest activation of each different fault, with its window. */
-  readonly #injected = new Map<string, Readonly<{ active: WindowActive; window: number }>>();
 
   constructor({ schedule, cluster, quorums = null, recorder, directClients = () => {}, signal }: SchedulePerformance) {
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
-    this.#recorder = recorder;
+    this.#actions = new FaultActions({ cluster, recorder, signal });
     this.#directClients = directClients;
     this.#signal = signal;
   }
@@ -68,7 +65,7 @@ class Performer {
     let restedNs = startNs;
     try {
       for (const [window, step] of this.#schedule.entries()) {
-        await this.#sleepUntil(Math.max(startNs + step.atMs * 1e6, restedNs));
+        await this.#actions.sleepUntil(Math.max(startNs + step.atMs * 1e6, restedNs));
         await this.#performStep(window, step, startNs);
         // On a machine that is too slow for the schedule, windows start late, but always with a pause between them.
         restedNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
@@ -76,29 +73,29 @@ class Performer {
     } catch (error) {
       if (!this.#signal.aborted || error instanceof InvariantViolation) throw error;
     } finally {
-      await this.#healAndAudit();
+      await this.#actions.healAndAudit();
     }
   }
 
   async #performStep(window: number, step: FaultStep, startNs: number): Promise<void> {
     const found = await this.#findFault(step.plan);
     if (found === null) {
-      this.#record(plannedKind(step.plan), { phase: 'no-target', window, plan: step.plan });
+      this.#actions.record(plannedKind(step.plan), { phase: 'no-target', window, plan: step.plan });
       return;
     }
-    this.#record(found.fault.kind, { phase: 'inject', window, ...found });
+    this.#actions.record(found.fault.kind, { phase: 'inject', window, ...found });
     const active = await this.#inject(window, found, step);
     if (active === null) {
-      await this.#attempt(window, 'heal', found.fault, () => this.#cluster.faults.healAll(this.#signal));
+      await this.#actions.attempt(window, 'heal', found.fault, () => this.#cluster.faults.healAll(this.#signal));
       return;
     }
-    await this.#probe(window, active, 'injected');
+    await this.#actions.probe(window, active, 'injected');
     // A fault that started late, because the leader was hard to find, still lasts for half of its time.
     const earliestNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
-    await this.#sleepUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
+    await this.#actions.sleepUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
     await this.#waitForSuccessor(active.fault);
-    await this.#probe(window, active, 'before-heal');
-    await this.#heal(window, active);
+    await this.#actions.probe(window, active, 'before-heal');
+    await this.#actions.heal(window, active);
   }
 
   async #findFault(plan: FaultPlan): Promise<Found | null> {
@@ -158,12 +155,12 @@ class Performer {
       plan.on === 'quorums' && leader !== undefined
         ? faultOnQuorums(plan, this.#namedQuorums(), { leader, successor })
         : null;
-    const active = await this.#attempt(window, 'inject', fault, () => {
+    const active = await this.#actions.attempt(window, 'inject', fault, () => {
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
       if (fault.kind === 'overlap') return this.#overlap(fault, healAfterMs / overlapGaps);
       return this.#cluster.faults.inject(fault, this.#signal);
     });
-    if (active !== null) this.#injected.set(JSON.stringify(fault), { active, window });
+    if (active !== null) this.#actions.audit(window, active, fault);
     return active;
   }
 
@@ -188,7 +185,7 @@ class Performer {
     let fault = planned;
     try {
       for (let place = 0, stage = fault.stages[0]; stage !== undefined; stage = fault.stages[++place]) {
-        if (place > 0) this.#record(fault.kind, { phase: 'stage', window, stage: stage.name, fault });
+        if (place > 0) this.#actions.record(fault.kind, { phase: 'stage', window, stage: stage.name, fault });
         await staged.enter(stage, this.#signal);
         this.#directClients(stage.clientsAt ?? null);
         if (stage.forMs === null) break;
@@ -213,70 +210,5 @@ class Performer {
     if (roundKind === undefined && among === undefined) await this.#cluster.clock.sleep(forMs, this.#signal);
     else leader = await findLeader(this.#cluster, forMs, this.#signal, { roundKind, among });
     return leader;
-  }
-
-  async #probe(window: number, active: WindowActive, when: 'injected' | 'before-heal'): Promise<void> {
-    const { fault } = active;
-    const seen = await this.#attempt(window, 'probe', fault, () => active.probe(this.#signal));
-    if (seen === null) return;
-    const { effective, evidence, clocks, isIdle } = seen;
-    const told = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
-    this.#record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...told });
-  }
-
-  async #heal(window: number, active: WindowActive): Promise<void> {
-    const { fault } = active;
-    this.#record(fault.kind, { phase: 'healing', window, fault });
-    const healed = await this.#attempt(window, 'heal', fault, async () => {
-      await active.heal(this.#signal);
-      return true;
-    });
-    const repairs = active.repairs?.() ?? [];
-    if (repairs.length > 0) this.#record(fault.kind, { phase: 'repair', window, fault, repairs });
-    if (healed) this.#record(fault.kind, { phase: 'heal', window, fault });
-  }
-
-  /** Also runs after an abort. The injector has its own deadlines. */
-  async #healAndAudit(): Promise<void> {
-    const unaborted = new AbortController().signal;
-    try {
-      await this.#cluster.faults.healAll(unaborted);
-      this.#record('heal-all', { phase: 'heal-all' });
-    } catch (error) {
-      this.#record('heal-all', { phase: 'heal-all', error: errorMessage(error) });
-    }
-    for (const { active, window } of this.#injected.values()) {
-      const { fault } = active;
-      const seen = await this.#attempt(window, 'audit', fault, () => active.probe(unaborted));
-      if (seen === null) continue;
-      this.#record(fault.kind, { phase: 'audit', window, fault, healed: seen.healed, evidence: seen.evidence });
-    }
-  }
-
-  /** Runs `act`, and records its failure in the history. null: it failed. Aborts and programming errors are thrown. */
-  async #attempt<T>(
-    window: number,
-    step: 'inject' | 'probe' | 'heal' | 'audit',
-    fault: WindowFault,
-    act: () => Promise<T>,
-  ): Promise<T | null> {
-    try {
-      return await act();
-    } catch (error) {
-      if (error instanceof InvariantViolation) throw error;
-      if (this.#signal.aborted && step !== 'audit') throw error;
-      this.#record(fault.kind, { phase: 'failed', window, step, fault, error: errorMessage(error) });
-      return null;
-    }
-  }
-
-  async #sleepUntil(timeNs: number): Promise<void> {
-    this.#signal.throwIfAborted();
-    const delayMs = (timeNs - this.#cluster.clock.nowNs()) / 1e6;
-    if (delayMs > 0) await this.#cluster.clock.sleep(delayMs, this.#signal);
-  }
-
-  #record(f: string, value: NemesisEvent): void {
-    this.#recorder.record({ process: 'nemesis', type: 'info', f, value });
   }
 }

@@ -3,7 +3,7 @@
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
  */
 import type { Secrets } from '#foundation';
-import type { CallRule, Command, Exit, LinkTrouble, RuleHits } from '#interfaces';
+import type { CallRule, Command, Exit, LinkTrouble, NodeEvent, RuleHits } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
 
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
@@ -57,7 +57,10 @@ export type EndReason =
   | Readonly<{ kind: 'until' | 'abandoned' }>;
 
 /** A line of the controller's standard input. */
-export type ControllerEvent = Readonly<{ kind: 'exited'; node: string; exit: Exit }> | Readonly<{ kind: 'stop' }>;
+export type ControllerEvent =
+  | Readonly<{ kind: 'exited'; node: string; exit: Exit }>
+  | Readonly<{ kind: 'stop' }>
+  | NodeEvent;
 
 /** What a program got when it read its clocks, compared with the true time. `reader` null: the clocks are right. */
 export type SeenClocks = Readonly<{ agoNs: number; wallMs: number; monotonicMs: number; reader: string | null }>;
@@ -70,6 +73,8 @@ export interface Control {
   begin(ports: Readonly<Record<string, readonly number[]>>, delaysMs: readonly (readonly number[])[]): void;
   /** Passes a message to the command. */
   tell(message: unknown): void;
+  /** From now on the controller gets these events of the nodes, and no others. */
+  listen(kinds: readonly NodeEvent['kind'][]): void;
   start(node: string, command: Command): void;
   /** Sends a signal to all processes of the node. */
   signal(node: string, signal: NodeJS.Signals): void;

@@ -1,5 +1,5 @@
 import { invariant, type Rng, seededRng } from '#foundation';
-import type { Exit } from '#interfaces';
+import type { Exit, NodeEvent } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import type { Arguments } from '#simulator/tracer';
 import { Agenda } from './clock/agenda.ts';
@@ -24,6 +24,8 @@ export interface ControlChannel {
   /** The main process of a host has ended. */
   exited(host: Host, exit: Exit): void;
   send(event: ControllerEvent): void;
+  /** The events of nodes that the controller listens for. */
+  readonly wanted: Set<NodeEvent['kind']>;
 }
 
 /** Everything that is simulated. */

@@ -77,6 +77,10 @@ export const dataKeys: is.Shape = {
       ),
       faults: optional(list(text), 'Further faults that the system has to survive, such as `power`.'),
       without: optional(list(text), 'Workloads and faults that are not drawn.'),
+      nodes: optional(
+        list(wholeNumber(1, 31), 1),
+        'The numbers of nodes of dense runs (default without `nodes`: 3 and 5).',
+      ),
     }),
     'What `hunt` may draw.',
   ),

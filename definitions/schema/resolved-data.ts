@@ -5,6 +5,9 @@ import { dataKeys } from './data-keys.ts';
 import { isExternal, nodesDefault } from './key-rules.ts';
 import type { DefinitionData } from './key-types.ts';
 
+/** Some bugs need two nodes in a minority. */
+const huntedSizes = [nodesDefault, 5];
+
 /**
  * The data keys of a definition, with absolute paths and the number of nodes. Paths begin at `folder`.
  * @throws UsageError for wrong quorums, which begins with `place`
@@ -14,12 +17,14 @@ export function resolvedData(keys: DefinitionData, folder: string, place: string
   const beside = (path: string): string => resolve(folder, path);
   try {
     const declared = quorums === undefined ? undefined : checkedQuorums(quorums, folder, keys);
+    const hasFreeSize = [keys.nodes, quorums, keys.zones].every((key) => key === undefined) && !isExternal(keys);
     return {
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => Object.hasOwn(dataKeys, key))),
       ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
       ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
       ...(declared !== undefined && { quorums: declared.quorums }),
       ...(!isExternal(keys) && { nodes: declared?.nodes ?? nodes }),
+      ...(hasFreeSize && { hunt: { nodes: huntedSizes, ...keys.hunt } }),
     };
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${place}: ${error.message}`) : error;

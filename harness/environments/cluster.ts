@@ -6,6 +6,7 @@ import type {
   CollectedNode,
   Endpoint,
   FaultInjector,
+  NodeEvents,
   StateDigest,
   StatusReport,
   Steering,
@@ -17,6 +18,7 @@ import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './faults/node-fault-injector.ts';
 import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
+import { NodeListeners } from './node-listeners.ts';
 import { StartOrder } from './start-order.ts';
 import { withNodeLog } from './with-node-log.ts';
 
@@ -48,6 +50,8 @@ class NodeCluster implements Cluster {
   readonly clock: Clock = new SystemClock();
   readonly faults: FaultInjector;
   readonly steering: Steering | null;
+  readonly listen: NodeEvents;
+  readonly #listeners: NodeListeners;
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
   readonly #members: readonly Node[];
@@ -64,6 +68,8 @@ class NodeCluster implements Cluster {
     this.#parts = parts;
     this.#resources = resources;
     this.nodes = system.nodes;
+    this.#listeners = resources.listeners ?? new NodeListeners();
+    this.listen = this.#listeners.listen;
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
     this.#order = new StartOrder(this.#members, { startsFirstAlone, timeoutMs: readyTimeoutMs });
@@ -163,6 +169,7 @@ class NodeCluster implements Cluster {
       onReady: ({ node, adminPort }) => {
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
       },
+      onEvent: (kind) => this.#listeners.emit({ kind, node: driver.node }),
       onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
       onMishap: (sentence) => void this.#mishaps.add(sentence),
     });

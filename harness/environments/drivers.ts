@@ -6,6 +6,7 @@ import type { ProxyNetwork } from './links/proxy-network.ts';
 import type { LinkSteering } from './links/steered-link.ts';
 import type { LogMark } from './log-times.ts';
 import type { NodeFiles } from './node-files.ts';
+import type { NodeListeners } from './node-listeners.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `mishap`: what did not happen as planned. */
 export type Started = Readonly<{ exited: Promise<Exit>; mishap?: string }>;
@@ -79,6 +80,8 @@ export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks'
     proxies?: ProxyNetwork | null;
     /** Holds the messages between nodes; null or absent: the cluster is not steered. */
     steering?: LinkSteering | null;
+    /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */
+    listeners?: NodeListeners;
     /** Whether the first node has to be ready before the others start (default: false). */
     startsFirstAlone?: boolean;
   }>;

@@ -31,6 +31,7 @@ export type NodeParts = Readonly<{
   occasion(): Promise<StartOccasion>;
   /** Called after each start, when the node is ready. */
   onReady(address: NodeAddress): void;
+  onEvent(kind: 'start' | 'exit'): void;
   onUnexpectedExit(end: Omit<UnexpectedExit, 'atNs'>): void;
   /** Called when a kill or a restart did not happen as planned. */
   onMishap(sentence: string): void;
@@ -218,6 +219,7 @@ export class Node implements FaultyNode, StatedNode {
   }
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    if (timeoutMs === 0) return;
     const isOver = (): boolean => !this.isRunning || this.#isClosed;
     // Each question may start a client program, so a node that never answers is asked less and less often.
     const patience = { timeoutMs, pauseShare: 1 / 25, signal };
@@ -329,6 +331,7 @@ export class Node implements FaultyNode, StatedNode {
     void this.#watch(this.#current, started);
     if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
     await this.driver.afterStart?.();
+    this.#parts.onEvent('start');
   }
 
   /** Waits for the node to exit, and reports an unexpected exit. */
@@ -340,6 +343,7 @@ export class Node implements FaultyNode, StatedNode {
       }),
     );
     current.end = end;
+    this.#parts.onEvent('exit');
     const excuses = [...this.#excuses].map((fault) =>
       'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
     );

@@ -5,10 +5,14 @@ import type { RunFacts } from './run-facts.ts';
 
 /** Describes the run's evidence, which supports `valid` and gives context for any other verdict. */
 export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly string[] {
-  const { ops, final, digests, system, verdicts, selfTests, faultKinds, clocks, lists } = facts;
+  const { ops, final, digests, system, verdicts, selfTests, faultKinds, clocks, lists, dense, windows } = facts;
+  // A dense schedule goes on beyond the time limit.
+  const wasReached = (kind: FaultKind): boolean =>
+    dense === undefined || windows.some((window) => window.kind === kind);
   const sentences = [
     `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} definitely failed, ${ops.info} unknown).`,
-    ...faultKinds.map((kind) => faultSentence(kind, facts)),
+    ...faultKinds.filter(wasReached).map((kind) => faultSentence(kind, facts)),
+    ...(dense === undefined ? [] : [`${dense.writes} writes were acknowledged between the first fault and the last.`]),
   ];
   if (faultKinds.includes('link')) sentences.push(`Link faults hit ${facts.linkUnit ?? 'messages'} between the nodes.`);
   if (clocks !== null && clocks.leaseReads !== null) {

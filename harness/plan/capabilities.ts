@@ -53,6 +53,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no links here whose packets can be relayed',
     'Use --environment docker, with "dockerfile", "image" or "packages" in its definition, or --environment sim',
   ],
+  cues: ['has a hunt of its own, and its faults wait for no events', null],
   'link-delay': [
     'has networks that are defined elsewhere',
     'Use "dockerfile", "image", "packages" or "process" in its definition',

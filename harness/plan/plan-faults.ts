@@ -6,23 +6,28 @@ import {
   FaultPlanError,
   needsOf,
   parseFaultSpecs,
+  parseWhen,
   partsOf,
+  plannedKind,
   planSchedule,
+  type When,
 } from '#nemesis';
 import { requireCapabilities } from './capabilities.ts';
+import { traitsOf } from './environment-traits.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
-export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs'> &
+export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs' | 'when' | 'environment'> &
   Readonly<{ zones: NonNullable<FaultNames['zones']>; askedClock: ClockMode | null }>;
 
 /** Draws the schedule of the faults that `--nemesis` names. @throws UsageError */
 export function planFaults(
   text: string,
   system: SystemPlan<unknown>,
-  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed }: FaultRequest,
+  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, environment }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule'> {
   const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
+  const events = when === undefined ? null : askedEvents(when, system, environment);
   try {
     const specs = parseFaultSpecs(text, nodes, { customFaults: Object.keys(customFaults), zones });
     for (const spec of specs.flatMap(partsOf)) {
@@ -41,14 +46,29 @@ export function planFaults(
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,
+      when: events,
       specs,
       intervalMs,
       clockMode: clock,
       rng: seededRng(seed).fork('schedule'),
     });
-    return { clock, faultKinds: [...new Set(specs.map(({ kind }) => kind))], schedule };
+    const kinds = events === null ? specs.map(({ kind }) => kind) : schedule.map(({ plan }) => plannedKind(plan));
+    return { clock, faultKinds: [...new Set(kinds)], schedule };
   } catch (error) {
     if (error instanceof FaultPlanError) throw new UsageError(`--nemesis: ${error.message}`); // contains the cause
     throw error;
+  }
+}
+
+/** @throws UsageError */
+function askedEvents(text: string, { can }: SystemPlan<unknown>, environment: string): When {
+  const unseen = 'can be seen only in the simulator; use --environment sim';
+  try {
+    return parseWhen(text, {
+      ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
+      ...(!can.has('leader') && { 'leader-change': 'needs "leader" in the definition' }),
+    });
+  } catch (error) {
+    throw error instanceof FaultPlanError ? new UsageError(`--when: ${error.message}`) : error;
   }
 }

@@ -1,6 +1,6 @@
 import { decimalNumber, durationMs, oneOf, paddedBytesMin, sizeBytes, UsageError, wholeNumber } from '#foundation';
 import type { AppendOptions, ClockMode, FaultKind, GivenOption } from '#interfaces';
-import { type FaultStep, zonesOfRun } from '#nemesis';
+import { cueTexts, type FaultStep, zonesOfRun } from '#nemesis';
 import { delaysBetween } from '#quorums/report';
 import type { RegisterOptions } from '#workloads';
 import { requireCapabilities } from './capabilities.ts';
@@ -32,6 +32,8 @@ export type OptionFields = Readonly<{
     faultKinds: readonly FaultKind[];
     schedule: readonly FaultStep[];
   };
+  /** The events that the faults wait for, which makes the schedule dense. Absent: each fault has a window of its own. */
+  when: { when?: string };
   nemesisInterval: { nemesisIntervalMs: number };
   clock: object;
   /** The zones that faults can hit, by their names. Absent: none. */
@@ -174,16 +176,35 @@ export const runOptions: { readonly [Name in OptionName]: RunOption<OptionFields
       const askedClock = request.clock === undefined ? null : oneOf('--clock', request.clock, ['wall', 'rate']);
       const zones = zonesOfRun(request.zones, system.nodes, system.zones);
       const timing = { ...read('seed'), ...read('timeLimit'), ...read('nemesisInterval') };
-      return { nemesis, ...planFaults(nemesis, system, { ...timing, zones, askedClock }) };
+      return {
+        nemesis,
+        ...planFaults(nemesis, system, { ...timing, ...read('when'), ...read('environment'), zones, askedClock }),
+      };
     },
     print: ({ nemesis }) => nemesis,
+  },
+  when: {
+    group: 'Faults',
+    flag: '--when <events>',
+    help: `inject many overlapping faults, each at one of these events: ${Object.keys(cueTexts).join(', ')}, log-line=TEXT, or any (default: one fault in each window)`,
+    parse: (when, { system, request }) => {
+      if (request.when === undefined) return {};
+      requireCapabilities(system, ['cues'], '--when');
+      return { when };
+    },
+    print: ({ when }) => when ?? null,
   },
   nemesisInterval: {
     group: 'Faults',
     flag: '--nemesis-interval <time>',
-    help: 'length of a fault window, in seconds or such as 1m: the fault begins with it, and is usually healed halfway; 6 if the built-in node gets only quorum faults',
+    help: 'length of a fault window, in seconds or such as 1m: the fault begins with it, and is usually healed halfway; 6 if the built-in node gets only quorum faults; with --when, the time to replace a leader, by default 1',
     default: '10',
-    parse: (text) => ({ nemesisIntervalMs: wholeMs('--nemesis-interval', text) }),
+    parse: (text, { request }) => ({
+      nemesisIntervalMs: wholeMs(
+        '--nemesis-interval',
+        request.when === undefined ? text : (request.nemesisInterval ?? '1'),
+      ),
+    }),
     print: ({ nemesisIntervalMs }) => nemesisIntervalMs / 1000,
   },
   clock: {

@@ -101,6 +101,8 @@ export class ReadBack {
         const retired = keeper.keep();
         if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
         keeper.begin(null);
+      } else if (this.#plan.when !== undefined) {
+        if (event.phase === 'heal') keeper.begin(once);
       } else if (event.phase === 'probe' && event.when === 'injected' && mayRestart(event.fault)) {
         const lengthMs = this.#plan.schedule[event.window]?.healAfterMs ?? 0;
         // A workload without reads has reads that are expensive, or that destroy what they read.

@@ -1,10 +1,13 @@
+import type { Op } from '#checker';
 import { seededRng } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
+import { NodeListeners } from '../environments/node-listeners.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
+import { keysWritten } from './object-access.ts';
 import { Outages } from './outages.ts';
 import { ReadBack, readsBack } from './read-back.ts';
 import { Receipts } from './receipts.ts';
@@ -40,6 +43,8 @@ export class RunStage implements AsyncDisposable {
   /** Null: the plan lists its operations, plays a scenario, or is from an earlier release. */
   readonly readBack: ReadBack | null;
   readonly outages: Outages | null;
+  /** The writes that nodes acknowledge. */
+  readonly writes: NodeListeners = new NodeListeners();
   readonly #keys = new Set<string>();
   #ending: Generator | undefined;
 
@@ -62,6 +67,7 @@ export class RunStage implements AsyncDisposable {
       this.warmUp?.take(op);
       this.readBack?.take(op);
       this.outages?.take(op);
+      if (plan.when !== undefined) this.#tellWrite(op);
       observe({ kind: 'op', op });
     };
     this.recorder = new FileRecorder(run.files.history, cluster.clock, take, traitsOf(plan.environment).isVirtual);
@@ -94,6 +100,12 @@ export class RunStage implements AsyncDisposable {
 
   get forPlay(): Omit<PlayStage, 'signal'> {
     return { cluster: this.cluster, recorder: this.recorder, opTimeoutMs: this.plan.opTimeoutMs };
+  }
+
+  #tellWrite(op: Op): void {
+    const { type, process, node = '', answeredBy = node } = op;
+    if (type !== 'ok' || process === 'nemesis' || keysWritten(this.workload.partOf(process), op).length === 0) return;
+    this.writes.emit({ kind: 'write', node: this.plan.nodes.includes(answeredBy) ? answeredBy : node });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

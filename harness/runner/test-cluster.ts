@@ -51,7 +51,11 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
   const perform = (): Promise<readonly number[]> =>
     whileWatching([watch, guard, load], { clock: cluster.clock, signal: abandon }, () =>
-      runWorkload(stage, { firstProcess: script?.operations ?? 0, signal: stopOrAbandon }),
+      runWorkload(stage, {
+        firstProcess: script?.operations ?? 0,
+        readyTimeoutMs: timeoutsOf(execution).readyMs,
+        signal: stopOrAbandon,
+      }),
     );
   const processes = await (profile.receipts === undefined
     ? perform()

@@ -9,7 +9,8 @@ import type { TestedSystem } from '../plan/tested-system.ts';
 import type { HuntSearch } from './search.ts';
 
 /** The options of `run` that the user has given. `set`: `key=value` each. */
-export type FixedOptions = Omit<RunRequest, 'seed' | 'timeLimit'> & Readonly<{ set?: readonly string[] }>;
+export type FixedOptions = Omit<RunRequest, 'seed' | 'timeLimit'> &
+  Readonly<{ set?: readonly string[]; nodes?: string; quorums?: string }>;
 
 /** The drawn part of a run. `faults`: entries of `--nemesis`. The seed decides the nodes that they hit, and their severity. */
 export type Combination = Readonly<{
@@ -19,8 +20,12 @@ export type Combination = Readonly<{
   intervalS: number;
   /** Whether a simulation has the whole rate of `run` (default: false). */
   isBusy?: boolean;
+  /** The further options of a dense run. They replace the interval and the load. */
+  dense?: RunRequest & Readonly<{ nodes?: string }>;
   seed: number;
 }>;
+
+type DrawnKinds = Readonly<{ turn?: number; wishes?: readonly ((kind: SurvivedFault) => boolean)[] }>;
 
 /** Lengths of a fault window. Some systems need ten seconds to replace a leader. */
 const intervalsS = [8, 10, 10, 14, 24];
@@ -43,8 +48,14 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly workloads: readonly string[];
   /** The values to draw from, as `key=value`, for each setting that the user has not fixed. */
   readonly settings: readonly (readonly string[])[];
+  /** Whether the system declares its quorums. */
+  readonly hasQuorums: boolean;
   readonly #system: TestedSystem;
+  /** Finding the faults of a workload and its settings takes a plan for each variant. */
+  readonly #faults = new Map<string, readonly SurvivedFault[]>();
   readonly #fixed: FixedOptions & Readonly<{ environment: string }>;
+  /** The options that the user has given, but for the settings. */
+  readonly #given: RunRequest;
   readonly #runMaxS: number;
   readonly #check: ((plan: RunPlan) => void) | undefined;
   /** The rate of a busy simulation; null: all runs have that of `run`. */
@@ -64,11 +75,15 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     this.#runMaxS = (huntMs ?? Number.POSITIVE_INFINITY) / 1000 / runsMin;
     this.#system = system;
     this.#fixed = fixed;
+    this.#given = Object.fromEntries(
+      Object.entries(fixed).filter(([name, value]) => name !== 'set' && value !== undefined),
+    );
     const { settings = {}, without = [] } = system.hunt ?? {};
     this.settings = Object.entries(settings)
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
-    const { workloads, customFaults = {}, defaults } = system.plan(fixed, 'register');
+    const { workloads, customFaults = {}, defaults, can } = system.plan(fixed, 'register');
+    this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
     this.#busyRate = rate === 0 ? null : Math.min(rate === 'max' ? simulatedRateMax : rate, simulatedRateMax);
@@ -79,21 +94,25 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     if (first === undefined)
       throw new UsageError(`"hunt.without" of ${system.name} leaves no workload; give --workload.`);
     const plain = { set: [], faults: [], intervalS: 10, seed: 0 };
-    this.workloads = wanted.filter((workload) => this.#refusal({ ...plain, workload }) === null);
+    this.workloads = wanted.filter((workload) => this.refusal({ ...plain, workload }) === null);
     if (this.workloads.length === 0) this.plan({ ...plain, workload: first }); // throws the reason
   }
 
-  /** Consecutive seeds take the kinds of faults in turn, so a short hunt meets all of them. */
-  draw(seed: number): Combination {
+  /**
+   * Consecutive turns take the kinds of faults in order, so a short hunt meets all of them. The turn is the seed, unless it is given. Only
+   * the kinds of the first of the `wishes` that has any are taken.
+   */
+  draw(seed: number, { turn: number = seed, wishes = [] }: DrawnKinds = {}): Combination {
     const rng = seededRng(seed).fork('combination');
     const workload = rng.pick(this.workloads);
     const set = this.settings.map((values) => rng.pick(values));
     const load = this.#busyRate !== null && { isBusy: rng.fork('load').fraction() < busyChance };
     const base = { workload, set, faults: [], intervalS: rng.pick(intervalsS), ...load, seed };
-    const kinds = this.faults(base);
+    const all = this.faults(base);
+    const kinds = wishes.map((isWished) => all.filter(isWished)).find(({ length }) => length > 0) ?? all;
     const isLong = traitsOf(this.#fixed.environment).isVirtual && base.intervalS * faultsPerDraw > runS;
     const chosen = Array.from({ length: Math.min(isLong ? 1 : faultsPerDraw, kinds.length) }, (_kind, place) => {
-      const turn = (seed % 2 ** 32) * faultsPerDraw + place;
+      const turn = (number % 2 ** 32) * faultsPerDraw + place;
       // Each pass has another order, so that all pairs of kinds meet.
       const pass = seededRng(Math.floor(turn / kinds.length)).shuffled(kinds);
       return pass[turn % kinds.length] ?? [];
@@ -117,17 +136,28 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       if (JSON.stringify(this.faults(other)) === JSON.stringify(kinds)) changes.push(() => other);
     }
     const varied = rng.pick(changes)();
-    return this.#refusal(varied) === null ? varied : same;
+    return this.refusal(varied) === null ? varied : same;
   }
 
   /** The kinds of faults that can be drawn with this workload and these settings; none if the user has fixed the faults. */
   faults({ workload, set }: Pick<Combination, 'workload' | 'set'>): readonly SurvivedFault[] {
     if (this.#fixed.nemesis !== undefined) return [];
+    const key = JSON.stringify([workload, set]);
+    const faults = this.#faults.get(key) ?? this.#possibleFaults({ workload, set });
+    this.#faults.set(key, faults);
+    return faults;
+  }
+
+  #possibleFaults({ workload, set }: Pick<Combination, 'workload' | 'set'>): readonly SurvivedFault[] {
     const { faults = [], without = [] } = this.#system.hunt ?? {};
     const one = { workload, set, faults: [], intervalS: 10, seed: 0 };
     const { can } = this.#system.plan(this.#request(one), 'register');
-    const isPossible = (entry: string): boolean => this.#refusal({ ...one, faults: [entry] }) === null;
-    return [...survivedFaults(can, without), ...faults.map((whole) => ({ whole, variants: [] }))]
+    const isPossible = (entry: string): boolean => this.refusal({ ...one, faults: [entry] }) === null;
+    const survived = survivedFaults(can, without);
+    // A crash is a kill at a system call. Only `check` knows whether this machine may trace.
+    const hasCrash = this.#check !== undefined && survived.some(({ whole }) => whole === 'kill');
+    const crashes = hasCrash && ![...faults, ...without].some((name) => name.startsWith('crash')) ? ['crash'] : [];
+    return [...survived, ...[...faults, ...crashes].map((whole) => ({ whole, variants: [] }))]
       .map(({ whole, variants }) => ({
         whole: whole !== null && isPossible(whole) ? whole : null,
         variants: variants.filter(isPossible),
@@ -144,11 +174,15 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
 
   /** The options of `run` that were drawn. */
   text(one: Combination): string {
-    const { workload, nemesis, nemesisInterval, timeLimit, seed, rate } = this.#request(one);
+    const request = this.#request(one);
+    const { workload, nemesis, nemesisInterval, timeLimit, seed, rate } = request;
     const set = one.set.flatMap((setting) => ['--set', setting]);
     const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
     const load = rate === undefined || rate === this.#fixed.rate ? [] : ['--rate', rate];
-    const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...load, '--seed', seed];
+    const dense = Object.entries(one.dense ?? {})
+      .filter(([name]) => !['nemesisInterval', 'timeLimit', 'rate', ...Object.keys(this.#fixed)].includes(name))
+      .flatMap(([name, value]) => [`--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, value]);
+    const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...load, ...dense, '--seed', seed];
     return words.map(shellQuoted).join(' ');
   }
 
@@ -157,10 +191,10 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const entry = whole !== null && (variants.length === 0 || rng.fraction() < 0.5) ? whole : rng.pick(variants);
     const aimed = rng.fraction() < 1 / 3 ? [`${entry}@leader`, entry] : [entry];
     const larger = aimed.map((fault) => ({ ...one, faults: [...new Set([...one.faults, fault])] }));
-    return larger.find((candidate) => this.#refusal(candidate) === null) ?? one;
+    return larger.find((candidate) => this.refusal(candidate) === null) ?? one;
   }
 
-  #request({ workload, set, faults, intervalS, isBusy = false, seed }: Combination) {
+  #request({ workload, set, faults, intervalS, isBusy = false, dense, seed }: Combination) {
     const fittingS = Math.min(intervalS, Math.max(intervalMinS, Math.floor(this.#runMaxS / faultsPerDraw)));
     const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
@@ -179,10 +213,12 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       nemesisInterval,
       timeLimit: String((windows * Math.round(intervalMs)) / 1000),
       seed: String(seed),
+      ...(dense !== undefined && { ...dense, ...this.#given }),
     };
   }
 
-  #refusal(one: Combination): UsageError | null {
+  /** Why the combination cannot run; null: it can. */
+  refusal(one: Combination): UsageError | null {
     try {
       this.plan(one);
       return null;

@@ -29,9 +29,15 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
   };
 }
 
-/** The plan without one window. All others keep their times. */
+/** The plan without one window. All others keep their times, and in a dense schedule their anchors and their ends. */
 export function withoutWindow(plan: RunPlan, place: number): RunPlan {
-  return withWindows(plan, plan.schedule.toSpliced(place, 1));
+  const aim = plan.schedule[place]?.aim;
+  const steps = plan.schedule.map((step, at): FaultStep => {
+    const { untilStep = 0 } = step;
+    if (at < place && at + untilStep > place) return { ...step, untilStep: untilStep - 1 };
+    return at === place + 1 && step.aim === 'same' && aim !== undefined ? { ...step, aim } : step;
+  });
+  return withWindows(plan, steps.toSpliced(place, 1));
 }
 
 /** The plan in which faults on the leader hit the nodes that they hit in `events`. Quorum faults follow the leader as before. */

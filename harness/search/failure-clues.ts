@@ -1,4 +1,4 @@
-import { readHistory } from '#checker';
+import { pairOps, readHistory } from '#checker';
 import type { ListedOp } from '#workloads';
 import { faultWindows } from '../judge/fault-windows.ts';
 import type { Judgement } from '../judge/judge-run.ts';
@@ -17,6 +17,8 @@ export type FailureClues = Readonly<{
   warmUpMs: number;
   /** The place in the schedule of the last window that began before the violation, or else of the first. */
   suspect: number;
+  /** The places of the windows that were the latest when an operation of the violation ended, or else of the last window. */
+  blamedWindows: readonly number[];
   /** The first leader of the run, and the leader when that window began; null: unknown. */
   leaders: readonly [first: string, atSuspect: string] | null;
 }>;
@@ -46,6 +48,11 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
   const injectedMs = (window?.injectedNs ?? 0) / 1e6;
   const scheduleMs = injectedMs - startMs - (plan.schedule[suspect]?.atMs ?? 0);
   const isPlanned = window === undefined || plan.operations !== undefined;
+  const endsNs = pairOps(ops).flatMap(({ invokeIndex, invokeNs, completeNs }) =>
+    blamed.has(invokeIndex) ? [completeNs ?? invokeNs] : [],
+  );
+  const latestWindow = (atNs: number): number =>
+    (windows.findLast(({ injectedNs }) => injectedNs <= atNs)?.number ?? 1) - 1;
   const spans = observations?.leaders ?? [];
   const [first, atSuspect] = [spans[0], spans.findLast((span) => span.startMs <= injectedMs)].map((span) =>
     plan.nodes.find((node) => node === span?.text.split(' ')[0]),
@@ -54,6 +61,7 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
     issued,
     warmUpMs: isPlanned ? (plan.warmUpMs ?? 0) : Math.max(0, Math.round(scheduleMs)),
     suspect,
+    blamedWindows: (endsNs.length > 0 ? endsNs : [Number.POSITIVE_INFINITY]).map(latestWindow),
     leaders: first === undefined || atSuspect === undefined ? null : [first, atSuspect],
   };
 }

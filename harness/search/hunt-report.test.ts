@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { huntedSystem, huntedSystemText } from './hunt-report.ts';
+import { nothingTried } from './tried.ts';
 import { untried } from './untried.ts';
 
 const offered = { faults: ['partition', 'kill', 'disk:full', 'disk:slow'], workloads: ['register', 'set'] };

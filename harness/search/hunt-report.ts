@@ -5,6 +5,7 @@ import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
+import { type Tried, triedLines } from './tried.ts';
 import type { Untried } from './untried.ts';
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
@@ -22,6 +23,9 @@ export type HuntedSystem = Readonly<{
   runs: Readonly<Record<VerdictKind, number>>;
   /** The number of different situations of each sort. */
   reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
+  tried: Tried;
+  /** The number of the last run that reached a new situation. */
+  lastNewsRun: number;
   untried: Untried;
   /** At most one, with the commands for it. */
   failures: readonly (ReportedRun & Readonly<{ reproduce?: string; replay: string; shrink: string }>)[];
@@ -33,7 +37,10 @@ export type HuntedSystem = Readonly<{
 
 type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly string[]; difference: RunDifference }>;
 
-type Circumstances = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'untried'> &
+type Circumstances = Pick<
+  HuntedSystem,
+  'firstSeed' | 'durationMs' | 'isInterrupted' | 'tried' | 'lastNewsRun' | 'untried'
+> &
   Readonly<{
     /** Whether the number of runs was given, and all have ended. */
     hasAllRuns: boolean;
@@ -53,11 +60,14 @@ export function huntedSystem(
     `npx ballotproof ${name} ${shellQuoted(failure?.directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
   const isTooShort = verdict === 'valid' && !hasAllRuns && rest.untried.faults.length > 0;
-  const open = differs
-    ? `no violation was found, but ${repeats.name} does not repeat in the simulator.`
-    : isTooShort
-      ? `no violation in ${counted(counts.valid, 'valid run')}, but the hunt ended before it tried ${rest.untried.faults.join(', ')}; raise --time-limit.`
-      : openSentence(hunted, rest.isInterrupted);
+  const isTooCalm = verdict === 'valid' && rest.tried.events['leader-change'] === 0 && count('leader') === 0;
+  const none = `no violation in ${counted(counts.valid, 'valid run')}`;
+  const doubt = [
+    differs && `no violation was found, but ${repeats.name} does not repeat in the simulator.`,
+    isTooShort && `${none}, but the hunt ended before it tried ${rest.untried.faults.join(', ')}; raise --time-limit.`,
+    isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
+  ].find((sentence) => sentence !== false);
+  const open = doubt ?? openSentence(hunted, rest.isInterrupted);
   const isExact = failure?.reproduce !== undefined && repeats !== null && (failure.second?.difference ?? null) === null;
   const commands = {
     ...(isExact && { reproduce: failure.reproduce }),
@@ -66,7 +76,7 @@ export function huntedSystem(
   };
   return {
     version: 1,
-    verdict: (differs || isTooShort) && failure === null ? 'unknown' : verdict,
+    verdict: doubt !== undefined && failure === null ? 'unknown' : verdict,
     sentence: failure?.sentence ?? open,
     ...rest,
     runs: counts,
@@ -89,7 +99,9 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       `${runs.valid} valid, ${runs.unknown} unknown, ${runs.invalid} invalid.`,
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
-    ...(failures.length === 0 ? untriedLines(hunted.untried) : []),
+    ...(failures.length === 0
+      ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...newsLines(hunted)]
+      : []),
     ...repeatLines(hunted),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
       `Run ${run} ended unknown: ${why}`,
@@ -111,6 +123,13 @@ function untriedLines({ faults, workloads }: Untried): readonly string[] {
     ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
     ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
   ];
+}
+
+function newsLines({ lastNewsRun, runs }: HuntedSystem): readonly string[] {
+  const total = runs.valid + runs.unknown;
+  if (total < 2) return [];
+  const advice = lastNewsRun > total * 0.75 ? ', so a longer hunt may reach more' : '';
+  return [`The last new situation came in run ${lastNewsRun} of ${total}${advice}.`];
 }
 
 function repeatLines({ repeats }: HuntedSystem): readonly string[] {

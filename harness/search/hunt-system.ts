@@ -1,4 +1,4 @@
-import { counted, visibleText } from '#foundation';
+import { counted, errorLine, UsageError, visibleText } from '#foundation';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
@@ -7,8 +7,10 @@ import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
 import { huntCases } from './hunt-cases.ts';
+import { HuntDraws } from './hunt-draws.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import { nothingTried, triedTogether } from './tried.ts';
 import { untried } from './untried.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
@@ -48,18 +50,33 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
 
+  const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
+  const draws = isSimulated ? new HuntDraws(combinations, { fixed, sizes }) : null;
+  const simulate = async (one: Combination, isSample: boolean, unwanted: AbortSignal): Promise<PlanAttempt | null> => {
+    const { nodes, ...usual } = one.dense ?? {};
+    const isNewSize =
+      nodes !== undefined && nodes !== String(sizes[0]) && !finished.some(({ dense }) => dense?.nodes === nodes);
+    const attempt = runs.twice(combinations.plan(one), isSample, unwanted);
+    if (!isNewSize || draws === null) return attempt;
+    return attempt.catch((error: unknown) => {
+      if (!(error instanceof UsageError)) throw error;
+      if (draws.dense.sizes.length > 0)
+        say(`${nodes} nodes do not start, so the hunt keeps ${sizes[0]}: ${errorLine(error)}`);
+      draws.dense.sizes = [];
+      return runs.twice(combinations.plan({ ...one, dense: usual }), isSample, unwanted);
+    });
+  };
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
   const finished: Combination[] = [];
+  let [tried, lastNewsRun] = [nothingTried, 0];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => combinations.draw(seed),
-      vary: (one, seed) => combinations.vary(one, seed),
+      draw: (seed) => (draws ?? combinations).draw(seed),
+      vary: (one, seed) => (draws ?? combinations).vary(one, seed),
       run: (one, { number, unwanted }) =>
-        isSimulated
-          ? runs.twice(combinations.plan(one), number % sampleEvery === 1, unwanted)
-          : runs.once(combinations.plan(one), unwanted),
+        isSimulated ? simulate(one, number % sampleEvery === 1, unwanted) : runs.once(combinations.plan(one), unwanted),
     },
     {
       firstSeed,
@@ -80,6 +97,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
         if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
         finished.push(ended.one);
+        if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
+        tried = triedTogether(tried, ended.tried ?? nothingTried);
+        if (news > 0) lastNewsRun = number;
         if (second !== undefined) repeats.twice += 1;
         if (differs) repeats.different += 1;
         if (differs) repeats.first ??= ended;
@@ -94,6 +114,8 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const checked = isSimulated ? { ...repeats, name: system.name } : null;
   return huntedSystem(hunted, {
     unknown,
+    tried,
+    lastNewsRun,
     untried: untried({ faults: kinds, workloads: combinations.workloads }, finished),
     hasAllRuns: finished.length === runsMax,
     repeats: checked,

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { readHistory } from '#checker';
 import { runFiles } from '../run/run-store.ts';
 import { reachedSituations } from './reached-situations.ts';
 
@@ -35,7 +36,7 @@ test('a run reaches changes of leader during a fault, and kinds of errors and lo
     'lost the leader',
   ];
   writeFileSync(join(files.nodes, 'left', 'node.log'), log.join('\n'));
-  expect(await reachedSituations(files, ['left', 'right'])).toEqual([
+  expect(reachedSituations(files, (await readHistory(files.history)).ops, ['left', 'right'])).toEqual([
     'leader: kill',
     'error: read fail refused',
     'log: votes for in term see',

@@ -13,6 +13,7 @@ const issued = Array.from({ length: 30 }, (_, at) => ({
 const clues: SimulationClues = {
   issued,
   warmUpMs: 1050,
+  blamedWindows: [],
   suspect: 2,
   leaders: ['n2', 'n4'],
   isListable: true,

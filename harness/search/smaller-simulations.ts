@@ -5,6 +5,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
 import type { FailureClues, IssuedOp } from './failure-clues.ts';
 import type { Smaller } from './search.ts';
+import { smallerDense } from './smaller-dense.ts';
 import { closedUp, fewerFaults, fewerNodes, type Resize, smallerPlans } from './smaller-plans.ts';
 
 type Plans = Iterable<Smaller<RunPlan>>;
@@ -29,7 +30,9 @@ const intervalMinMs = 1000;
 export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plans {
   const { operations, schedule, ratePerSecond: rate } = plan;
   if (operations !== undefined) return yield* smallerLists({ ...plan, operations }, clues);
-  const suspect = schedule.length > 1 ? onlySuspect(plan, clues) : null;
+  const isDense = plan.when !== undefined;
+  if (isDense) yield* smallerDense(plan, clues.blamedWindows);
+  const suspect = schedule.length > 1 && !isDense ? onlySuspect(plan, clues) : null;
   if (suspect !== null) {
     yield suspect;
     yield* fewerFaults(plan);
@@ -39,7 +42,7 @@ export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plan
     }
   }
   if (clues.isListable) yield* listsOfViolation(plan, clues);
-  yield* smallerPlans(plan, clues.resize);
+  if (!isDense) yield* smallerPlans(plan, clues.resize);
   for (const ratePerSecond of rate === 'max' ? [100] : [rate / 8, rate / 2].map(Math.ceil)) {
     if (ratePerSecond === rate) continue;
     yield { change: `${counted(ratePerSecond, 'operation')} a second`, one: { ...plan, ratePerSecond } };
@@ -86,7 +89,7 @@ function* smallerLists(plan: ListedPlan, clues: SimulationClues): Plans {
   const { schedule, operations } = plan;
   if (schedule.length > 0) yield { change: 'without faults', one: withWindows(plan, []) };
   yield* listsOfViolation(plan, clues);
-  yield* lessListedTime(plan);
+  if (plan.when === undefined) yield* lessListedTime(plan);
   const { length } = operations;
   for (let size = length <= 4 ? 1 : Math.ceil(length / 2); size * partsMax >= length; size = Math.floor(size / 2)) {
     if (size === 0) break;

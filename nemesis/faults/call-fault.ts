@@ -77,6 +77,7 @@ function callFault<Kind extends string>(kind: Kind, options: CallFaultOptions): 
     needs: ['calls'],
     hits: 'nodes',
     isAtCalls: true,
+    isDense: kind !== 'error', // a node may stop long after an error, and only a wait for it can excuse that
     risk: () => 'damage', // so `hunt` draws it only on request: not every machine may trace
     deck: (entry, cluster, rng) => {
       const { files = null, ending = options.ending ?? null } = entry;

@@ -27,6 +27,7 @@ export const clock: FaultType<WrongClocks, OnLeader> = {
   variants,
   needs: ['clock'],
   hits: 'nodes',
+  isDense: true,
   deck: (entry, cluster, rng) => {
     const targets = targetsOf(entry, ['one', 'minority', 'leader', 'majority', 'all']);
     const cards = variantsOf(entry, variants)

@@ -27,8 +27,8 @@ export type FaultList = Readonly<{
 /** Every kind of fault, by its name in stored files. Each has an injector in `harness/environments/faults/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
-  kill: nodeFault('kill', { effect: 'down', state: 'down', risk: () => 'memory' }),
-  pause: nodeFault('pause', { effect: 'down', state: 'paused', note: () => 'is paused' }),
+  kill: nodeFault('kill', { effect: 'down', state: 'down', isDense: true, risk: () => 'memory' }),
+  pause: nodeFault('pause', { effect: 'down', state: 'paused', isDense: true, note: () => 'is paused' }),
   // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
   // `swizzle`: they stop in one order and start in another.
   restart: nodeFault('restart', {
@@ -43,6 +43,7 @@ export const faultList: FaultList = {
     needs: ['disks', 'data'],
     effect: 'down',
     state: 'down, without power',
+    isDense: true,
     risk: () => 'damage',
   }),
   // The disk is full, slow or fails; or the data of a killed node has a flipped bit, a torn last write or a missing end.

@@ -29,6 +29,8 @@ export interface FaultSource<Plan> {
   readonly hits: 'links' | 'nodes' | 'cluster';
   /** Whether it hits system calls, and so takes `=FILES` and an ending (default: false). */
   readonly isAtCalls?: boolean;
+  /** Whether it can be part of a dense schedule, where no heal waits for a node and other faults come and go (default: false). */
+  readonly isDense?: boolean;
   /** What a variant may cost a correct system; `hunt` draws faults by it. Null or absent: nothing. Without variants it gets ''. */
   risk?(variant: string): FaultRisk | null;
   /** Why the entry is wrong for a cluster of this size; null: it is not. */

@@ -34,6 +34,7 @@ export const link: FaultType<BadLinks, OnLeader> = {
   variants,
   needs: ['bad-links'],
   hits: 'links',
+  isDense: true,
   deck: (entry, cluster, rng) => {
     const { nodes } = cluster;
     if (nodes.length < 2) return null;

@@ -23,6 +23,8 @@ export type NodeFaultOptions<Variant> = Readonly<{
   /** Whether the nodes are hit in a random order (default: false). */
   isOrdered?: boolean;
   needs?: readonly Capability[];
+  /** As in `FaultSource` (default: false). */
+  isDense?: boolean;
   /** As in `FaultSource` (default: none, so `hunt` draws the fault for every system). */
   risk?: (variant: Variant) => FaultRisk | null;
   /** `down`: the nodes do nothing, and the others must make progress if they are a quorum. `unsteady`: no progress is demanded. */
@@ -49,6 +51,7 @@ export function nodeFault(
     variants,
     needs,
     hits: 'nodes',
+    isDense: options.isDense ?? false,
     ...(risk !== undefined && { risk }),
     deck: (entry, cluster, rng) => {
       const cards = (variants.length === 0 ? [''] : variantsOf(entry, variants, usual)).flatMap((variant) => {

@@ -43,6 +43,7 @@ export const partition: FaultType<Partition, OnLeader> = {
   shorthands: { 'one-way': ['deaf', 'mute'] },
   needs: [],
   hits: 'links',
+  isDense: true,
   objection: (entry, nodeCount) => {
     const named = variantsOf(entry, variants, []);
     const needed = Math.max(0, ...named.map((variant) => nodesMin[variant]));

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import type { Exit } from '#interfaces';
+import type { Exit, NodeEvent } from '#interfaces';
 import type { Link } from '#nemesis';
 import { type Arguments, check, NativeBuffer, syscall } from '#simulator/tracer';
 import type { Disk } from '../disk/disk.ts';
@@ -21,6 +21,7 @@ export function tellCommand(message: SupervisorMessage): void {
 
 /** Starts the controller, answers its requests, and sends it events. */
 export class Controller implements ControlChannel {
+  readonly wanted: Set<NodeEvent['kind']> = new Set();
   readonly #world: World;
   readonly #control: Control;
   readonly #events: number;
@@ -81,6 +82,10 @@ function controlOf(world: World): Control {
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
     tell: (message) => tellCommand({ kind: 'told', message }),
+    listen: (kinds) => {
+      world.control.wanted.clear();
+      for (const kind of kinds) world.control.wanted.add(kind);
+    },
     start: (node, command) => {
       network.plugIn(world.named(node));
       startProgram(world.named(node), command, nodePlaces(node).directory);

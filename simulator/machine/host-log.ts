@@ -8,6 +8,8 @@ import type { Host } from './host.ts';
 
 /** Lines that are written within this time get the time of the first. */
 const gatherNs = 2 * MS;
+/** The controller hears of this much of each copy, so that its pipe never fills. */
+const announced = { lines: 4, length: 300 } as const;
 const standardError = 2;
 
 /** The output of a host's programs. They write to a file in memory, from which it is copied to the log without secrets. */
@@ -58,6 +60,10 @@ export class HostLog {
     if (!isNode) return writeFileSync(standardError, shown);
     appendFileSync(nodePlaces(name).log, shown);
     this.#logBytes += shown.length;
+    const lines = world.control.wanted.has('log-line') ? shown.toString().split('\n', announced.lines) : [];
+    for (const line of lines.filter((text) => text !== '')) {
+      world.control.send({ kind: 'log-line', node: name, line: line.slice(0, announced.length) });
+    }
     if (shown.length > 0)
       this.#marks.push([this.#logBytes, clock.epochSeconds * 1000 + Math.floor(this.#writtenAtNs / MS)]);
   }

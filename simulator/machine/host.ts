@@ -95,4 +95,9 @@ export class Host {
     }
     if (pollNow(watched) > 0) owners.forEach((thread, index) => isPolledReady(index) && thread.wake());
   }
+
+  /** Tells the controller of an event, if it listens. */
+  announce(kind: 'sync' | 'rename'): void {
+    if (this.isNode && this.world.control.wanted.has(kind)) this.world.control.send({ kind, node: this.name });
+  }
 }

@@ -32,6 +32,7 @@ function recordName(thread: Thread, path: string, from: string | null, isExchang
   const { disk } = thread.host;
   const [target, source] = [withoutLinks(path, false), from === null ? null : withoutLinks(from, false)];
   if (disk?.names.has(target) !== true) return;
+  if (from !== null) thread.host.announce('rename');
   const change = (): boolean => {
     if (thread.execute() < 0) return false;
     for (const name of source === null ? [target] : [target, source]) touchFolderOf(disk, name);

@@ -41,6 +41,7 @@ export const syncCalls: Handlers = handlers({
 /** The thread gets `result`, unless the disk is broken. `disk` null: the file is on no simulated disk. */
 export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, result: number): void {
   if (disk === null) return thread.answer(result);
+  thread.host.announce('sync');
   const end = disk.cache.beginSync(request);
   thread.waitUntil({
     deadline: thread.host.clock.after(disk.drawSyncNs()),

@@ -50,7 +50,7 @@ export interface FaultyNode {
   recover(recovery: Recovery, signal: AbortSignal): Promise<void>;
   /** Starts the node with its old data, or as a replacement, unless it runs, and waits until it is ready. @throws OperatingError */
   start(timeoutMs: number, signal: AbortSignal, as?: 'restart' | 'replacement'): Promise<void>;
-  /** Waits until the node answers `/health`. @throws OperatingError NODE_NOT_READY */
+  /** Waits until the node answers `/health`, unless `timeoutMs` is 0. @throws OperatingError NODE_NOT_READY */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Whether the node answers `/health` with status 200 now. */
   isHealthy(): Promise<boolean>;

@@ -42,7 +42,7 @@ export type NodeFaultInjectorParts = Readonly<{
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   constructor(parts: NodeFaultInjectorParts) {
-    super(injectors(parts));
+    super(injectors(parts), injectors({ ...parts, readyTimeoutMs: 0 }));
   }
 }
 

@@ -2,7 +2,7 @@ import { invariant } from '#foundation';
 import type { Clock, Fault, ProbeResult } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
 
-/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal. */
+/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal; 0: it does not wait. */
 export type NodeFaultParts<F = Fault> = Readonly<{
   fault: F;
   nodes: readonly FaultyNode[];

@@ -53,6 +53,9 @@ export class PauseFault implements ActiveFault {
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const life = await node.life();
     if (life === null) return { inForce: false, healed: true, evidence: `${node.node} is not running` };
+    if (life.state === stopped && this.#readyTimeoutMs === 0) {
+      return { inForce: true, healed: false, evidence: `${node.node}, ${life.process}, is in state ${stopped}` };
+    }
     const isHealthy = life.state === stopped ? await node.isHealthy() : await becomesHealthy(node);
     // The kernel accepts connections for a paused program.
     const answers = isHealthy && node.hasOnlyConnected?.() !== true;

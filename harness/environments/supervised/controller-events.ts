@@ -1,9 +1,11 @@
 import { createInterface } from 'node:readline';
 import type { Exit } from '#interfaces';
-import type { ControllerEvent } from '#simulator';
+import { ask, type ControllerEvent } from '#simulator';
+import { NodeListeners } from '../node-listeners.ts';
 
 /** What the supervisor sends to the standard input of its controller. */
 export class ControllerEvents {
+  readonly listeners: NodeListeners = new NodeListeners((kinds) => ask('listen', kinds));
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
@@ -12,7 +14,8 @@ export class ControllerEvents {
     createInterface({ input: process.stdin }).on('line', (line) => {
       const event = JSON.parse(line) as ControllerEvent;
       if (event.kind === 'stop') this.#stop.abort();
-      else this.#running.get(event.node)?.shift()?.(event.exit);
+      else if (event.kind === 'exited') this.#running.get(event.node)?.shift()?.(event.exit);
+      else this.listeners.emit(event);
     });
   }
 

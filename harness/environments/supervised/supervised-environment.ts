@@ -61,6 +61,7 @@ export class SupervisedEnvironment implements Environment {
       return {
         drivers: nodes.map((node) => new SupervisedDriver({ node, setup, ports, events })),
         links: supervisedLinks(),
+        listeners: events.listeners,
         ...supervisedBadLinks(),
       };
     };

@@ -12,7 +12,13 @@ type Window = Readonly<{ step: FaultStep; number: number; events: readonly (Neme
 /** Checks that the nemesis followed the planned schedule, and that the schedule has the requested faults. */
 export function checkSchedule(
   ops: readonly Op[],
-  { schedule, nemesis, faultKinds, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes'>,
+  {
+    schedule,
+    nemesis,
+    faultKinds,
+    nodes,
+    when,
+  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'when'>,
   { isWhole }: Readonly<{ isWhole: boolean }>,
 ): readonly string[] {
   const events = ops.flatMap(({ process, value, timeNs }) =>
@@ -25,6 +31,7 @@ export function checkSchedule(
       events: events.filter((event) => 'window' in event && event.window === place),
     }),
   );
+  if (when !== undefined) return checkDense(windows, nodes);
   const kinds = new Set<string>(schedule.flatMap(({ plan }) => kindsOf(plan)));
   const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
   const asked = nemesis
@@ -39,6 +46,24 @@ export function checkSchedule(
       .map((kind) => `${kind} was requested, but the schedule has no such fault`),
     ...windows.flatMap((window) => (isWhole || window.events.length > 0 ? checkWindow(window, nodes.length) : [])),
   ];
+}
+
+/** A dense schedule is cut off at the time limit, and its faults may end early. Its first node stands for the anchor of each fault. */
+function checkDense(windows: readonly Window[], nodes: readonly string[]): readonly string[] {
+  const begun = windows.slice(0, windows.findLastIndex(({ events }) => events.length > 0) + 1);
+  return begun.flatMap(({ step, number, events }) => {
+    const [one, other] = [nodes[0], events.find((event) => event.phase === 'inject')?.anchor ?? nodes[0]].map((node) =>
+      JSON.stringify(node),
+    );
+    const swapped = JSON.stringify(step.plan).replaceAll(
+      /"[^"]*"/g,
+      (word) => (word === one ? other : word === other ? one : null) ?? word,
+    );
+    return checkWindow(
+      { step: { ...step, healAfterMs: 0, plan: JSON.parse(swapped) as FaultPlan }, number, events },
+      nodes.length,
+    );
+  });
 }
 
 function kindsOf(plan: FaultPlan): readonly FaultKind[] {

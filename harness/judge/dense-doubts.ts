@@ -1,0 +1,27 @@
+import { counted } from '#foundation';
+import type { RunFacts } from './run-facts.ts';
+
+/** Fewer faults may be one episode, in which no write has to succeed. */
+const faultsOfEpisodes = 7;
+
+/**
+ * Why a dense run proves too little. Single faults may miss, because others have already stopped their nodes. But many have to take effect,
+ * and there have to be writes for them to lose. The final writes and reads show that the cluster has recovered.
+ */
+export function denseDoubts({ dense, windows }: RunFacts): readonly string[] {
+  if (dense === undefined) return [];
+  const effective = windows.filter(({ outcome }) => outcome === 'effective').length;
+  const cuts = windows.filter(({ kind }) => kind === 'partition');
+  return [
+    ...windows
+      .filter(({ outcome }) => outcome === 'failed')
+      .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`),
+    ...(effective * 3 < windows.length ? [`only ${effective} of ${counted(windows.length, 'fault')} took effect`] : []),
+    ...(cuts.length >= 3 && cuts.every(({ outcome }) => outcome !== 'effective')
+      ? ['no partition stopped any traffic of the nodes. They may talk past the links that are cut']
+      : []),
+    ...(windows.length >= faultsOfEpisodes && dense.writes === 0
+      ? ['no write succeeded between the first fault and the last; raise --nemesis-interval']
+      : []),
+  ];
+}

@@ -1,0 +1,52 @@
+import { suggestion } from '#foundation';
+import { FaultPlanError } from '../fault-plan-error.ts';
+
+/** The events that a fault can wait for, with their words in reports. */
+export const cueTexts = {
+  'leader-change': 'became the leader',
+  write: 'acknowledged a write',
+  start: 'started',
+  sync: 'began a sync',
+  rename: 'renamed a file',
+  'log-line': 'wrote a rare line',
+} as const;
+
+export type CueKind = keyof typeof cueTexts;
+
+/** The event that a fault waits for. If it does not come within `withinMs`, the fault is injected without it. Plain data. */
+export type Cue = Readonly<{
+  on: CueKind;
+  /** The node on which it has to happen; absent: any. */
+  at?: string;
+  /** A text that the line has to contain; absent: any rare line. */
+  text?: string;
+  /** 1: the first such event. */
+  nth: number;
+  withinMs: number;
+  /** The time from the event to the fault. */
+  afterMs: number;
+}>;
+
+/** How a wait ended. `node` null: the event did not come. */
+export type CueOutcome = Readonly<{ on: CueKind; node: string | null; waitedMs: number }>;
+
+/** The value of `--when`. `isMixed`: it has `any`, so the faults also come in episodes, and not all of them wait. */
+export type When = Readonly<{ events: readonly Pick<Cue, 'on' | 'text'>[]; isMixed: boolean }>;
+
+/** `obstacles`: why an event cannot be seen in this run. @throws FaultPlanError */
+export function parseWhen(text: string, obstacles: Readonly<Partial<Record<CueKind, string>>>): When {
+  const kinds = Object.keys(cueTexts) as readonly CueKind[];
+  const entries = text.split(',').map((entry) => entry.trim());
+  const events = entries.flatMap((entry): When['events'] => {
+    if (entry === 'any') return kinds.filter((on) => obstacles[on] === undefined).map((on) => ({ on }));
+    const [, word = '', line] = /^([^=]*)(?:=(.*))?$/s.exec(entry) ?? [];
+    const on = kinds.find((kind) => kind === word);
+    if (on === undefined) throw new FaultPlanError(`unknown event "${word}"; ${suggestion(word, [...kinds, 'any'])}`);
+    if (obstacles[on] !== undefined) throw new FaultPlanError(`"${on}" ${obstacles[on]}.`);
+    if (line === undefined) return [{ on }];
+    if (on !== 'log-line' || line === '')
+      throw new FaultPlanError(`"${entry}": only log-line takes =TEXT, with a text.`);
+    return [{ on, text: line }];
+  });
+  return { events, isMixed: entries.includes('any') };
+}

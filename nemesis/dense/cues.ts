@@ -1,0 +1,101 @@
+import { maskedText } from '#foundation';
+import type { Cluster, NodeEvent, NodeEvents } from '#interfaces';
+import type { Cue, CueKind, CueOutcome } from './cue.ts';
+import { LeaderWatch } from './leader-watch.ts';
+
+export type CuesParts = Readonly<{
+  cluster: Pick<Cluster, 'nodes' | 'status' | 'clock' | 'listen'>;
+  /** The acknowledged writes of the clients. */
+  writes: NodeEvents;
+  intervalMs: number;
+  signal: AbortSignal;
+}>;
+
+type Seen = NodeEvent | Readonly<{ kind: 'leader-change'; node: string }>;
+type Wanted = Readonly<{ kind: CueKind | 'exit'; isMeant: (event: Seen) => boolean; withinMs: number }>;
+
+/** A kind of line is rare for this many times, and then whenever its count has doubled. */
+const rareCount = 4;
+const leaderWithinIntervals = 4;
+
+/** Waits for events in a cluster, one at a time. The nodes are watched only during a wait, because each event costs time. */
+export class Cues implements Disposable {
+  readonly #parts: CuesParts;
+  readonly #leaders: LeaderWatch;
+  readonly #exits: Disposable | undefined;
+  readonly #lineCounts = new Map<string, number>();
+  #take: ((event: Seen) => void) | null = null;
+
+  constructor(parts: CuesParts) {
+    this.#parts = parts;
+    this.#leaders = new LeaderWatch({ ...parts, onChange: (node) => this.#take?.({ kind: 'leader-change', node }) });
+    this.#exits = parts.cluster.listen?.(['exit'], (event) => this.#leaders.take(event));
+  }
+
+  /** Waits for the event, and then for `afterMs`. `needsLeader`: `leader` is called next. */
+  async waitFor({ on, at, text, nth, withinMs, afterMs }: Cue, needsLeader: boolean): Promise<CueOutcome> {
+    const { cluster, signal } = this.#parts;
+    const startNs = cluster.clock.nowNs();
+    let count = 0;
+    const isMeant = (event: Seen): boolean => {
+      if (at !== undefined && event.node !== at) return false;
+      if ('line' in event && !(text === undefined ? this.#isRare(event.line) : event.line.includes(text))) return false;
+      return ++count >= nth;
+    };
+    const node = await this.#wait({ kind: on, isMeant, withinMs }, needsLeader);
+    const waitedMs = Math.round((cluster.clock.nowNs() - startNs) / 1e6);
+    if (node !== null && afterMs > 0) await cluster.clock.sleep(afterMs, signal);
+    return { on, node, waitedMs };
+  }
+
+  /** Whether one of the nodes ends in time. */
+  async waitForExit(nodes: readonly string[], withinMs: number): Promise<boolean> {
+    return (await this.#wait({ kind: 'exit', isMeant: ({ node }) => nodes.includes(node), withinMs }, false)) !== null;
+  }
+
+  /** The leader; null: there was none in time. `isWatched`: the last wait has just looked for it. */
+  async leader(isWatched: boolean): Promise<string | null> {
+    const { intervalMs } = this.#parts;
+    const wanted = { kind: 'leader-change', isMeant: () => true } as const;
+    if (!isWatched && this.#leaders.leader !== null) await this.#wait({ ...wanted, withinMs: intervalMs / 10 }, true);
+    return this.#leaders.leader ?? this.#wait({ ...wanted, withinMs: intervalMs * leaderWithinIntervals }, true);
+  }
+
+  [Symbol.dispose](): void {
+    this.#exits?.[Symbol.dispose]();
+  }
+
+  /** Returns the node of the event; null: it did not come. */
+  async #wait({ kind, isMeant, withinMs }: Wanted, needsLeader: boolean): Promise<string | null> {
+    const { cluster, writes, signal } = this.#parts;
+    const watchesLeader = needsLeader || kind === 'leader-change';
+    const over = new AbortController();
+    let node: string | null = null;
+    const take = (event: Seen): void => {
+      if (node !== null || event.kind !== kind || !isMeant(event)) return;
+      node = event.node;
+      over.abort();
+    };
+    const kinds = new Set<NodeEvent['kind']>(watchesLeader ? ['sync', 'log-line'] : []);
+    if (kind !== 'leader-change') kinds.add(kind);
+    this.#take = take;
+    using _writes = writes(['write'], take);
+    using _events = cluster.listen?.([...kinds], (event) => {
+      if (watchesLeader) this.#leaders.take(event);
+      take(event);
+    });
+    if (watchesLeader) void this.#leaders.poll(over.signal);
+    await cluster.clock.sleep(withinMs, AbortSignal.any([signal, over.signal])).catch(() => undefined);
+    over.abort();
+    this.#take = null;
+    signal.throwIfAborted();
+    return node;
+  }
+
+  #isRare(line: string): boolean {
+    const kind = maskedText(line, this.#parts.cluster.nodes);
+    const count = (this.#lineCounts.get(kind) ?? 0) + 1;
+    this.#lineCounts.set(kind, count);
+    return count <= rareCount || Number.isInteger(Math.log2(count));
+  }
+}

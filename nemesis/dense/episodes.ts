@@ -1,0 +1,120 @@
+import type { SinglePlan } from '../fault-plan.ts';
+import { majoritySize, without } from '../grudge.ts';
+import type { FaultStep } from '../schedule.ts';
+import type { Cue } from './cue.ts';
+import type { Dealer } from './dealer.ts';
+
+/** A step with the time since the fault before it (default: 0). */
+export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
+  Readonly<{ plan: SinglePlan; gapMs?: number; cue?: Cue | null }>;
+
+/** A few faults that belong together. Null: the run lacks a fault or an event for it. `top` stands for the anchor. */
+export type Episode = (dealer: Dealer, top: string) => readonly Move[] | null;
+
+/** The episodes of `--when any`. None knows a protocol: they use only that there are leaders, quorums and disks. */
+export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicker' | 'pile' | 'burst', Episode>> = {
+  /** Each new leader is removed as soon as it leads or has acknowledged a write, and the one before comes back. */
+  chase: (dealer, top) => {
+    if (!dealer.has('removal') || !dealer.sees('leader-change')) return null;
+    const rounds = dealer.rng.int(2, 5);
+    return Array.from({ length: rounds }, (_, round): Move => {
+      const isLast = round === rounds - 1;
+      return {
+        plan: dealer.fault('removal', [top]),
+        aim: 'leader',
+        cue: round === 0 ? null : dealer.cue([round === 1 || dealer.chance(1 / 2) ? 'leader-change' : 'write']),
+        ...(isLast ? untilServed(dealer) : { healAfterMs: dealer.ms(7), untilStep: 1 }),
+      };
+    });
+  },
+
+  /** An exact majority takes writes. One of its members crashes, and is then the only witness for all the other nodes. */
+  witness: (dealer, top) => {
+    const { nodes, rng } = dealer;
+    if (!dealer.has('removal') || nodes.length < 3) return null;
+    const quorum = [top, ...rng.shuffled(nodes.slice(1))].slice(0, majoritySize(nodes.length));
+    const witness = dealer.chance(1 / 4) ? top : rng.pick(quorum.slice(1));
+    const hit = dealer.has('crash') && dealer.chance(5 / 6) ? [crashOf(dealer, witness)] : [];
+    const gapMs = dealer.ms(1 / 4, 1);
+    const lastGapMs = hit.length === 0 ? dealer.ms(1, 3) : dealer.ms(1 / 20, 1 / 2);
+    return [
+      {
+        plan: dealer.fault('removal', without(nodes, quorum)),
+        aim: 'leader',
+        healAfterMs: dealer.ms(16),
+        untilStep: hit.length + 1,
+      },
+      ...hit.map((move): Move => ({ ...move, aim: 'same', gapMs, healAfterMs: dealer.ms(1), untilStep: 1 })),
+      {
+        plan: dealer.fault('removal', without(quorum, [witness])),
+        aim: 'same',
+        gapMs: lastGapMs,
+        ...untilServed(dealer),
+      },
+    ];
+  },
+
+  /** A follower falls far behind. While it catches up, it is hit, and then maybe the leader. */
+  laggard: (dealer, top) => {
+    if (!dealer.has('removal') || dealer.nodes.length < 2) return null;
+    const laggard = dealer.rng.pick(dealer.nodes.slice(1));
+    const awayMs = dealer.ms(2, 8);
+    const cue = dealer.cue(['rename', 'sync', 'log-line'], laggard);
+    const hit = dealer.has('crash') ? crashOf(dealer, laggard) : { plan: dealer.fault('removal', [laggard]), cue };
+    const ofLeader: Move = { plan: dealer.fault('removal', [top]), aim: 'same', ...untilServed(dealer) };
+    const away: Move = { plan: dealer.fault('removal', [laggard]), aim: 'leader', healAfterMs: awayMs };
+    if (dealer.chance(1 / 3)) return [away, { ...ofLeader, gapMs: awayMs, cue }];
+    const second: Move = { ...hit, aim: 'same', gapMs: awayMs, healAfterMs: dealer.ms(1 / 20, 1) };
+    return dealer.chance(1 / 2) ? [away, second] : [away, second, ofLeader];
+  },
+
+  /** During an election, the nodes that do something crash and come back at once. */
+  flicker: (dealer, top) => {
+    if (!dealer.has('removal') || !dealer.has('crash')) return null;
+    const flickers = Array.from({ length: dealer.rng.int(1, 4) }, (): Move => {
+      const cue = dealer.cue(['sync', 'log-line', 'leader-change', 'rename', 'start']);
+      return { plan: dealer.fault('crash', [top]), aim: 'cue', cue, healAfterMs: dealer.ms(0, 1 / 8) };
+    });
+    return [{ plan: dealer.fault('removal', [top]), aim: 'leader', ...untilServed(dealer) }, ...flickers];
+  },
+
+  /** Several faults at once on the leader, which is removed and may not know it. */
+  pile: (dealer, top) => {
+    if (!dealer.has('removal')) return null;
+    const healAfterMs = dealer.ms(2, 5);
+    const more = Array.from({ length: dealer.rng.int(1, 2) }, () => dealer.anyFault([top]));
+    return [
+      { plan: dealer.fault('removal', [top]), aim: 'leader', healAfterMs },
+      ...more.flatMap((plan): readonly Move[] =>
+        plan === null ? [] : [{ plan, aim: 'same', gapMs: dealer.ms(1 / 50, 1), healAfterMs: dealer.ms(1, 5) }],
+      ),
+    ];
+  },
+
+  /** Any faults at any moments. */
+  burst: (dealer, top) => cuedFaults(dealer, top, 1 / 2),
+};
+
+/** Any faults, of which this share waits for an event. Those hit the node of the event, unless their entry names a target. */
+export function cuedFaults(dealer: Dealer, top: string, cuedShare: number): readonly Move[] {
+  return Array.from({ length: dealer.rng.int(2, 5) }).flatMap((): readonly Move[] => {
+    const cue = dealer.chance(cuedShare) ? dealer.cue() : null;
+    const plan = dealer.anyFault(cue === null ? null : [top]);
+    if (plan === null) return [];
+    const isAimed = cue !== null && plan.on === 'nodes' && plan.target === null;
+    const gapMs = cue === null ? dealer.ms(1 / 20, 2) : 0;
+    return [{ plan, cue, ...(isAimed && { aim: 'cue' }), gapMs, healAfterMs: dealer.ms(1 / 4, 5) }];
+  });
+}
+
+/** The end of a fault that removes the leader: its successor has served some clients. */
+function untilServed(dealer: Dealer): Pick<Move, 'healAfterMs' | 'untilWrites'> {
+  return { healAfterMs: dealer.ms(5), untilWrites: dealer.rng.int(1, 4) };
+}
+
+/** A crash at a system call finds its own moment. Any other waits for a write. */
+function crashOf(dealer: Dealer, node: string): Pick<Move, 'plan' | 'cue'> {
+  const plan = dealer.fault('crash', [node]);
+  if (plan.on === 'nodes' && plan.fault.kind === 'crash') return { plan };
+  return { plan, cue: dealer.chance(1 / 2) ? dealer.cue(['write']) : dealer.cue(['sync', 'rename'], node) };
+}

@@ -1,0 +1,98 @@
+import { errorMessage, InvariantViolation } from '#foundation';
+import type { ActiveFault, Cluster, Recorder, WindowFault } from '#interfaces';
+import type { NemesisEvent } from './nemesis-event.ts';
+
+/** The fault of a window, in force. */
+export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs'> & Readonly<{ fault: WindowFault }>;
+
+export type FaultActionsParts = Readonly<{ cluster: Cluster; recorder: Recorder; signal: AbortSignal }>;
+
+/** Probes and heals faults, and records each action as a `NemesisEvent`. */
+export class FaultActions {
+  readonly #parts: FaultActionsParts;
+  /** The latest activation of each different fault that the audit probes, with its window. */
+  readonly #audited = new Map<string, Readonly<{ active: WindowActive; window: number }>>();
+
+  constructor(parts: FaultActionsParts) {
+    this.#parts = parts;
+  }
+
+  /** Adds a fault to the audit. A probe that sees an effect does that too. */
+  audit(window: number, active: WindowActive, fault: WindowFault = active.fault): void {
+    this.#audited.set(JSON.stringify(fault), { active, window });
+  }
+
+  /** `outdated` aborts when the heal begins, if the caller does not wait for the probe. Then the result is dropped. */
+  async probe(
+    window: number,
+    active: WindowActive,
+    when: 'injected' | 'before-heal',
+    outdated?: AbortSignal,
+  ): Promise<void> {
+    const { fault } = active;
+    const seen = await this.attempt(window, 'probe', fault, () => active.probe(this.#parts.signal));
+    if (seen === null || outdated?.aborted === true) return;
+    const { effective, evidence, clocks, isIdle } = seen;
+    if (outdated !== undefined && effective) this.audit(window, active);
+    const told = { ...(clocks !== undefined && { clocks }), ...(isIdle === true && { isIdle }) };
+    this.record(fault.kind, { phase: 'probe', window, when, fault, effective, evidence, ...told });
+  }
+
+  async heal(window: number, active: WindowActive): Promise<void> {
+    const { fault } = active;
+    this.record(fault.kind, { phase: 'healing', window, fault });
+    const healed = await this.attempt(window, 'heal', fault, async () => {
+      await active.heal(this.#parts.signal);
+      return true;
+    });
+    const repairs = active.repairs?.() ?? [];
+    if (repairs.length > 0) this.record(fault.kind, { phase: 'repair', window, fault, repairs });
+    if (healed) this.record(fault.kind, { phase: 'heal', window, fault });
+  }
+
+  /** Also runs after an abort. The injector has its own deadlines. `settle` runs before the audit, which reports what it leaves open. */
+  async healAndAudit(settle?: () => Promise<void>): Promise<void> {
+    const unaborted = new AbortController().signal;
+    try {
+      await this.#parts.cluster.faults.healAll(unaborted);
+      this.record('heal-all', { phase: 'heal-all' });
+    } catch (error) {
+      this.record('heal-all', { phase: 'heal-all', error: errorMessage(error) });
+    }
+    if (settle !== undefined) await settle().catch(() => undefined);
+    for (const { active, window } of this.#audited.values()) {
+      const { fault } = active;
+      const seen = await this.attempt(window, 'audit', fault, () => active.probe(unaborted));
+      if (seen === null) continue;
+      this.record(fault.kind, { phase: 'audit', window, fault, healed: seen.healed, evidence: seen.evidence });
+    }
+  }
+
+  /** Runs `act`, and records its failure in the history. null: it failed. Aborts and programming errors are thrown. */
+  async attempt<T>(
+    window: number,
+    step: 'inject' | 'probe' | 'heal' | 'audit',
+    fault: WindowFault,
+    act: () => Promise<T>,
+  ): Promise<T | null> {
+    try {
+      return await act();
+    } catch (error) {
+      if (error instanceof InvariantViolation) throw error;
+      if (this.#parts.signal.aborted && step !== 'audit') throw error;
+      this.record(fault.kind, { phase: 'failed', window, step, fault, error: errorMessage(error) });
+      return null;
+    }
+  }
+
+  async sleepUntil(timeNs: number): Promise<void> {
+    const { cluster, signal } = this.#parts;
+    signal.throwIfAborted();
+    const delayMs = (timeNs - cluster.clock.nowNs()) / 1e6;
+    if (delayMs > 0) await cluster.clock.sleep(delayMs, signal);
+  }
+
+  record(f: string, value: NemesisEvent): void {
+    this.#parts.recorder.record({ process: 'nemesis', type: 'info', f, value });
+  }
+}
