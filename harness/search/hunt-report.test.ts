@@ -11,7 +11,9 @@ function reportOf(faults: readonly string[], hasAllRuns: boolean): string {
   const hunted = { verdict: 'valid', counts, failure: null, reached: new Set<string>() } as const;
   const place = { unknown: [], repeats: null, store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false };
   const left = untried(offered, [{ faults, workload: 'register' }]);
-  return huntedSystemText(huntedSystem(hunted, { ...place, untried: left, hasAllRuns }));
+  return huntedSystemText(
+    huntedSystem(hunted, { ...place, tried: nothingTried, lastNewsRun: 1, untried: left, hasAllRuns }),
+  );
 }
 
 test('a hunt whose time ends before it has tried each kind of fault is unknown', () => {
