@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
-import { describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
+import { cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{
@@ -9,6 +9,8 @@ export type FaultWindow = Readonly<{
   kind: FaultKind;
   fault: WindowFault | null;
   text: string;
+  /** For example `after n1 began a sync`; absent: it waited for no event, or none came. */
+  cue?: string;
   outcome: 'effective' | 'not-effective' | 'idle' | 'no-target' | 'failed';
   evidence: string;
   /** The start of the injection. The fault may have an effect from here on. */
@@ -95,6 +97,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     kind,
     fault,
     text: `${describeFault(fault).text}${'leader' in first.event && first.event.leader !== undefined ? ' (the leader)' : ''}`,
+    ...cueOf(first.event),
     outcome: proof.outcome,
     evidence: proof.evidence,
     injectedNs: first.op.timeNs,
@@ -103,6 +106,11 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     clocks: lines.flatMap(({ event }) => (event.phase === 'probe' && event.clocks ? [event.clocks] : [])),
     healedNs: timeOf('heal'),
   };
+}
+
+function cueOf(event: WindowEvent): Pick<FaultWindow, 'cue'> {
+  const { on, node = null } = (event.phase === 'inject' ? event.cue : undefined) ?? {};
+  return on === undefined || node === null ? {} : { cue: `after ${node} ${cueTexts[on]}` };
 }
 
 type Proof = Readonly<{

@@ -20,6 +20,20 @@ const noProof = 'Despite "promisesRecovery", this is no proof, because';
 
 /** One case per row, and a second one where a row has two sentences. */
 const cases: readonly Case[] = [
+  [
+    'a dense run that proves too little',
+    { dense: { writes: 0 }, windows: Array.from({ length: 7 }, () => goodWindow()) },
+    'unknown',
+    2,
+    'no write succeeded between the first fault and the last; raise --nemesis-interval',
+  ],
+  [
+    'a dense run that proves too little',
+    { dense: { writes: 9 }, windows: [goodWindow(), ...[1, 2, 3].map(() => goodWindow({ outcome: 'not-effective' }))] },
+    'unknown',
+    2,
+    'only 1 of 4 faults took effect',
+  ],
   ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
   [
     'no write after all faults',

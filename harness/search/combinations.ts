@@ -204,8 +204,9 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       nemesis.split(',').length,
       Math.min(wantedMax, Math.floor((Math.min(runS, this.#runMaxS) * 1000) / intervalMs)),
     );
+    const { when: _when, ...ofAll } = this.#fixed;
     return {
-      ...this.#fixed,
+      ...ofAll,
       ...(this.#busyRate !== null && { rate: String(Math.ceil(this.#busyRate * (isBusy ? 1 : quietShare))) }),
       workload,
       set: [...set, ...(this.#fixed.set ?? [])],

@@ -51,7 +51,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
 
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const draws = isSimulated ? new HuntDraws(combinations, { fixed, sizes }) : null;
+  const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes }) : null;
   const simulate = async (one: Combination, isSample: boolean, unwanted: AbortSignal): Promise<PlanAttempt | null> => {
     const { nodes, ...usual } = one.dense ?? {};
     const isNewSize =
@@ -148,6 +148,7 @@ async function environmentOf(system: TestedSystem, fixed: FixedOptions, { store,
     faults: [],
   });
   const timing = { nemesisInterval: `${nemesisIntervalMs}ms`, timeLimit: `${timeLimitMs}ms` };
-  const [test] = await prepareTests(system, { ...fixed, workload, nemesis, ...timing }, { store, say: runner.say });
+  const { when: _when, ...ofAll } = fixed;
+  const [test] = await prepareTests(system, { ...ofAll, workload, nemesis, ...timing }, { store, say: runner.say });
   return test?.plan.environment ?? environment;
 }

@@ -1,0 +1,41 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readPlan, runFiles } from '#harness/run';
+import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import { startBallotproof } from '../testing/start-ballotproof.ts';
+
+const examples = join(import.meta.dirname, '../../examples/systems');
+
+function inNewStore() {
+  const store = mkdtempSync(join(tmpdir(), 'dense-runs-'));
+  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  return { store, call: (...args: string[]) => startBallotproof(...args, '--store', store).ended };
+}
+
+test.for([
+  ['rename-first', 1, /^INVALID: /],
+  ['sync-first', 0, /^VALID: [^]* power n1 .*after n1 renamed a file/],
+] as const)(
+  'power failures at each rename of a store that is %s end with %i',
+  async ([order, status, text], { skip }) => {
+    skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+    const system = ['--system', join(examples, 'renaming-kv.yaml'), '--set', `order=${order}`];
+    const options =
+      '--environment sim --nemesis power,crash:after-rename+power --when rename --nemesis-interval 0.1 --time-limit 2 --rate 40 --seed 1';
+    const run = await inNewStore().call('run', ...system, ...options.split(' '));
+    expect([run.status, run.stdout]).toEqual([status, expect.stringMatching(text)]);
+  },
+);
+
+test('a hunt without options finds a stale read in a dense run, which repeats', async ({ skip }) => {
+  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+  const { store, call } = inNewStore();
+  const options = '--environment sim --seed 1 --seeds 5 --workers 1'.split(' ');
+  const hunt = await call('hunt', '--system', join(examples, 'cached-kv.yaml'), ...options);
+  expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringMatching(/^Reproduce: .* --when any /m)]);
+  const replay = await call('replay', join(store, 'latest'));
+  expect(replay.stdout).toMatch(/^INVALID: the same run: /);
+  expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');
+});

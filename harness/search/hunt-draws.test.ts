@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import type { SystemDefinition } from '../../definitions/definition.ts';
+import { testedDefinition } from '../../definitions/tested-definition.ts';
+import { Combinations, type FixedOptions } from './combinations.ts';
+import { HuntDraws } from './hunt-draws.ts';
+
+const definition: SystemDefinition = {
+  process: () => 'exec store',
+  nodes: 3,
+  ready: async () => true,
+  leader: async () => true,
+  workloads: { register: () => ({ perform: async () => null }) },
+};
+
+/** The plans of a hunt whose first run has seen these changes of leader. */
+function plansAfter(failoversMs: readonly (number | null)[], given: FixedOptions = {}) {
+  const fixed = { ...given, environment: 'sim' };
+  const combinations = new Combinations(testedDefinition({ name: 'kv', source: 'kv', definition }), fixed, null);
+  const draws = new HuntDraws(combinations, { fixed, sizes: [3, 5] });
+  draws.draw(0);
+  draws.dense.learn(failoversMs);
+  const plans = Array.from({ length: 12 }, (_, seed) => combinations.plan(draws.draw(seed + 1)));
+  return { plans, dense: plans.filter(({ when }) => when !== undefined) };
+}
+
+test('most runs are dense, at the pace of the system, and each has its own faults, load and size', () => {
+  const { plans, dense } = plansAfter([180, 200, 4000]);
+  expect([plans.length, dense.length]).toEqual([12, 10]);
+  expect(new Set(dense.map(({ nemesisIntervalMs }) => nemesisIntervalMs))).toEqual(new Set([200]));
+  expect(new Set(dense.map(({ nodes }) => nodes.length))).toEqual(new Set([3, 5]));
+  for (const key of ['nemesis', 'ratePerSecond', 'opTimeoutMs'] as const)
+    expect(new Set(dense.map((plan) => plan[key])).size, key).toBeGreaterThan(1);
+});
+
+test('the hunt slows down if no new leader came in time', () => {
+  expect(plansAfter([null]).dense[0]?.nemesisIntervalMs).toBe(3000);
+});
+
+test('the first run with windows has the faults that dense runs lack', () => {
+  expect(plansAfter([200]).plans.find(({ when }) => when === undefined)?.nemesis).toMatch(/^starve:cpu/);
+});
+
+test('the options of the user hold in dense runs', () => {
+  const { dense } = plansAfter([200], { nemesis: 'pause', rate: '7' });
+  expect(new Set(dense.map(({ nemesis, ratePerSecond }) => `${nemesis} ${ratePerSecond}`))).toEqual(
+    new Set(['pause 7']),
+  );
+});
+
+test.each([
+  [{ nemesisInterval: '4' }, 0],
+  [{ nemesis: 'starve:cpu' }, 0],
+  [{ when: 'write' }, 12],
+])('a hunt with %o has %i dense runs of 12', (given, count) => {
+  expect(plansAfter([200], given).dense).toHaveLength(count);
+});

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { preparePaxosRun } from '#cluster-node/system';
+import type { FaultStep } from '#nemesis';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { withoutWindow } from './edit-plan.ts';
+import { smallerDense } from './smaller-dense.ts';
+
+const kill = { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } } as const;
+/** Five episodes of three faults. */
+const schedule = Array.from({ length: 15 }, (_, at): FaultStep => {
+  const own = at % 3 === 0 ? ({ isOpening: true, aim: 'leader', untilStep: 2 } as const) : ({ aim: 'same' } as const);
+  return { atMs: at * 100, healAfterMs: 500, plan: kill, ...own };
+});
+const plan: RunPlan = { ...preparePaxosRun('register', { seed: '1' }), when: 'any', schedule };
+
+test('a dense run first ends after the episode of the violation, with the same seed', () => {
+  const [first, second] = smallerDense(plan, [4]);
+  expect([first?.one.schedule, second?.one.schedule]).toEqual([schedule.slice(0, 6), schedule.slice(0, 9)]);
+  expect(first?.one.seed).toBe(1);
+});
+
+test('the last episode runs alone, at the start, with many seeds', () => {
+  const alone = [...smallerDense(plan, [14])].filter(({ one }) => one.schedule.length === 3);
+  expect(alone[0]?.one.schedule).toEqual(schedule.slice(0, 3));
+  expect(new Set(alone.map(({ one }) => one.seed)).size).toBeGreaterThan(20);
+});
+
+test('without one fault, the others keep their anchors and their ends', () => {
+  expect(withoutWindow(plan, 0).schedule[0]).toMatchObject({ atMs: 100, aim: 'leader' });
+  expect(withoutWindow(plan, 1).schedule[0]).toMatchObject({ untilStep: 1 });
+});

@@ -1,0 +1,131 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Clock, Cluster, NodeEvent, NodeEvents, Recorder } from '#interfaces';
+import { describeFault } from '../describe-fault.ts';
+import type { NemesisEvent } from '../nemesis-event.ts';
+import type { FaultStep } from '../schedule.ts';
+import { SimCluster, SimInjector } from '../testing/sim-cluster.ts';
+import type { Cue } from './cue.ts';
+import { performDense } from './perform-dense.ts';
+
+const on = (kind: 'kill' | 'pause', node: string, more: Partial<FaultStep> = {}): FaultStep => ({
+  atMs: 0,
+  healAfterMs: 500,
+  plan: { on: 'nodes', target: null, fault: { kind, nodes: [node] } },
+  ...more,
+});
+const cue = (kind: Cue['on'], more: Partial<Cue> = {}): Cue => ({
+  on: kind,
+  nth: 1,
+  withinMs: 3000,
+  afterMs: 0,
+  ...more,
+});
+
+test('faults overlap, and a later fault of the same node ends the earlier one', async () => {
+  const schedule = [on('kill', 'n1'), on('pause', 'n2', { atMs: 100 }), on('pause', 'n1', { atMs: 200 })];
+  expect(await perform(schedule)).toEqual([
+    '0 inject kill n1',
+    '100 inject pause n2',
+    '200 heal kill n1',
+    '200 inject pause n1',
+    '600 heal pause n2',
+    '700 heal pause n1',
+  ]);
+});
+
+test('a fault comes at its event, on the node of that event', async () => {
+  const events = [
+    [100, { kind: 'log-line', node: 'n2', line: 'voted' }],
+    [250, { kind: 'log-line', node: 'n3', line: 'snapshot begins' }],
+  ] as const;
+  const step = on('kill', 'n1', { aim: 'cue', cue: cue('log-line', { text: 'snapshot' }) });
+  expect(await perform([step], { events })).toContain('250 inject kill n3');
+});
+
+test('a fault whose event does not come is injected without it, and the history says so', async () => {
+  expect(await perform([on('kill', 'n1', { cue: cue('rename') })])).toContain('3000 inject kill n1, without its event');
+});
+
+test('a new leader is hit at its first sync, although the old one still claims to lead, and the old one comes back', async () => {
+  const schedule = [
+    on('pause', 'n1', { aim: 'leader', healAfterMs: 9000, untilStep: 1 }),
+    on('pause', 'n1', { aim: 'leader', cue: cue('leader-change') }),
+  ];
+  const leads = (node: string, nowMs: number): boolean => node === 'n2' || (node === 'n3' && nowMs >= 1010);
+  expect(await perform(schedule, { leads, events: [[1010, { kind: 'sync', node: 'n3' }]] })).toEqual([
+    '0 inject pause n2',
+    '1010 inject pause n3',
+    '1010 heal pause n2',
+    '1510 heal pause n3',
+  ]);
+});
+
+test('acknowledged writes end a fault, and the next episode begins after that', async () => {
+  const schedule = [on('kill', 'n1', { untilWrites: 2 }), on('kill', 'n2', { atMs: 50, isOpening: true })];
+  const events = [100, 200].map((atMs) => [atMs, { kind: 'write', node: 'n2' }] as const);
+  expect((await perform(schedule, { events })).slice(1, 3)).toEqual(['200 heal kill n1', '250 inject kill n2']);
+});
+
+test('no episode begins after the time limit', async () => {
+  const schedule = [on('kill', 'n1'), on('kill', 'n2', { atMs: 9600, isOpening: true })];
+  expect(await perform(schedule)).toEqual(['0 inject kill n1', '500 heal kill n1']);
+});
+
+type Trial = Readonly<{
+  events?: readonly (readonly [atMs: number, event: NodeEvent])[];
+  leads?: (node: string, nowMs: number) => boolean;
+}>;
+
+/** The injections and heals, with their times. The nodes name no rounds. */
+async function perform(schedule: readonly FaultStep[], { events = [], leads = () => false }: Trial = {}) {
+  vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const listeners = new Set<(event: NodeEvent) => void>();
+  const listening =
+    (areWrites: boolean): NodeEvents =>
+    (kinds, take) => {
+      const listener = (event: NodeEvent): void => {
+        if (kinds.includes(event.kind) && (event.kind === 'write') === areWrites) take(event);
+      };
+      listeners.add(listener);
+      return { [Symbol.dispose]: () => void listeners.delete(listener) };
+    };
+  for (const [atMs, event] of events) setTimeout(() => listeners.forEach((listener) => listener(event)), atMs);
+  const faults = new SimInjector();
+  const cluster: Cluster = Object.assign(
+    new SimCluster({ nodes: ['n1', 'n2', 'n3'], clock, faults, roundLedBy: () => null }),
+    {
+      listen: listening(false),
+      status: async (node: string) => ({ node, leads: leads(node, Date.now()), alarms: [] }),
+    },
+  );
+  const lines: string[] = [];
+  const recorder: Recorder = {
+    record: (op) => {
+      const event = op.value as NemesisEvent;
+      const note = event.phase === 'inject' && event.cue?.node === null ? ', without its event' : '';
+      if (event.phase === 'inject' || event.phase === 'heal')
+        lines.push(`${Date.now()} ${event.phase} ${describeFault(event.fault).text}${note}`);
+      return { ...op, index: 0, timeNs: 0 };
+    },
+  };
+  const limits = { intervalMs: 1000, timeLimitMs: 10_000, probeMs: 1, readyTimeoutMs: 1 };
+  const { signal } = new AbortController();
+  await Promise.all([
+    performDense({ schedule, cluster, recorder, writes: listening(true), ...limits, signal }),
+    vi.runAllTimersAsync(),
+  ]);
+  expect([faults.inForce.size, listeners.size]).toEqual([0, 0]);
+  return lines;
+}
+
+const clock: Clock = {
+  nowNs: () => Date.now() * 1e6,
+  wallMs: () => Date.now(),
+  sleep: (delayMs, signal) =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      setTimeout(resolve, delayMs);
+      signal?.addEventListener('abort', () => reject(new Error('aborted')));
+    }),
+};

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { seededRng } from '#foundation';
+import { plannedWords } from '../fault-plan.ts';
+import { parseFaultSpecs } from '../fault-spec.ts';
+import { type FaultStep, planSchedule } from '../schedule.ts';
+import { parseWhen } from './cue.ts';
+
+function planned(nemesis: string, when: string, { count = 3, seed = 1 } = {}): readonly FaultStep[] {
+  const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  const specs = parseFaultSpecs(nemesis, nodes);
+  const timing = { timeLimitMs: 60_000, intervalMs: 1000 };
+  return planSchedule({ specs, nodes, when: parseWhen(when, {}), clockMode: 'wall', ...timing, rng: seededRng(seed) });
+}
+
+const victimsOf = ({ plan }: FaultStep): readonly string[] =>
+  plan.on === 'nodes' && 'nodes' in plan.fault ? plan.fault.nodes : [];
+
+test('a seed repeats a dense schedule, which has dozens of the named faults and no others', () => {
+  const steps = planned('partition:isolate,pause,clock:back', 'any');
+  expect(steps).toEqual(planned('partition:isolate,pause,clock:back', 'any'));
+  expect(steps.length).toBeGreaterThan(48);
+  const words = new Set(steps.flatMap(({ plan }) => plannedWords(plan)));
+  expect(words).toEqual(new Set(['partition:isolate', 'pause', 'clock:back']));
+});
+
+test('without "any", each fault waits for a named event, and keeps its target', () => {
+  for (const step of planned('kill@leader', 'log-line=elected')) {
+    expect(step).toMatchObject({ plan: { on: 'leader', kind: 'kill' }, cue: { on: 'log-line', text: 'elected' } });
+  }
+});
+
+test('a fault without a target hits the node of its event', () => {
+  for (const step of planned('kill', 'sync')) expect([step.aim, victimsOf(step)]).toEqual(['cue', ['n1']]);
+});
+
+test.each([3, 5])(
+  'some episodes of %i nodes remove all but one member of the majority that has the newest writes',
+  (count) => {
+    const steps = [1, 2, 3].flatMap((seed) => planned('pause,crash', 'any', { count, seed }));
+    const witnesses = steps.flatMap((step, at) =>
+      step.untilStep === 2 ? [steps.slice(at, at + 3).map(victimsOf)] : [],
+    );
+    expect(witnesses.length).toBeGreaterThan(3);
+    for (const [minority = [], witness = [], rest = []] of witnesses) {
+      expect([minority.length, witness.length, new Set([...minority, ...witness, ...rest]).size]).toEqual([
+        (count - 1) / 2,
+        1,
+        count,
+      ]);
+      expect(minority).not.toContain('n1');
+    }
+  },
+);
+
+test('a single node gets dense faults too', () => {
+  expect(planned('kill,pause,crash', 'any', { count: 1 }).length).toBeGreaterThan(20);
+});
+
+test.each([
+  ['disk:full', 'any', '"disk:full" needs a window of its own'],
+  ['none', 'any', 'there is no fault that could wait'],
+  ['kill', 'leader-chnge', 'did you mean "leader-change"?'],
+  ['kill', 'sync=wal', 'only log-line takes =TEXT'],
+])('--nemesis %s --when %s is refused', (nemesis, when, message) => {
+  expect(() => planned(nemesis, when)).toThrow(message);
+});
+
+test('an event that the run cannot see is refused by name, and left out of "any"', () => {
+  const obstacles = { sync: 'needs the simulator' };
+  expect(() => parseWhen('write,sync', obstacles)).toThrow('"sync" needs the simulator.');
+  expect(parseWhen('any', obstacles).events).not.toContainEqual({ on: 'sync' });
+});
