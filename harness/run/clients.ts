@@ -10,8 +10,10 @@ export type ClientsOptions = Readonly<{
   rng: Rng;
   resendFraction: number;
   opTimeoutMs: number;
-  /** Whether a process abandons its operations after at most a second (default: false). */
+  /** Whether a process abandons its operations early (default: false). */
   isImpatient?: (process: number) => boolean;
+  /** The time after which it does (default: 1000). */
+  impatientMs?: number;
   /**
    * Whether a client fails over to the next node when its own refuses connections, as database drivers do (default: its
    * operations fail until the node is back).
@@ -53,7 +55,7 @@ export class Clients implements AsyncDisposable {
   #send(op: PlannedOp): Promise<Completion> {
     const { cluster, rng, resendFraction, opTimeoutMs, isImpatient, findsOtherNodes = false } = this.#options;
     const givesUp = op.node === undefined && isImpatient?.(op.process) === true;
-    const timeoutMs = givesUp ? Math.min(opTimeoutMs, impatientTimeoutMs) : opTimeoutMs;
+    const timeoutMs = givesUp ? Math.min(opTimeoutMs, this.#options.impatientMs ?? impatientTimeoutMs) : opTimeoutMs;
     const home = this.home(op);
     const attempts =
       op.node === undefined

@@ -82,6 +82,7 @@ export class RunStage implements AsyncDisposable {
       resendFraction,
       opTimeoutMs,
       isImpatient: (process) => isImpatient(process, plan),
+      ...(plan.when !== undefined && { impatientMs: plan.nemesisIntervalMs }),
       findsOtherNodes: plan.ratePerSecond === 'max',
       ...(valueBytes !== undefined && { valueBytes }),
       ...(plan.pipeline !== undefined && { clientOf: (process) => clientOfProcess(process, plan) }),

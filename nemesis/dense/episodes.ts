@@ -16,7 +16,7 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
   /** Each new leader is removed as soon as it leads or has acknowledged a write, and the one before comes back. */
   chase: (dealer, top) => {
     if (!dealer.has('removal') || !dealer.sees('leader-change')) return null;
-    const rounds = dealer.rng.int(2, 5);
+    const rounds = dealer.rng.pick([2, 3, 3, 3, 4, 5]);
     return Array.from({ length: rounds }, (_, round): Move => {
       const isLast = round === rounds - 1;
       return {
