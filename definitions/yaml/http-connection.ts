@@ -1,120 +1,74 @@
-import { Agent, type ClientRequest, type IncomingMessage, request } from 'node:http';
-import { Agent as TlsAgent } from 'node:https';
 import { NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
+import { HttpAnswerReader } from './http-answer-reader.ts';
+import { encodedRequest, type HttpRequest } from './http-request.ts';
+import { type Delivery, HttpSocket } from './http-socket.ts';
 import type { ClientTls } from './tls-fields.ts';
 
-export type HttpRequest = Readonly<{
-  host: string;
-  port: number;
-  method: string;
-  /** Path and query. */
-  target: string;
-  headers: Readonly<Record<string, string>>;
-  body: string | null;
-}>;
+/** The sockets without an open request, by address. */
+export type IdleSockets = Map<string, HttpSocket>;
 
-/** What the socket of a request saw. `from`: the address that answered; null: there was no answer. */
-export type Delivery = {
-  isSent: boolean;
-  from: Readonly<{ host: string; port: number }> | null;
-  status: number | null;
-};
-
-const connectTimeoutMs = 2_000;
-const answerBytesMax = 10_000_000;
-
-/** The HTTP connection of one client. It sends each request once: a request that was repeated silently could take effect twice. */
+/**
+ * The HTTP connections of one client. It sends each request once: a request that was repeated silently could take effect twice. It does not
+ * use `node:http`, which would take a third of the CPU time of a simulation's controller.
+ */
 export class HttpConnection {
-  readonly #agent: Agent;
-  readonly #protocol: 'http:' | 'https:';
-  readonly #open = new Set<ClientRequest>();
+  readonly #tls: ClientTls | null;
+  readonly #idle: IdleSockets;
+  readonly #sharesIdle: boolean;
+  readonly #busy = new Set<HttpSocket>();
+  #isClosed = false;
 
-  /** With `tls`, the issuer of a certificate is checked but not its host names, because nodes have new addresses in each run. */
-  constructor(tls: ClientTls | null) {
-    const options = { keepAlive: true, maxSockets: 1 };
-    this.#agent =
-      tls === null ? new Agent(options) : new TlsAgent({ ...options, ...tls, checkServerIdentity: () => undefined });
-    this.#protocol = tls === null ? 'http:' : 'https:';
+  /** `shared`: the idle sockets of several clients, which stay open when one of them is closed (default: it has its own). */
+  constructor(tls: ClientTls | null, shared?: IdleSockets) {
+    this.#tls = tls;
+    this.#idle = shared ?? new Map();
+    this.#sharesIdle = shared !== undefined;
   }
 
   /**
    * Fills in `delivery` as the request proceeds. `limitMs`: the time for the answer (default: until the connection is closed).
    * @throws NotConnected when no connection was made, so that nothing was sent; NoAnswer after `limitMs`
    */
-  async send(
-    { host, port, method, target, headers, body }: HttpRequest,
-    delivery: Delivery,
-    limitMs: number | null = null,
-  ): Promise<HttpAnswer> {
-    const { promise, resolve, reject } = Promise.withResolvers<HttpAnswer>();
-    const length = body === null ? {} : { 'Content-Length': String(Buffer.byteLength(body)) };
-    const sent = request({
-      agent: this.#agent,
-      protocol: this.#protocol,
-      host,
-      port,
-      method,
-      path: target,
-      headers: { ...headers, ...length },
+  send(given: HttpRequest, delivery: Delivery, limitMs: number | null = null): Promise<HttpAnswer> {
+    return new Promise((resolve, reject) => {
+      const address = `${given.host}:${given.port}`;
+      if (this.#isClosed) throw new NotConnected(`no connection to ${address}: the client is closed`);
+      const request = encodedRequest(given, this.#tls === null ? 80 : 443);
+      const socket = this.#takeIdle(address) ?? new HttpSocket(given, this.#tls, request.hostHeader);
+      const giveUp = (): void => socket.close(new NoAnswer(`${address} did not answer within ${limitMs} ms`));
+      const limit = limitMs === null ? undefined : setTimeout(giveUp, limitMs);
+      const settle = (outcome: HttpAnswer | Error): void => {
+        clearTimeout(limit);
+        this.#busy.delete(socket);
+        if (outcome instanceof Error)
+          return reject(
+            delivery.isSent ? outcome : new NotConnected(`no connection to ${address}: ${outcome.message}`),
+          );
+        this.#idle.get(address)?.close();
+        this.#idle.set(address, socket);
+        resolve(outcome);
+      };
+      this.#busy.add(socket);
+      socket.send({ request, reader: new HttpAnswerReader(given.method), delivery, settle });
     });
-    this.#open.add(sent);
-    const failed = (error: Error): void =>
-      reject(delivery.isSent ? error : new NotConnected(`no connection to ${host}:${port}: ${error.message}`));
-    const timer = setTimeout(() => {
-      if (!delivery.isSent) sent.destroy(new Error(`timeout after ${connectTimeoutMs} ms`));
-    }, connectTimeoutMs);
-    const giveUp = (): void => {
-      failed(new NoAnswer(`${host}:${port} did not answer within ${limitMs} ms`));
-      sent.destroy();
-    };
-    const limit = limitMs === null ? undefined : setTimeout(giveUp, limitMs);
-    sent.on('socket', (socket) => {
-      delivery.isSent = !socket.connecting;
-      if (delivery.isSent) return;
-      socket.once(this.#protocol === 'http:' ? 'connect' : 'secureConnect', () => {
-        delivery.isSent = true;
-      });
-    });
-    sent.on('error', failed);
-    sent.on('response', (answer) => {
-      const { remoteAddress = host, remotePort = port } = answer.socket;
-      delivery.from = { host: remoteAddress, port: remotePort };
-      delivery.status = answer.statusCode ?? null;
-      void bodyOf(answer).then((text) => resolve(answerFrom(answer, text)), reject);
-    });
-    sent.end(body ?? undefined);
-    try {
-      return await promise;
-    } finally {
-      clearTimeout(timer);
-      clearTimeout(limit);
-      this.#open.delete(sent);
-    }
   }
 
   close(): void {
-    for (const sent of this.#open) sent.destroy();
-    this.#agent.destroy();
+    this.#isClosed = true;
+    for (const socket of [...this.#busy, ...(this.#sharesIdle ? [] : this.#idle.values())]) socket.close();
+  }
+
+  #takeIdle(address: string): HttpSocket | null {
+    const socket = this.#idle.get(address);
+    this.#idle.delete(address);
+    if (socket?.isIdle === true) return socket;
+    socket?.close();
+    return null;
   }
 }
 
 /** A request was sent, and its time ended. It may still have an effect. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer';
-}
-
-function answerFrom({ statusCode = 0, headers }: IncomingMessage, body: string): HttpAnswer {
-  return { status: statusCode, headers, body };
-}
-
-async function bodyOf(answer: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let sizeBytes = 0;
-  for await (const chunk of answer as AsyncIterable<Buffer>) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > answerBytesMax) throw new Error(`the answer is larger than ${answerBytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString();
 }

@@ -1,22 +1,26 @@
 import type { ClusterNode } from '#interfaces';
 import { NodeDirectory } from '../nodes/node-directory.ts';
+import type { IdleSockets } from './http-connection.ts';
 import { HttpPatience } from './http-patience.ts';
 
 /** The nodes of a cluster, and the node to which the clients of each node send their writes. All sessions of a run share it. */
 export class HttpRoutes {
   readonly nodes: NodeDirectory = new NodeDirectory();
   readonly patience: HttpPatience = new HttpPatience();
+  /** Each question for the leader has a new session. A new connection would cost more than the question, so they share these. */
+  readonly askedSockets: IdleSockets = new Map();
   /** By the clients' own node. `isNew`: no operation has gone there yet. */
   readonly #moved = new Map<string, Readonly<{ to: string; isNew: boolean }>>();
 
   /**
    * The nodes in the order in which an operation tries them. Reads begin at the client's own node, so that its stale answers are seen,
-   * unless they are the next operation after a refused write.
+   * unless they are the next operation after a refused write. They go on at the node that takes the client's writes.
    */
   order(home: ClusterNode, { isWrite }: Readonly<{ isWrite: boolean }>): readonly ClusterNode[] {
     const moved = this.#moved.get(home.name);
     if (moved?.isNew === true) this.#moved.set(home.name, { ...moved, isNew: false });
-    return this.from(home, moved !== undefined && (isWrite || moved.isNew) ? moved.to : home.name);
+    const nodes = this.from(home, moved?.to ?? home.name);
+    return isWrite || moved?.isNew === true ? nodes : [home, ...nodes.filter((node) => node !== home)];
   }
 
   /** All known nodes, beginning with `first`. */

@@ -2,8 +2,10 @@ import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure, NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { clientPort } from './client-port.ts';
-import { type Delivery, HttpConnection, type HttpRequest, NoAnswer } from './http-connection.ts';
+import { HttpConnection, NoAnswer } from './http-connection.ts';
+import type { HttpRequest } from './http-request.ts';
 import type { HttpRoutes } from './http-routes.ts';
+import type { Delivery } from './http-socket.ts';
 import type { ClientTls } from './tls-fields.ts';
 
 /** How the nodes are reached, and what their statuses mean. */
@@ -38,12 +40,14 @@ export class HttpSender {
   readonly #home: ClusterNode;
   readonly #routes: HttpRoutes;
   readonly #connection: HttpConnection;
+  readonly #asking: HttpConnection;
 
   constructor(rules: HttpRules, home: ClusterNode, routes: HttpRoutes) {
     this.#rules = rules;
     this.#home = home;
     this.#routes = routes;
     this.#connection = new HttpConnection(rules.tls);
+    this.#asking = new HttpConnection(rules.tls, routes.askedSockets);
   }
 
   /** The last answer. @throws NotConnected; DefiniteFailure for a redirect that leaves the cluster */
@@ -74,12 +78,14 @@ export class HttpSender {
 
   close(): void {
     this.#connection.close();
+    this.#asking.close();
   }
 
   /** Sends a request to `node`, and follows the redirects that say that it was not performed. */
   async #follow(request: Request, kind: RequestKind, node: ClusterNode): Promise<HttpAnswer> {
     const { port, fail } = this.#rules;
     let place: Place = { host: node.address, port: clientPort(port, node), target: request.target };
+    const connection = kind === 'own' && request.method === 'GET' ? this.#asking : this.#connection;
     for (let redirect = 0; ; redirect += 1) {
       const delivery: Delivery = { isSent: false, from: null, status: null };
       this.sent.push({ kind, isPassedOn: node !== this.#home, delivery });
@@ -87,7 +93,7 @@ export class HttpSender {
       const sent = { ...request, ...place };
       const answer = await this.#routes.patience.visit(
         { address: `${place.host}:${place.port}`, kind, isOwn: isOwn || kind === 'ready' },
-        (limitMs) => this.#connection.send(sent, delivery, limitMs),
+        (limitMs) => connection.send(sent, delivery, limitMs),
       );
       const { status, headers } = answer;
       const location = headers['location'];

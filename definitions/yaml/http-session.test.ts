@@ -91,6 +91,12 @@ test.each(['localhost:7001', 'n1:7001', '127.0.0.1:7001'])('a redirect finds the
   expect([await perform('write', 1), seen]).toMatchObject([{ kind: 'ok', answeredBy: 'n1' }, ['n2 PUT', 'n1 PUT']]);
 });
 
+test('a read that its own node refuses goes on at the node that took the last write', async () => {
+  const { perform, seen } = await cluster(`notLeader: [503]\nfail: [503]\n${plain}`, follower, store, follower);
+  await perform('write', 1);
+  expect([await perform('read'), seen]).toMatchObject([{ value: 1 }, ['n3 GET', 'n2 GET']]);
+});
+
 test('a redirect to another port of this machine is not followed', async () => {
   await using stranger = await storeServer(store);
   const { perform } = await cluster(plain, () => [307, '', { location: `http://127.0.0.1:${stranger.port}/` }]);

@@ -253,10 +253,9 @@ describe('a client of a store', () => {
     let status = 500;
     await using server = await storeServer(() => [status, 'no leader']);
     const definition = load(`image: x\nport: ${server.port}\nfail: [503]\n${register}`);
-    const session = await definition.workloads['register']?.(
-      { name: 'n1', index: 0, address: '127.0.0.1', all: [] },
-      {},
-    );
+    const open = async () =>
+      definition.workloads['register']?.({ name: 'n1', index: 0, address: '127.0.0.1', all: [] }, {});
+    let session = await open();
     const write = async (): Promise<unknown> => session?.perform('write', 1, 'r0');
     await expect(write()).rejects.toThrow('PUT /kv/{key} was answered with 500: no leader');
     await expect(write()).rejects.not.toMatchObject({ name: 'DefiniteFailure' });
@@ -264,6 +263,7 @@ describe('a client of a store', () => {
     await expect(write()).rejects.toMatchObject({ name: 'DefiniteFailure' });
     await session?.close?.();
     await server[Symbol.asyncDispose]();
+    session = await open();
     await expect(write()).rejects.toMatchObject({
       name: 'DefiniteFailure',
       message: expect.stringContaining('ECONNREFUSED'),
