@@ -62,6 +62,25 @@ const node20Functions = join(root, 'dev/scripts/node-20-functions.mjs');
 const leftOut = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs'];
 const leftOutModule = join(root, 'dev/scripts/left-out-package.cjs');
 
+/** These start once or more in each run. */
+const oftenStarted = ['checker/check-worker.ts', 'simulator/main.ts', 'systems/simulated-controller.ts'];
+
+/**
+ * Turns imports of Node's modules into `require`. An import loads the module at the start, with all that its getters would load on demand,
+ * such as the whole of `fetch` for `node:http`.
+ */
+const lazyNodeModules = {
+  name: 'lazy-node-modules',
+  resolveId: {
+    filter: { id: /^node:/ },
+    handler: (id, importer) => (importer?.startsWith('\0') ? null : `\0lazy-${id}`),
+  },
+  load: {
+    filter: { id: /^\0lazy-node:/ },
+    handler: (id) => `module.exports = require('${id.slice('\0lazy-'.length)}');`,
+  },
+};
+
 /** Old chunks are kept for a day, because a running command may still have to load one. */
 const chunkLifeMs = 24 * 3_600_000;
 
@@ -92,6 +111,7 @@ export async function makeBundles() {
         [...group, ...(isShared ? [fileNames] : [])].map((source) => [source.replace(/\.ts$/, ''), join(root, source)]),
       ),
       platform: 'node',
+      plugins: oftenStarted.includes(group[0]) ? [lazyNodeModules] : [],
       external: Object.keys({ ...dependencies, ...peerDependencies }),
       resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
       transform: {

@@ -1,4 +1,4 @@
-import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, writeSync } from 'node:fs';
 import type { Op } from '#checker';
 import type { Clock, Recorder } from '#interfaces';
 import { EventLoopDelay } from './adapters/event-loop-delay.ts';
@@ -15,12 +15,14 @@ export class FileRecorder implements Recorder, Disposable {
   readonly #observer: OpObserver;
   readonly #loopDelay: EventLoopDelay | null;
   #file: number | null;
+  #sizeBytes: number;
   #nextIndex = 0;
 
   /** `isVirtual`: the time of the clock stands still while this process computes, so it has no lag. */
   constructor(path: string, clock: Clock, observer: OpObserver, isVirtual = false) {
     this.#loopDelay = isVirtual ? null : new EventLoopDelay();
     this.#file = openSync(path, 'a');
+    this.#sizeBytes = fstatSync(this.#file).size;
     this.#clock = clock;
     this.#observer = observer;
   }
@@ -29,7 +31,11 @@ export class FileRecorder implements Recorder, Disposable {
     const stamped: Op = { index: this.#nextIndex, ...op, timeNs: this.#clock.nowNs() };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
-    writeFileSync(this.#file, `${JSON.stringify(stamped)}\n`);
+    const line = Buffer.from(`${JSON.stringify(stamped)}\n`);
+    // A write with a position does not stop the controller of a simulation.
+    for (let done = 0; done < line.length; )
+      done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
+    this.#sizeBytes += line.length;
     this.#nextIndex += 1;
     this.#observer(stamped);
     return stamped;

@@ -82,7 +82,7 @@ function patchesOfProgram(path: string): readonly Patch[] {
 }
 
 function patchesOf(elf: Buffer): readonly Patch[] {
-  const symbols = dynamicSymbols(elf);
+  const symbols = dynamicSymbols(elf, Object.keys(functions));
   return Object.entries(functions).flatMap(([name, code]) => {
     const address = symbols.get(name) ?? 0; // 0: it is imported
     return address === 0 ? [] : [{ address, code: Buffer.from(code, 'hex') }];

@@ -5,7 +5,7 @@ import type { Command } from '#interfaces';
 import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
 import { CALL, SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
-import { callFilter } from '../system-calls/untraced.ts';
+import { callFilter, clientFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
 import { Process } from './process.ts';
 import { noticeSignal } from './signal-state.ts';
@@ -31,7 +31,7 @@ export function startProgram(host: Host, command: Command, directory: string | n
       if (directory !== null) check(injector.call(CALL.chdir, injector.place(Buffer.from(`${directory}\0`))), 'chdir');
       check(injector.call(CALL.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
       check(injector.call(CALL.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
-      installFilter(injector, host.reads.filter(callFilter));
+      installFilter(injector, host.isNode ? host.reads.filter(callFilter) : clientFilter);
     },
   );
   ids.taken(host, pid);

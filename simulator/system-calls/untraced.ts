@@ -25,3 +25,6 @@ const mappings = [
 ] as const;
 
 export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings] };
+
+/** Only files take `pwrite64`, and the clients have no simulated disk. The controller writes the history with it. */
+export const clientFilter: Filter = { ...callFilter, untraced: [...untraced, callNumber('pwrite64')] };

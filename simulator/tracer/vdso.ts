@@ -49,8 +49,8 @@ function withMemory<T>(pid: number, flags: 'r' | 'r+', act: (file: number) => T)
   }
 }
 
-/** The addresses of the symbols that an ELF file exports. @throws if it has none */
-export function dynamicSymbols(elf: Buffer): ReadonlyMap<string, number> {
+/** The addresses of the symbols that an ELF file exports, or of those in `wanted`. @throws if it has none */
+export function dynamicSymbols(elf: Buffer, wanted?: readonly string[]): ReadonlyMap<string, number> {
   const word = (at: number): number => Number(elf.readBigUInt64LE(at));
   const [sectionsAt, count] = [word(40), elf.readUInt16LE(60)];
   const sections = Array.from({ length: count }, (_, index) => {
@@ -66,9 +66,18 @@ export function dynamicSymbols(elf: Buffer): ReadonlyMap<string, number> {
   const names = table && sections[table.link];
   if (table === undefined || names === undefined) throw new Error('the ELF file has no symbols');
   const offsets = new Map<string, number>();
+  const texts = elf.subarray(names.start, names.start + names.size);
+  // Node has some 39,000 symbols, so decoding all names would slow the start of each run.
+  const places = wanted && new Set(wanted.flatMap((name) => placesOf(`${name}\0`, texts)));
   for (let at = table.start; at < table.start + table.size; at += SYMBOL_BYTES) {
-    const name = names.start + elf.readUInt32LE(at);
-    offsets.set(elf.toString('latin1', name, elf.indexOf(0, name)), word(at + 8));
+    const name = elf.readUInt32LE(at);
+    if (places?.has(name) !== false) offsets.set(texts.toString('latin1', name, texts.indexOf(0, name)), word(at + 8));
   }
   return offsets;
+}
+
+function placesOf(text: string, bytes: Buffer): readonly number[] {
+  const places: number[] = [];
+  for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1)) places.push(at);
+  return places;
 }
