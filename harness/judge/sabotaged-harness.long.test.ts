@@ -31,7 +31,11 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
   'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave'],
   'rejections are reported as successes': [{ connect: clients.ignoreRejections() }, 'with an answer that no node gave'],
   'all clients speak to one node': [{ connect: clients.oneNode }, 'reached different nodes than recorded'],
-  'clients do not wait for their answers': [{ connect: clients.impatient }, 'ms timeout, starting with operation'],
+  'clients do not wait for their answers': [
+    { connect: clients.impatient },
+    'ms timeout, starting with operation',
+    { nemesis: 'none', timeLimit: '2' },
+  ],
   'links are cut in one direction only': [
     { fault: (fault) => oneDirection(fault) },
     'window 1 (partition) is recorded as active, but',
