@@ -32,6 +32,7 @@ test('every command of the README works', async () => {
 test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug', { timeout: 900_000 }, async () => {
   const home = temporaryFolder();
   let cwd = root;
+  let printed = '';
   for (const step of stepsOf(manual.get('docs/tutorial.md') ?? '')) {
     if (step.kind === 'file') {
       writeFileSync(join(cwd, step.name), step.text);
@@ -39,8 +40,9 @@ test.skipIf(isSupervisorAbsent)('the tutorial finds, shrinks and fixes its bug',
     }
     const command = cheaper(step.command.replaceAll('~', home));
     if (command.startsWith('cd ')) cwd = command.slice('cd '.length);
-    else if (!runByCi.includes(command)) await expectStep({ ...step, command }, cwd);
+    else if (!runByCi.includes(command)) printed += await expectStep({ ...step, command }, cwd);
   }
+  expect(printed, 'shrink names the fault that is needed').toMatch(/partition.*: needed/);
 
   const shown =
     /```python\n([^]*?)```/.exec(manual.get('docs/tutorial.md') ?? '')?.[1] ?? expect.fail('no bug is shown');
@@ -78,7 +80,7 @@ function stepsOf(page: string): readonly Step[] {
 }
 
 /** Numbers depend on the installed programs, so a line of sample output is compared only up to its first number or `…`. */
-async function expectStep({ command, status, output }: CommandStep, cwd: string): Promise<void> {
+async function expectStep({ command, status, output }: CommandStep, cwd: string): Promise<string> {
   const { exitCode, all } = await execa('sh', ['-c', `exec ${command}`], {
     cwd,
     env: { npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
@@ -89,6 +91,7 @@ async function expectStep({ command, status, output }: CommandStep, cwd: string)
   });
   expect(exitCode, `${command}\n${all}`).toBe(status);
   for (const line of output.split('\n')) expect(all).toContain(line.split(/[\d…]/)[0]);
+  return all;
 }
 
 function temporaryFolder(): string {

@@ -1,13 +1,14 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '#checker';
-import { readPlan, runFiles } from '#harness/run';
+import { runFiles } from '#harness/run';
 import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
-test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a changed program is noticed', async ({
+// documented-steps.long.test.ts shrinks the same store, as the tutorial does.
+test('a simulated store is hunted, replayed and stopped exactly, and a changed program is noticed', async ({
   skip,
 }) => {
   skip(isSupervisorAbsent, 'this machine cannot simulate programs');
@@ -27,30 +28,24 @@ test('a simulated store is hunted, shrunk, replayed and stopped exactly, and a c
   expect(hunt.stdout).toMatch(/^Reproduce: npx ballotproof run register --environment sim .* --seed \d+/m);
   expect(stored()).toHaveLength(1);
 
-  const shrink = await call('shrink', join(store, 'latest'), '--workers', '2');
-  expect([shrink.status, shrink.stdout]).toEqual([1, expect.stringContaining('kill n1: needed')]);
-  expect(stored()).toHaveLength(2);
-  const small = runFiles(/^Repeat: npx ballotproof replay (.+)$/m.exec(shrink.stdout)?.[1] ?? '');
-  const { ops } = await readHistory(small.history);
-  expect(readPlan(small).schedule).toHaveLength(1);
-  expect(ops.filter(({ type }) => type === 'invoke').length).toBeLessThanOrEqual(20);
-
-  const same = await call('replay', small.directory);
+  const failed = runFiles(realpathSync(join(store, 'latest')));
+  const { ops } = await readHistory(failed.history);
+  const same = await call('replay', failed.directory);
   expect([same.status, same.stdout]).toEqual([1, expect.stringMatching(/^INVALID: the same run: /)]);
 
   const untilMs = Math.floor((ops.findLast(({ type }) => type === 'invoke')?.timeNs ?? 0) / 1e6) - 1;
-  const stopped = await call('replay', small.directory, '--until', `${untilMs}ms`, '--json');
+  const stopped = await call('replay', failed.directory, '--until', `${untilMs}ms`, '--json');
   const { directory, isSame } = JSON.parse(stopped.stdout);
   expect([stopped.status, isSame, readdirSync(directory)]).toEqual([0, true, ['history.jsonl', 'nodes']]);
   const before = ops.filter(({ timeNs }) => timeNs < untilMs * 1e6);
   expect((await readHistory(join(directory, 'history.jsonl'))).ops).toEqual(expect.arrayContaining(before));
   expect(readdirSync(join(directory, 'nodes/n1/data'))).toContainEqual(expect.stringMatching(/^value-/));
-  const late = await call('replay', small.directory, '--until', '1h');
+  const late = await call('replay', failed.directory, '--until', '1h');
   expect([late.status, late.stderr]).toEqual([254, expect.stringContaining('the run had ended by then')]);
 
   const server = join(folder, 'cached-kv/server.py');
   writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no answer"'));
-  const fixed = await call('replay', small.directory);
+  const fixed = await call('replay', failed.directory);
   expect(fixed.stdout).toMatch(/^(VALID|UNKNOWN): not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
   expect(fixed.stdout).toContain('server.py has changed');
 });
