@@ -54,10 +54,6 @@ export class Budget {
     this.stepsMax = stepsMax ?? Number.MAX_SAFE_INTEGER;
   }
 
-  get now(): () => number {
-    return this.#now;
-  }
-
   get elapsedMs(): number {
     return this.#now() - this.#startMs;
   }

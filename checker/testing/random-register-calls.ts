@@ -19,7 +19,7 @@ export type RegisterShape = Readonly<{
   hasFailedCas: boolean;
 }>;
 
-type Running = { id: number; isDone: boolean; isLost: boolean };
+type Running = { id: number; isDone: boolean };
 
 /**
  * Generates calls that clients might have made on a real register, with some responses corrupted. A call takes effect
@@ -52,7 +52,7 @@ export function randomRegisterCalls(shape: RegisterShape): Calls {
     call.push(position++);
     ret.push(neverReturned);
     isKept.push(true);
-    return { id, isDone: false, isLost: false };
+    return { id, isDone: false };
   };
   const takeEffect = (id: number): void => {
     if (kind[id] === registerKind.read) a[id] = chance(shape.wrongPercent) ? anyValue() : state;

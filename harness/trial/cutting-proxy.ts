@@ -15,8 +15,6 @@ export type CuttingProxyParts = Readonly<{
  * with a given value, before any response. It counts how often that request arrives.
  */
 export class CuttingProxy implements AsyncDisposable {
-  /** The number of connections that clients have opened. */
-  connections = 0;
   /** How often the request arrived. */
   arrivals = 0;
   readonly #parts: CuttingProxyParts;
@@ -55,7 +53,6 @@ export class CuttingProxy implements AsyncDisposable {
   }
 
   #join(client: Socket, port: number): void {
-    this.connections += 1;
     const node = connect({ host: this.#parts.target.host, port });
     const end = (): void => {
       client.destroy();

@@ -53,10 +53,6 @@ export class Seen {
     return this.kind(row) === 'read' || this.kind(row) === 'take';
   }
 
-  f(row: number): string {
-    return this.table.functions[this.table.f[row] ?? 0] ?? '';
-  }
-
   input(row: number): unknown {
     return this.table.values[this.table.input[row] ?? -1];
   }

@@ -16,8 +16,6 @@ export type Timeline = Readonly<{
   place: Int32Array;
   /** The number of 32-bit words needed for all slots, that is, for the largest number of overlapping calls. */
   slotWords: number;
-  /** The maximum number of simultaneously pending calls, not counting crashed ones. */
-  windowMax: number;
   /** Per class: the value it requires (-1: any), and the value it writes. */
   classNeeds: Int32Array;
   classLeaves: Int32Array;
@@ -75,7 +73,6 @@ export function timeline(calls: Calls): Timeline {
     events,
     place,
     slotWords: Math.max(1, Math.ceil(slotCount / 32)),
-    windowMax: slotCount,
     classNeeds: Int32Array.from(classNeeds),
     classLeaves: Int32Array.from(classLeaves),
   };

@@ -22,8 +22,6 @@ export type LocalState = Readonly<{
   node: number;
   /** The last event of the shortest path to this state. null: the initial state. */
   reached: Readonly<{ from: number; by: LocalEvent }> | null;
-  /** Equal for states with the same future, apart from crashes. */
-  shape: string;
   /** The content that remains after a crash, as text. */
   disk: string;
   /** Ids of its votes on disk. */
@@ -231,13 +229,13 @@ export class LocalStates {
     const votes = [...new Set(explored.votes.map((vote) => this.#voteId(vote)))].sort((a, b) => a - b);
     const begins = mayBegin(this.#scope, explored, described);
     const future = relevantState(this.#scope, explored, described);
+    // Equal for states with the same future, apart from crashes.
     const shape = JSON.stringify([node, future, votes, begins ? roundsBegun : null, hasIssuedCommand, violation]);
     const disk = JSON.stringify(stateAfterCrash(this.#scope, explored));
     const known = this.#states.size;
     const id = this.#states.id(`${shape} ${disk} ${crashes}`, () => ({
       node,
       reached,
-      shape,
       disk,
       votes,
       beliefs: described.learner.chosen.map(([instance, value]) => ({ instance, value })),
