@@ -7,20 +7,23 @@ export function parseRecord(value: unknown): JournalRecord | null {
   const { kind, node, incarnation, promised, votes, round, instance, value: chosen } = value as Record<string, unknown>;
   switch (kind) {
     case 'start':
-      return typeof node === 'string' && isCount(incarnation) && isRound(promised) && (votes === 0 || isCount(votes))
+      return typeof node === 'string' &&
+        isPositive(incarnation) &&
+        isRound(promised) &&
+        (votes === 0 || isPositive(votes))
         ? { kind, node, incarnation, promised, votes }
         : null;
     case 'began':
     case 'promise':
       return isRound(round) ? { kind, round } : null;
     case 'promise-instance':
-      return isCount(instance) && isRound(round) ? { kind, instance, round } : null;
+      return isPositive(instance) && isRound(round) ? { kind, instance, round } : null;
     case 'vote':
-      return isCount(instance) && isRound(round) && typeof chosen === 'string'
+      return isPositive(instance) && isRound(round) && typeof chosen === 'string'
         ? { kind, instance, round, value: chosen }
         : null;
     case 'chosen':
-      return isCount(instance) && typeof chosen === 'string' ? { kind, instance, value: chosen } : null;
+      return isPositive(instance) && typeof chosen === 'string' ? { kind, instance, value: chosen } : null;
     case 'snapshot':
       return parseSnapshot(value as Record<string, unknown>);
     default:
@@ -29,17 +32,17 @@ export function parseRecord(value: unknown): JournalRecord | null {
 }
 
 function parseSnapshot({ instance, state, quorumCommands, votes }: Record<string, unknown>): Snapshot | null {
-  if (!(instance === 0 || isCount(instance)) || !(votes === 0 || isCount(votes))) return null;
+  if (!(instance === 0 || isPositive(instance)) || !(votes === 0 || isPositive(votes))) return null;
   return typeof state === 'string' && Array.isArray(quorumCommands) && quorumCommands.every(isLogEntry)
     ? { kind: 'snapshot', instance, state, quorumCommands, votes }
     : null;
 }
 
 function isLogEntry(value: unknown): value is [instance: number, value: string] {
-  return Array.isArray(value) && isCount(value[0]) && typeof value[1] === 'string';
+  return Array.isArray(value) && isPositive(value[0]) && typeof value[1] === 'string';
 }
 
 /** True for a whole number from 1. */
-function isCount(value: unknown): value is number {
+function isPositive(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 1;
 }

@@ -1,4 +1,4 @@
-import { assertNever, invariant } from '#foundation';
+import { assertNever, firstWhere, invariant } from '#foundation';
 import { nearestSafeSets } from './nearest-safe-sets.ts';
 import { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
 import { examineQuorums } from './safety/examine-quorums.ts';
@@ -53,9 +53,9 @@ function nearestThresholds(system: WeightedSystem): WeightedSystem {
   const candidates = phase1Thresholds(system, total).map((phase1): WeightedSystem => {
     const enough = (classic: number, fast: number | null): boolean =>
       isSafe({ ...system, phase1, classic, fast }, quickSteps);
-    const classic = leastSafe(system.classic, smallestClassic(total, phase1), (size) => enough(size, null));
+    const classic = firstWhere(system.classic, smallestClassic(total, phase1), (size) => enough(size, null));
     const fast =
-      system.fast === null ? null : leastSafe(system.fast, smallestFast(total, phase1), (size) => enough(total, size));
+      system.fast === null ? null : firstWhere(system.fast, smallestFast(total, phase1), (size) => enough(total, size));
     return { ...system, phase1, classic, fast };
   });
   const inSum = ({ phase1, classic, fast }: WeightedSystem): number => phase1 + classic + (fast ?? 0);
@@ -70,17 +70,6 @@ function phase1Thresholds({ phase1 }: WeightedSystem, total: number): readonly n
   return Array.from({ length: steps + 1 }, (_, step) =>
     steps === 0 ? phase1 : Math.round(phase1 + ((total - phase1) * step) / steps),
   );
-}
-
-/** Finds by bisection the smallest number from `from` on that is sufficient. `sure` and all larger numbers must be sufficient. */
-function leastSafe(from: number, sure: number, isEnough: (size: number) => boolean): number {
-  let [low, high] = [from, Math.max(from, sure)];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (isEnough(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return high;
 }
 
 /** Every row shares a node with every column. So only two fast quorums without a common column are unsafe. */

@@ -1,3 +1,4 @@
+import { firstWhere } from '#foundation';
 import { neverReturned, type OperationTable } from '../history/operation-table.ts';
 import type { Calls } from '../linearizability/decider.ts';
 import { noState } from '../linearizability/general/state-space.ts';
@@ -142,12 +143,5 @@ class Makers {
 
 /** The number of calls in `sorted` that are invoked before `position`. */
 function firstFrom(sorted: Int32Array, call: Int32Array, position: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((call[sorted[middle] ?? 0] ?? 0) < position) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, sorted.length, (at) => (call[sorted[at] ?? 0] ?? 0) >= position);
 }

@@ -1,4 +1,4 @@
-import { isObject } from '#foundation';
+import { isCount, isObject } from '#foundation';
 import { parseExactJson } from './formats/exact-json.ts';
 import { MalformedForm } from './formats/form-scanner.ts';
 import { malformed } from './formats/place.ts';
@@ -92,10 +92,6 @@ function lostNumber(value: unknown): bigint | InexactNumber | null {
     if (lost !== null) return lost;
   }
   return null;
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
 function isOpType(value: unknown): value is OpType {

@@ -1,6 +1,6 @@
-import { isObject } from '#foundation';
+import { isObject, itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
-import { earlier, identity, itemsOf, objectName, onNode, precedes, valueText } from './words.ts';
+import { earlier, identity, objectName, onNode, precedes, valueText } from './words.ts';
 
 /** A step of a cycle: `from` comes before `to`. `value` is the version of `key` at `from`, and `nextValue` the one that `to` wrote. */
 type Step = Readonly<{

@@ -1,5 +1,5 @@
-import { isObject } from '#foundation';
-import { earlier, identity, itemsOf, type NamedHistory, objectName, onNode, succeeded, valueText } from './words.ts';
+import { isObject, itemsOf } from '#foundation';
+import { earlier, identity, type NamedHistory, objectName, onNode, succeeded, valueText } from './words.ts';
 
 /** Names the first identifier that was issued twice. */
 export function idsAnomaly({ operations }: NamedHistory): string | null {

@@ -1,10 +1,10 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import {
   earlier,
   endOf,
   firstNamed,
   identity,
-  itemsOf,
   type NamedHistory,
   objectName,
   onNode,

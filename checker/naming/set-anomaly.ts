@@ -1,8 +1,8 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import {
   earlier,
   identity,
-  itemsOf,
   type NamedHistory,
   objectName,
   onNode,

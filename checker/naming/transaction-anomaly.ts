@@ -1,8 +1,8 @@
-import { isObject } from '#foundation';
+import { isObject, itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { hindrances } from '../transactions/check-transactions.ts';
 import { cycleAnomaly, lostAppend } from './cycle-anomaly.ts';
-import { itemsOf, objectName, onNode, valueText } from './words.ts';
+import { objectName, onNode, valueText } from './words.ts';
 
 type Example = Readonly<Record<string, unknown>>;
 

@@ -83,11 +83,6 @@ export function earlier(one: Operation, other: Operation): string {
   return ms < 1000 ? `${ms} ms earlier` : `${(ms / 1000).toFixed(1)} s earlier`;
 }
 
-/** The items of a list; none if `value` is not a list. */
-export function itemsOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}
-
 /** The sentence about a value that `reader` saw, if none of its `writers` can have written it. `seen`: `r0 was 7`. */
 export function unwrittenValue(
   reader: Operation,

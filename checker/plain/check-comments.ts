@@ -1,7 +1,8 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
-import { elementsOf, endOf, nameOf, type PlainResult } from './plain-result.ts';
+import { endOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** A read that shows a write, but not all writes that completed before that write began. */
 export type CommentsError = Readonly<{ read: Operation; missing: readonly unknown[]; expectedCount: number }>;
@@ -40,7 +41,7 @@ export function checkComments(table: OperationTable): CommentsResult {
   }
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
   const errors = reads.flatMap((read): readonly CommentsError[] => {
-    const seen = new Set(elementsOf(read.output).map(nameOf));
+    const seen = new Set(itemsOf(read.output).map(nameOf));
     let expectedCount = 0;
     for (const name of seen) expectedCount = Math.max(expectedCount, overBefore.get(name) ?? 0);
     const missing = over.slice(0, expectedCount).filter(({ input }) => !seen.has(nameOf(input)));

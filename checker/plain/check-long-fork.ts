@@ -1,7 +1,8 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { knownOperations, type Vocabulary } from './known-operations.ts';
-import { elementsOf, nameOf, type PlainResult } from './plain-result.ts';
+import { nameOf, type PlainResult } from './plain-result.ts';
 
 /** Two reads of the same keys, each of which saw a write that the other one missed. */
 export type Fork = readonly [Operation, Operation];
@@ -73,8 +74,8 @@ export function checkLongFork(table: OperationTable): LongForkResult {
 function keyWrittenTwice(operations: readonly Operation[]): unknown {
   const written = new Set<string>();
   for (const { input } of operations) {
-    for (const mop of elementsOf(input)) {
-      const [f, key] = elementsOf(mop);
+    for (const mop of itemsOf(input)) {
+      const [f, key] = itemsOf(mop);
       if (f !== 'w') continue;
       if (written.has(nameOf(key))) return key;
       written.add(nameOf(key));

@@ -1,7 +1,8 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returning, type Vocabulary } from './known-operations.ts';
-import { elementsOf, type PlainResult } from './plain-result.ts';
+import { type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSequential`. */
 export type SequentialResult = PlainResult<{
@@ -31,15 +32,15 @@ export function checkSequential(table: OperationTable): SequentialResult {
   const reads = knownOperations(table, vocabulary).filter(({ f, type }) => f === 'read' && type === 'ok');
   const isMissing = (value: unknown): boolean => value === null;
   const bad = reads.filter(({ output }) => {
-    const values = elementsOf(output);
+    const values = itemsOf(output);
     const firstThere = values.findIndex((value) => value !== null);
     return firstThere >= 0 && values.slice(firstThere).some(isMissing);
   });
   return {
     kind: bad.length > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid',
-    allCount: reads.filter(({ output }) => !elementsOf(output).some(isMissing)).length,
-    someCount: reads.filter(({ output }) => elementsOf(output).some(isMissing)).length,
-    noneCount: reads.filter(({ output }) => elementsOf(output).every(isMissing)).length,
+    allCount: reads.filter(({ output }) => !itemsOf(output).some(isMissing)).length,
+    someCount: reads.filter(({ output }) => itemsOf(output).some(isMissing)).length,
+    noneCount: reads.filter(({ output }) => itemsOf(output).every(isMissing)).length,
     badCount: bad.length,
     bad,
   };

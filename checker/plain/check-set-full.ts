@@ -1,7 +1,8 @@
+import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { knownOperations, setVocabulary } from './known-operations.ts';
-import { countsOf, elementsOf, endOf, nameOf, type PlainResult } from './plain-result.ts';
+import { countsOf, endOf, nameOf, type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSetFull`. */
 export type SetFullResult = PlainResult<{
@@ -68,7 +69,7 @@ export function checkSetFull(table: OperationTable, options: Readonly<{ lineariz
   const of = (fate: Fate): readonly unknown[] => fates.get(fate) ?? [];
   const duplicated = new Set(
     reads.flatMap(({ output }) =>
-      [...countsOf(elementsOf(output))].filter(([, count]) => count > 1).map(([name]) => name),
+      [...countsOf(itemsOf(output))].filter(([, count]) => count > 1).map(([name]) => name),
     ),
   );
 
@@ -102,7 +103,7 @@ function sightingsOf(adds: ReadonlyMap<string, unknown>, reads: readonly Operati
   for (const name of adds.keys()) sightings.set(name, unseen());
   const neverMissed = new Map(sightings); // elements that no later read missed; the loop begins with the last read
   for (const read of reads.toSorted((a, b) => b.invokeIndex - a.invokeIndex)) {
-    const elements = new Set(elementsOf(read.output).map(nameOf));
+    const elements = new Set(itemsOf(read.output).map(nameOf));
     for (const name of elements) {
       let here = sightings.get(name);
       if (here === undefined) {

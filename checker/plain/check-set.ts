@@ -1,6 +1,7 @@
+import { itemsOf } from '#foundation';
 import type { OperationTable } from '../history/operation-table.ts';
 import { knownOperations, setVocabulary } from './known-operations.ts';
-import { elementsOf, nameOf, type PlainResult } from './plain-result.ts';
+import { nameOf, type PlainResult } from './plain-result.ts';
 
 /** The result of `checkSet`. */
 export type SetResult = PlainResult<{
@@ -40,7 +41,7 @@ export function checkSet(table: OperationTable): SetResult {
   const acknowledged = new Map(adds.filter(({ type }) => type === 'ok').map(({ input }) => [nameOf(input), input]));
   const possible = new Set(adds.filter(({ type }) => type !== 'fail').map(({ input }) => nameOf(input)));
   const earlier = operations.filter(({ f, type }) => f === 'read' && type === 'ok').length - 1;
-  const read = new Map(elementsOf(lastRead?.output).map((element) => [nameOf(element), element]));
+  const read = new Map(itemsOf(lastRead?.output).map((element) => [nameOf(element), element]));
 
   const ok = [...attempted].filter(([name]) => read.has(name) && possible.has(name));
   const lost = lastRead ? [...acknowledged].filter(([name]) => !read.has(name)) : [];

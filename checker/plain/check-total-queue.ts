@@ -1,6 +1,7 @@
+import { itemsOf } from '#foundation';
 import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
-import { countsOf, elementsOf, type PlainResult } from './plain-result.ts';
+import { countsOf, type PlainResult } from './plain-result.ts';
 
 type Elements = readonly unknown[];
 
@@ -46,7 +47,7 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const dequeued = countsOf(
     operations
       .filter(({ type }) => type === 'ok')
-      .flatMap(({ f, output }) => (f === 'dequeue' ? [output] : f === 'drain' ? elementsOf(output) : [])),
+      .flatMap(({ f, output }) => (f === 'dequeue' ? [output] : f === 'drain' ? itemsOf(output) : [])),
   );
   const attemptsOf = (name: string): number => attempts.get(name) ?? 0;
   const ok = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)));

@@ -30,8 +30,3 @@ export function countsOf(values: readonly unknown[]): ReadonlyMap<string, number
   for (const value of values) counts.set(nameOf(value), (counts.get(nameOf(value)) ?? 0) + 1);
   return counts;
 }
-
-/** The elements that a read returned. A value that is not a list counts as empty. */
-export function elementsOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}

@@ -1,3 +1,4 @@
+import { itemsOf } from '#foundation';
 import { type Findings, shownTransaction } from './findings.ts';
 import { isBeginning } from './list-orders.ts';
 import { type MicroOperation, microOperationsOf, ok, type TransactionTable } from './transaction-table.ts';
@@ -24,7 +25,7 @@ export function findInternalListAnomalies(table: TransactionTable, findings: Fin
       const here = known.get(key) ?? { before: null, appended: [], reads: [] };
       known.set(key, here);
       if (f === 'append') {
-        const early = here.reads.find(([, , list]) => asList(list).some((element) => isSameValue(element, value)));
+        const early = here.reads.find(([, , list]) => itemsOf(list).some((element) => isSameValue(element, value)));
         if (early && !isFutureTold) {
           isFutureTold = true;
           findings.add('future-read', () => ({ op: shownTransaction(table, t), mop: early, element: value }));
@@ -32,7 +33,7 @@ export function findInternalListAnomalies(table: TransactionTable, findings: Fin
         here.appended.push(value);
         continue;
       }
-      const list = asList(value);
+      const list = itemsOf(value);
       if (!isInternalTold && !continues(list, here)) {
         isInternalTold = true;
         const expected = [...(here.before ?? [unknownBeginning]), ...here.appended];
@@ -82,10 +83,6 @@ function continues(list: readonly unknown[], { before, appended }: Known): boole
   const beginning = list.length - appended.length;
   if (before === null ? beginning < 0 : beginning !== before.length || !isBeginning(before, list)) return false;
   return appended.every((element, place) => isSameValue(element, list[beginning + place]));
-}
-
-function asList(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }
 
 /** Calls `look` for transactions that use a key more than once. The others cannot contradict themselves. */

@@ -1,4 +1,4 @@
-import { isObject } from '#foundation';
+import { isCount, isObject } from '#foundation';
 
 /** A change as a subscriber receives it. Revisions grow, but need not be consecutive. */
 export type Change = readonly [revision: number, value: unknown];
@@ -15,13 +15,13 @@ export type Poll = Readonly<{
 
 /** Reads the request and the response of a `watch`. Null: one of them is malformed. */
 export function pollOf(request: unknown, response: unknown): Poll | null {
-  if (!isObject(request) || !isRevision(request['after'])) return null;
+  if (!isObject(request) || !isCount(request['after'])) return null;
   const poll = { after: request['after'], isCatchingUp: request['until'] !== undefined };
   if (Array.isArray(response))
     return response.every(isChange)
       ? { ...poll, changes: response, reached: response.at(-1)?.[0] ?? poll.after }
       : null;
-  if (!isObject(response) || !isRevision(response['compacted'])) return null;
+  if (!isObject(response) || !isCount(response['compacted'])) return null;
   return { ...poll, changes: [], reached: Math.max(poll.after, response['compacted']) };
 }
 
@@ -30,11 +30,6 @@ export function isCompaction({ changes, after, reached }: Poll): boolean {
   return changes.length === 0 && reached > after;
 }
 
-/** Whether a value is a whole number from 0 that JSON keeps exactly. */
-export function isRevision(value: unknown): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
-}
-
 function isChange(value: unknown): value is Change {
-  return Array.isArray(value) && value.length === 2 && isRevision(value[0]);
+  return Array.isArray(value) && value.length === 2 && isCount(value[0]);
 }

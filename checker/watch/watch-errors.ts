@@ -1,3 +1,4 @@
+import { firstWhere } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { endOf, identity, onNode, precedes, valueText } from '../naming/words.ts';
 import { isCompaction } from './poll.ts';
@@ -164,13 +165,7 @@ function received({ changes, by }: RecordedPoll): readonly Sighting[] {
 
 /** The place of the first of the sorted changes whose revision is above `revision`. */
 export function firstAbove(sorted: readonly Sighting[], revision: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle]?.revision ?? 0) > revision) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstWhere(0, sorted.length, (at) => (sorted[at]?.revision ?? 0) > revision);
 }
 
 function told({ revision, value, by }: Sighting): string {

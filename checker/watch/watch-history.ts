@@ -1,6 +1,7 @@
+import { isCount } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { identity, valueText } from '../naming/words.ts';
-import { isRevision, type Poll, pollOf } from './poll.ts';
+import { type Poll, pollOf } from './poll.ts';
 
 /** A change, and the operation that reported it: its `publish`, or a `watch`. */
 export type Sighting = Readonly<{ revision: number; value: unknown; by: Operation }>;
@@ -29,7 +30,7 @@ export function watchHistory(operations: readonly Operation[]): WatchHistory | s
         return `The value ${valueText(input)} is published twice; values must be unique.`;
       attempts.set(identity(input), by);
       if (type !== 'ok') continue;
-      if (!isRevision(output) || output === 0)
+      if (!isCount(output) || output === 0)
         return `The publish at ${invokeIndex} returned ${valueText(output)}; it must return its revision, a whole number from 1.`;
       acknowledged.push({ revision: output, value: input, by });
     } else if (f !== 'watch') return `The operation at ${invokeIndex} is ${valueText(f)}; expected publish or watch.`;

@@ -1,6 +1,7 @@
 import { closeSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
+import { orElse } from '#foundation';
 import { replaceFile, syncDirectory } from './durable-files.ts';
 
 /** Compression blocks the node, and the default quality would take longer than an election timeout. */
@@ -28,11 +29,7 @@ export class Archive {
     const path = this.#pathOf(number);
     if (existsSync(path)) return readFileSync(path);
     const compressed = readFileSync(`${path}.br`);
-    try {
-      return brotliDecompressSync(compressed);
-    } catch {
-      return null;
-    }
+    return orElse(() => brotliDecompressSync(compressed), null);
   }
 
   /** Adds or replaces a part, durably. */

@@ -1,4 +1,5 @@
 import type { Server } from 'node:net';
+import { isCount } from '#foundation';
 import {
   type ClientOutcome,
   clientProtocolVersion,
@@ -6,7 +7,7 @@ import {
   type NodeToClient,
 } from '../client-protocol.ts';
 import type { Value } from '../protocol/value.ts';
-import { type Command, encodeCommand, isSequence, operationOf } from '../state-machine/command.ts';
+import { type Command, encodeCommand, operationOf } from '../state-machine/command.ts';
 import { parseAnyTransaction } from '../state-machine/transaction.ts';
 import { type FramedConnection, framedServer } from './framed-server.ts';
 
@@ -100,8 +101,8 @@ type ParsedRequest =
 function parseRequest(message: unknown): ParsedRequest | null {
   if (typeof message !== 'object' || message === null) return null;
   const { kind, id, client, sequence, acknowledged, operation } = message as Record<string, unknown>;
-  if (kind !== 'request' || !isSequence(id) || typeof operation !== 'object' || operation === null) return null;
-  if (!isName(client) || !isSequence(sequence) || !isSequence(acknowledged) || acknowledged > sequence) return null;
+  if (kind !== 'request' || !isCount(id) || typeof operation !== 'object' || operation === null) return null;
+  if (!isName(client) || !isCount(sequence) || !isCount(acknowledged) || acknowledged > sequence) return null;
   const parsed = parseOperation(operation as Record<string, unknown>);
   if (parsed === null) return null;
   if (typeof parsed === 'string') return { kind: 'refused', id, reason: parsed };

@@ -1,4 +1,4 @@
-import { assertNever } from '#foundation';
+import { assertNever, isCount, jsonOrNull } from '#foundation';
 import type { ClientRequest, KeyValueOperation, Scalar } from '../client-protocol.ts';
 import { asValue, type Value } from '../protocol/value.ts';
 import { parseAnyTransaction } from './transaction.ts';
@@ -52,15 +52,10 @@ export function decodeCommand(value: Value): Command | null {
 
 function commandIn(value: Value): Command | null {
   if (value === '') return null;
-  let fields: unknown;
-  try {
-    fields = JSON.parse(value);
-  } catch {
-    return null;
-  }
+  const fields = jsonOrNull(value);
   if (!Array.isArray(fields)) return null;
   const [client, sequence, acknowledged, f]: unknown[] = fields;
-  if (typeof client !== 'string' || !isSequence(sequence) || !isSequence(acknowledged)) return null;
+  if (typeof client !== 'string' || !isCount(sequence) || !isCount(acknowledged)) return null;
   const operation = operationOf(f, fields.slice(4));
   return operation === null ? null : { client, sequence, acknowledged, operation };
 }
@@ -77,10 +72,6 @@ export function operationOf(f: unknown, operands: readonly unknown[]): KeyValueO
   if (f === 'write' && isScalar(first)) return { f, key, value: first };
   if (f === 'cas' && isScalar(first) && isScalar(second)) return { f, key, from: first, to: second };
   return null;
-}
-
-export function isSequence(value: unknown): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
 /** `1e999` is valid JSON, but parses to a number that cannot be serialized again. */

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { UsageError } from '#foundation';
+import { orElse, UsageError } from '#foundation';
 
 /**
  * Loads the npm package that a system's clients use to connect. Such drivers are not dependencies of Ballotproof. They are
@@ -31,11 +31,7 @@ export async function loadDriver<Driver>(wanted: string, project: string = proce
 
 /** The file that the project would load; null: it has no such package, or the package supports only `import`. */
 function pathIn(project: string, name: string): string | null {
-  try {
-    return createRequire(join(project, 'any.js')).resolve(name);
-  } catch {
-    return null;
-  }
+  return orElse(() => createRequire(join(project, 'any.js')).resolve(name), null);
 }
 
 /** Whether the driver itself is missing, rather than one of its dependencies. */

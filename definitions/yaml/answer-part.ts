@@ -1,3 +1,5 @@
+import { orElse } from '#foundation';
+
 /** The location of a value in a response: a header, the whole body, or a path in the body such as `0.Value`. */
 export type AnswerPart = Readonly<{ header: string } | { path: readonly string[]; isBase64: boolean }>;
 
@@ -46,9 +48,5 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
 function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
   if (text.trim() === '') return null;
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return otherwise;
-  }
+  return orElse(() => JSON.parse(text) as unknown, otherwise);
 }

@@ -1,5 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { orElse } from '#foundation';
 import type { Clock } from '#interfaces';
 import type { NodeDriver } from './drivers.ts';
 
@@ -91,9 +92,5 @@ function timesPath(logPath: string): string {
 }
 
 function sizeOf(path: string): number | null {
-  try {
-    return statSync(path, { throwIfNoEntry: false })?.size ?? null;
-  } catch {
-    return null;
-  }
+  return orElse(() => statSync(path, { throwIfNoEntry: false })?.size ?? null, null);
 }

@@ -1,5 +1,6 @@
 import { linkSync, lstatSync, mkdirSync, realpathSync, renameSync, rmSync, type Stats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { orElse } from '#foundation';
 import type { Journal } from './journal.ts';
 
 /** Puts the changes to names in the journal of a disk, with the means to undo them. */
@@ -87,9 +88,5 @@ export function withoutLinks(path: string, follows: boolean): string {
 
 /** Undefined: the path leads nowhere, for whatever reason. The program's own call will say which. */
 export function statusAt(path: string): Stats | undefined {
-  try {
-    return lstatSync(path, { throwIfNoEntry: false });
-  } catch {
-    return undefined;
-  }
+  return orElse(() => lstatSync(path, { throwIfNoEntry: false }), undefined);
 }

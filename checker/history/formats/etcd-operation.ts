@@ -1,3 +1,4 @@
+import { itemsOf } from '#foundation';
 import { malformed, type Place } from './place.ts';
 import { type Fields, plainFields, type Told } from './plain-fields.ts';
 import { printed } from './printed.ts';
@@ -30,11 +31,11 @@ export type EtcdRevisions = Readonly<{ revision: number | null; modRevision: num
 /** The revisions in the response to a request that `etcdOperation` accepts. */
 export function etcdRevisions(output: unknown): EtcdRevisions {
   const { revision, range, txn } = plainFields(output) ?? {};
-  const { kvs, deleted } = plainFields(range ?? listOf(plainFields(txn)?.['results'])[0]) ?? {};
+  const { kvs, deleted } = plainFields(range ?? itemsOf(plainFields(txn)?.['results'])[0]) ?? {};
   const known = (value: unknown): number | null => (typeof value === 'number' && value > 0 ? value : null);
   return {
     revision: known(revision),
-    modRevision: known(plainFields(listOf(kvs)[0])?.['modrevision']),
+    modRevision: known(plainFields(itemsOf(kvs)[0])?.['modrevision']),
     deleted: typeof deleted === 'number' ? deleted : null,
   };
 }
@@ -58,11 +59,11 @@ export function etcdOperation(input: unknown, output: unknown, place: Place): To
   const txn = plainFields(request['txn']) ?? {};
   if (isFull(txn['conditions'])) throw refused('conditions');
   if (plainFields(response['txn'])?.['failure'] === true) throw refused('a failed condition');
-  const [operation, ...others] = listOf(txn['operationsonsuccess']);
+  const [operation, ...others] = itemsOf(txn['operationsonsuccess']);
   const fields = plainFields(operation);
   if (fields === null || others.length > 0) throw refused(`${others.length + Number(fields !== null)} operations`);
   if (fields['type'] === 'range-operation') {
-    const results = listOf((plainFields(response['txn']) ?? {})['results']);
+    const results = itemsOf((plainFields(response['txn']) ?? {})['results']);
     return readOf(plainFields(fields['range']) ?? {}, results[0], type, refused);
   }
   const isPut = fields['type'] === 'put-operation';
@@ -78,7 +79,7 @@ function readOf(range: Fields, answer: unknown, type: Told['type'], refused: (wh
   if (typeof key !== 'string') throw refused('no key');
   if (end !== '' || range['withprefix'] === true) throw refused('a range of keys');
   if (revision !== 0) throw refused('an old revision');
-  const [found, second] = listOf((plainFields(answer) ?? {})['kvs']);
+  const [found, second] = itemsOf((plainFields(answer) ?? {})['kvs']);
   if (second !== undefined || (plainFields(found)?.['key'] ?? key) !== key) throw refused('an answer with another key');
   const value = found === undefined ? null : textOf((plainFields(found) ?? {})['value']);
   return { f: 'read', key, input: null, output: value, type: type === 'info' ? 'fail' : type };
@@ -98,10 +99,6 @@ function textOf(value: unknown): string {
   return hash === 0 ? String(text) : `hash ${String(hash)}`;
 }
 
-function listOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}
-
 function isFull(value: unknown): boolean {
-  return listOf(value).length > 0;
+  return itemsOf(value).length > 0;
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { orElse } from '#foundation';
 
 /** Long enough that `ballotproof` treats each signal as a new one, not as a duplicate. */
 const signalEveryMs = 500;
@@ -18,9 +19,5 @@ export async function endProcessGroup(pid: number): Promise<void> {
 
 /** Returns false if the group has no processes left. */
 function signalGroup(pid: number, signal: NodeJS.Signals): boolean {
-  try {
-    return process.kill(-pid, signal);
-  } catch {
-    return false;
-  }
+  return orElse(() => process.kill(-pid, signal), false);
 }

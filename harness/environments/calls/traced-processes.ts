@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { errorMessage, fileTextOrNull } from '#foundation';
+import { errorMessage, fileTextOrNull, orElse } from '#foundation';
 import type { CallKind } from '#interfaces';
 import {
   ERRNO,
@@ -150,9 +150,5 @@ function statusOf(tid: number): Readonly<{ pid: number; parent: number; tracer: 
 
 /** None if the process has ended. */
 function numbersIn(folder: string): readonly number[] {
-  try {
-    return readdirSync(folder).map(Number).filter(Number.isInteger);
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(folder).map(Number).filter(Number.isInteger), []);
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { packageRoot } from '#foundation';
+import { orElse, packageRoot } from '#foundation';
 
 /** `libraries`: the shared libraries that the binary needs, except those of glibc, as name → path. */
 export type NodeBinary = Readonly<{ binary: string; version: string; libraries: Readonly<Record<string, string>> }>;
@@ -49,9 +49,5 @@ function usesGlibc(): boolean {
 }
 
 function packageFile(specifier: string): string | null {
-  try {
-    return createRequire(packageRoot).resolve(specifier);
-  } catch {
-    return null;
-  }
+  return orElse(() => createRequire(packageRoot).resolve(specifier), null);
 }

@@ -1,5 +1,5 @@
 import { readdirSync, readlinkSync } from 'node:fs';
-import { fileTextOrNull } from '#foundation';
+import { fileTextOrNull, orElse } from '#foundation';
 import type { Link } from '#nemesis';
 
 /** A TCP connection in /proc/net/tcp that is established: its local and remote address, and the inode of its socket. */
@@ -32,15 +32,7 @@ export function establishedConnections(): readonly Readonly<Record<'local' | 're
 /** The inodes of the sockets of a process; none if it has ended. */
 export function socketsOf(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`;
-  return orElse([], () => readdirSync(folder)).flatMap(
-    (name) => /^socket:\[(\d+)\]$/.exec(orElse('', () => readlinkSync(`${folder}/${name}`)))?.[1] ?? [],
+  return orElse(() => readdirSync(folder), []).flatMap(
+    (name) => /^socket:\[(\d+)\]$/.exec(orElse(() => readlinkSync(`${folder}/${name}`), ''))?.[1] ?? [],
   );
-}
-
-function orElse<T>(missing: T, read: () => T): T {
-  try {
-    return read();
-  } catch {
-    return missing;
-  }
 }

@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { visibleText } from '#foundation';
+import { firstWhere, visibleText } from '#foundation';
 import { type LogTimes, readLogTimes } from '../../environments/log-times.ts';
 
 /** A longer line is cut. */
@@ -52,12 +52,12 @@ export class LogLines implements Disposable {
   /** Null: not known. */
   atMs(line: number): number | null {
     const marks = this.times?.marks ?? [];
-    return marks[firstWhere(marks.length, (at) => (marks[at]?.[0] ?? 0) > this.#start(line))]?.[1] ?? null;
+    return marks[firstWhere(0, marks.length, (at) => (marks[at]?.[0] ?? 0) > this.#start(line))]?.[1] ?? null;
   }
 
   /** The first line after `atMs`, or the first without a time; `count`: there is none. */
   firstAfter(atMs: number): number {
-    return firstWhere(this.count, (line) => (this.atMs(line) ?? Number.POSITIVE_INFINITY) > atMs);
+    return firstWhere(0, this.count, (line) => (this.atMs(line) ?? Number.POSITIVE_INFINITY) > atMs);
   }
 
   [Symbol.dispose](): void {
@@ -89,15 +89,4 @@ function lineStarts(file: number): Float64Array {
   }
   if (starts[count - 1] !== size) add(size);
   return starts.subarray(0, count);
-}
-
-/** Binary search; `count`: it holds nowhere. */
-function firstWhere(count: number, holds: (at: number) => boolean): number {
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

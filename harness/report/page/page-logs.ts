@@ -1,3 +1,4 @@
+import { orElse } from '#foundation';
 import type { CollectedNode, UnexpectedExit } from '#interfaces';
 import { firstErrorLine } from '../../judge/first-error-line.ts';
 import { type Focus, keptLines } from './kept-lines.ts';
@@ -115,11 +116,7 @@ function nodeLog(
 
 /** A log that cannot be read must not cost the report of the run. */
 function openedLog(path: string | null): LogLines | null {
-  try {
-    return path === null ? null : new LogLines(path);
-  } catch {
-    return null;
-  }
+  return orElse(() => (path === null ? null : new LogLines(path)), null);
 }
 
 /** The last operation of the violation and the first crash each get as many lines as all other places together. */

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { numberOfPadded } from '#foundation';
+import { jsonOrNull, numberOfPadded } from '#foundation';
 import { type ClientNumbers, clientOfProcess } from '#harness/run';
 import type { AsTransaction } from '../../data-types.ts';
 
@@ -49,12 +49,7 @@ export type SeenCommand = Readonly<{ name: string; request: string }>;
 /** Reads a value of the log; null: it is not from a client of the run. */
 export function seenCommand(value: string): SeenCommand | null {
   if (!value.startsWith('["')) return null;
-  let fields: unknown;
-  try {
-    fields = JSON.parse(value);
-  } catch {
-    return null;
-  }
+  const fields = jsonOrNull(value);
   if (!Array.isArray(fields)) return null;
   const [client, sequence, , ...request]: unknown[] = fields;
   const process = typeof client === 'string' ? /\/(\d+)$/.exec(client)?.[1] : undefined;

@@ -1,3 +1,5 @@
+import { firstWhere } from '#foundation';
+
 /** The value of a register or list from one instance on, as JSON. */
 type Version = Readonly<{ from: number; text: string }>;
 
@@ -78,13 +80,7 @@ function placeWith(versions: readonly Version[], text: string, from: number): nu
 
 /** The position of the version that is current after `instance`. */
 function latestAt(versions: readonly Version[], instance: number): number {
-  let [low, high] = [0, versions.length - 1];
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if ((versions[middle]?.from ?? 0) <= instance) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return firstWhere(1, versions.length, (at) => (versions[at]?.from ?? 0) > instance) - 1;
 }
 
 function nameOf(kind: 'register' | 'list', key: unknown): string {

@@ -1,6 +1,7 @@
+import { orElse } from '#foundation';
 import { jumpInstruction, readVdso } from '#simulator/tracer/vdso';
 import { clockCode, layout, waitEntryBytes } from './clock-code.ts';
-import { Memory, mappings, procText, unlessGone } from './procfs.ts';
+import { Memory, mappings, procText } from './procfs.ts';
 import { strandedWaits } from './stranded-waits.ts';
 import { timedWaits, wrapTimedWaits } from './timed-waits.ts';
 
@@ -56,7 +57,7 @@ export class PatchedProcess {
   note(): Readonly<{ atMs: number; aheadMs: number }> | null {
     const patch = this.#patch;
     if (patch === null || this.state !== 'patched') return null;
-    const note = unlessGone(() => Memory.of(this.pid, (memory) => memory.read(patch.noteAt, 8)), null);
+    const note = orElse(() => Memory.of(this.pid, (memory) => memory.read(patch.noteAt, 8)), null);
     if (note === null || note.readBigInt64LE() === 0n) return null;
     const [returnedMs, trueMs, nowMs] = [note.readInt32LE(0), note.readInt32LE(4), Date.now()];
     return { atMs: nowMs + ((trueMs - nowMs) | 0), aheadMs: (returnedMs - trueMs) | 0 };
@@ -73,7 +74,7 @@ export class PatchedProcess {
       const isExcused = !isClockWrong && before.atMs < this.#wrappedAtMs + unwrappedMs;
       return !isExcused && this.#waits.keys.some((key) => !before.keys.includes(key));
     };
-    return unlessGone(() => Memory.of(this.pid, inspect), false);
+    return orElse(() => Memory.of(this.pid, inspect), false);
   }
 
   #keep(memory: Memory, offsetNs: number): PatchedProcess['state'] {
@@ -103,7 +104,7 @@ export class PatchedProcess {
 }
 
 function isIntact(memory: Memory, { at, noteAt }: Patch): boolean {
-  return unlessGone(() => memory.word(at + layout.note) === noteAt, false);
+  return orElse(() => memory.word(at + layout.note) === noteAt, false);
 }
 
 /** Writes the code behind the vDSO, and a jump to it over each time function. A forked process has both already. */

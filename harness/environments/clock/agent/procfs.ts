@@ -1,26 +1,19 @@
 import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync, writeSync } from 'node:fs';
+import { orElse } from '#foundation';
 
 /** A file of a process; empty when the process has ended or may not be inspected. */
 export function procText(pid: number, file: string): string {
-  return unlessGone(() => readFileSync(`/proc/${pid}/${file}`, 'latin1'), '');
+  return orElse(() => readFileSync(`/proc/${pid}/${file}`, 'latin1'), '');
 }
 
 /** The numbered entries of a directory of a process. */
 export function procEntries(pid: number, directory: 'task' | 'fd'): readonly string[] {
-  return unlessGone(() => readdirSync(`/proc/${pid}/${directory}`), []);
+  return orElse(() => readdirSync(`/proc/${pid}/${directory}`), []);
 }
 
 /** What each descriptor of a process refers to, such as `socket:[4711]`. */
 export function descriptors(pid: number): ReadonlyMap<string, string> {
-  return new Map(procEntries(pid, 'fd').map((fd) => [fd, unlessGone(() => readlinkSync(`/proc/${pid}/fd/${fd}`), '')]));
-}
-
-export function unlessGone<T>(read: () => T, otherwise: T): T {
-  try {
-    return read();
-  } catch {
-    return otherwise;
-  }
+  return new Map(procEntries(pid, 'fd').map((fd) => [fd, orElse(() => readlinkSync(`/proc/${pid}/fd/${fd}`), '')]));
 }
 
 export type Mapping = Readonly<{

@@ -1,5 +1,6 @@
+import { orElse } from '#foundation';
 import { deadlineMark } from './clock-code.ts';
-import { descriptors, type Memory, procEntries, procText, unlessGone } from './procfs.ts';
+import { descriptors, type Memory, procEntries, procText } from './procfs.ts';
 
 const calls = { futex: 202, clockNanosleep: 230 };
 const FUTEX_CLOCK_REALTIME = 256;
@@ -16,7 +17,7 @@ export function strandedWaits(pid: number, memory: Memory): readonly string[] {
     const call = (): string => procText(pid, `task/${thread}/syscall`);
     const deadline = (): Buffer | null => {
       const address = deadlineAddress(call());
-      return address === 0 ? null : unlessGone(() => memory.read(address, 16 + deadlineMark.length), null);
+      return address === 0 ? null : orElse(() => memory.read(address, 16 + deadlineMark.length), null);
     };
     const first = deadline();
     if (first === null || first.toString('latin1', 16) === deadlineMark) return [];

@@ -1,6 +1,7 @@
+import { orElse } from '#foundation';
 import { layout, waitEntryBytes } from './clock-code.ts';
 import { type ElfLinks, elfLinks } from './elf-links.ts';
-import { type Mapping, type Memory, mappings, unlessGone } from './procfs.ts';
+import { type Mapping, type Memory, mappings } from './procfs.ts';
 
 const ETIMEDOUT = 110;
 const thrdTimedout = 4;
@@ -56,7 +57,7 @@ export function wrapTimedWaits(
       if (owner === undefined) continue;
       const target = owner.from + (owner.links.exports.get(name) ?? 0);
       const entryAt = patchAt + layout.waitEntries + names.indexOf(name) * waitEntryBytes;
-      const value = unlessGone(() => memory.word(file.from + slot), 0);
+      const value = orElse(() => memory.word(file.from + slot), 0);
       const pointee = all.find(({ from, to, isCode }) => isCode && from <= value && value < to);
       isLoaded &&= pointee !== undefined;
       // Before the first call, a slot may point to its own file. Any other function is left alone.
@@ -77,8 +78,7 @@ function loadedFiles(pid: number, all: readonly Mapping[]): readonly Loaded[] {
     // A small file may have several segments at offset 0.
     if (all[place - 1]?.path === path) return [];
     const key = `${inode} ${path}`;
-    if (!linksOfFiles.has(key))
-      unlessGone(() => linksOfFiles.set(key, elfLinks(`/proc/${pid}/root${path}`, names)), null);
+    if (!linksOfFiles.has(key)) orElse(() => linksOfFiles.set(key, elfLinks(`/proc/${pid}/root${path}`, names)), null);
     const links = linksOfFiles.get(key) ?? null;
     return links === null ? [] : [{ ...mapping, links }];
   });
