@@ -38,6 +38,7 @@ export {
 export { type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
 export { sizes } from './mutants/mutant.ts';
 export { type NodeOptions, type NodeSettings, parseNodeOptions } from './node-options.ts';
+export { hasFastRounds } from './node-quorums.ts';
 export { parseMessage } from './parse-message.ts';
 export type { JournalStorage, NodeClock } from './ports.ts';
 export type { ReadMode, ReplicaConfiguration, RoundsBy } from './protocol/configuration.ts';

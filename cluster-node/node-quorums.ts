@@ -28,7 +28,8 @@ export function quorumsOf(values: ArgumentValues, names: readonly string[], prot
   }
 }
 
-function hasFastRounds(protocol: string): boolean {
+/** Whether the protocol of this name uses fast rounds. */
+export function hasFastRounds(protocol: string): boolean {
   return protocol === 'fast' || protocol === 'fast-flexible';
 }
 

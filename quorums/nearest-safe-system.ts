@@ -53,6 +53,7 @@ function nearestThresholds(system: WeightedSystem): WeightedSystem {
   const candidates = phase1Thresholds(system, total).map((phase1): WeightedSystem => {
     const enough = (classic: number, fast: number | null): boolean =>
       isSafe({ ...system, phase1, classic, fast }, quickSteps);
+    // The upper bounds, and all larger sizes, are certainly sufficient.
     const classic = firstWhere(system.classic, smallestClassic(total, phase1), (size) => enough(size, null));
     const fast =
       system.fast === null ? null : firstWhere(system.fast, smallestFast(total, phase1), (size) => enough(total, size));

@@ -23,3 +23,8 @@ export type Operation = Readonly<{
   /** True for the last reads, after everything was healed. */
   final: boolean;
 }>;
+
+/** Whether `one` completed before `other` began. */
+export function precedes(one: Operation, other: Operation): boolean {
+  return one.completeIndex !== null && one.completeIndex < other.invokeIndex;
+}

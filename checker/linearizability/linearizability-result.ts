@@ -1,4 +1,4 @@
-import type { Operation } from '../history/operation.ts';
+import { type Operation, precedes } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
 import type { AnyModel } from '../models/model.ts';
@@ -154,10 +154,6 @@ function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): 
       group.length === 0 ? [] : [`${when}: ${group.map((each) => described(each, model)).join('; ')}.`],
     ),
   ];
-}
-
-function precedes(one: Operation, other: Operation): boolean {
-  return one.completeIndex !== null && one.completeIndex < other.invokeIndex;
 }
 
 function reasonOf({ key, limit, linearizedMax, operations, window }: UndecidedPart, { limits }: Context): string {

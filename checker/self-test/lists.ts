@@ -1,7 +1,6 @@
 import type { Op } from '../history/op.ts';
-import type { Operation } from '../history/operation.ts';
+import { type Operation, precedes } from '../history/operation.ts';
 import { pairOps } from '../history/pair-ops.ts';
-import { precedes } from './registers.ts';
 
 /** A successful transaction's access to one list. `isAlone`: it is the transaction's only access to that list. */
 export type ListRead = Readonly<{ transaction: Operation; list: readonly unknown[]; isAlone: boolean }>;

@@ -1,9 +1,8 @@
 import type { Op } from '../history/op.ts';
-import type { Operation } from '../history/operation.ts';
+import { type Operation, precedes } from '../history/operation.ts';
 import { pairOps } from '../history/pair-ops.ts';
 import { isTransaction } from '../history/transaction-answer.ts';
 import type { Planting } from './plant-violation.ts';
-import { precedes } from './registers.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
 type Access = Readonly<{ transaction: Operation; f: string; value: unknown; isAlone: boolean }>;

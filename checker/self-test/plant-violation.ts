@@ -1,6 +1,6 @@
 import type { Op } from '../history/op.ts';
-import type { Operation } from '../history/operation.ts';
-import { precedes, type Register, registersOf } from './registers.ts';
+import { type Operation, precedes } from '../history/operation.ts';
+import { type Register, registersOf } from './registers.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
 /** A history with one planted violation, or the reason that none could be planted. */

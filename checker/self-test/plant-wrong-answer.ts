@@ -1,8 +1,7 @@
 import type { Op } from '../history/op.ts';
-import type { Operation } from '../history/operation.ts';
+import { type Operation, precedes } from '../history/operation.ts';
 import { pairOps } from '../history/pair-ops.ts';
 import type { Planting } from './plant-violation.ts';
-import { precedes } from './registers.ts';
 import { type Choice, shuffled } from './shuffled.ts';
 
 // Each function returns a copy of a history with one operation's response changed. A checker that accepts it is broken.

@@ -43,8 +43,3 @@ export function registersOf(ops: readonly Op[]): readonly Register[] {
   const keys = Map.groupBy(pairOps(ops), ({ key }) => key);
   return [...keys].map(([key, operations]) => new Register(key, operations));
 }
-
-/** Whether `one` completed before `other` began. */
-export function precedes(one: Operation, other: Operation): boolean {
-  return one.completeIndex !== null && one.completeIndex < other.invokeIndex;
-}

@@ -1,5 +1,10 @@
 import { endings, type OperationTable } from '../history/operation-table.ts';
-import { type MicroOperation, microOperationsOf, type TransactionTable } from './transaction-table.ts';
+import {
+  type MicroOperation,
+  microOperationAt,
+  microOperationsOf,
+  type TransactionTable,
+} from './transaction-table.ts';
 
 /** A transaction as it appears in results. */
 export type ShownTransaction = Readonly<{
@@ -19,6 +24,11 @@ export function shownTransaction(table: TransactionTable, t: number): ShownTrans
     type: typeOf(operations, t),
     value: microOperationsOf(table, t),
   };
+}
+
+/** The micro-operation at `place` and its transaction, in their form in results. */
+export function shownPlace(table: TransactionTable, place: number): AnomalyCase {
+  return { op: shownTransaction(table, table.transaction[place] ?? 0), mop: microOperationAt(table, place) };
 }
 
 /** One case of an anomaly. Its fields depend on the type, as in Elle (see `docs/contributing/checker.md`). */

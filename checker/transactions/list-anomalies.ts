@@ -1,15 +1,7 @@
 import type { Effort } from './effort.ts';
-import { type Findings, shownTransaction } from './findings.ts';
+import { type AnomalyCase, type Findings, shownPlace, shownTransaction } from './findings.ts';
 import { isBeginning, type ListOrders } from './list-orders.ts';
-import {
-  fail,
-  listReadAt,
-  microOperationAt,
-  microOperationKinds,
-  none,
-  ok,
-  type TransactionTable,
-} from './transaction-table.ts';
+import { fail, listReadAt, microOperationKinds, none, ok, type TransactionTable } from './transaction-table.ts';
 
 /**
  * Finds the anomalies of lists that need no cycle: reads of aborted (G1a), intermediate (G1b) and never written elements, repeated
@@ -33,10 +25,7 @@ export function findListAnomalies(
     const list = listReadAt(table, place);
     effort?.spend(incompatible.has(place) ? 16 * list.length : 4);
     const flawsHere = incompatible.has(place) ? flawsOf(table, key, list) : flaws[key];
-    const show = (): Readonly<{ op: unknown; mop: unknown }> => ({
-      op: shownTransaction(table, t),
-      mop: microOperationAt(table, place),
-    });
+    const show = (): AnomalyCase => shownPlace(table, place);
 
     for (const { at, version } of flawsHere?.aborted ?? []) {
       if (at >= list.length) break;

@@ -1,5 +1,5 @@
-import { type Findings, shownTransaction } from './findings.ts';
-import { microOperationAt, microOperationKinds, none, type TransactionTable } from './transaction-table.ts';
+import { type AnomalyCase, type Findings, shownPlace, shownTransaction } from './findings.ts';
+import { microOperationKinds, none, type TransactionTable } from './transaction-table.ts';
 
 /**
  * How to treat reads of values that were never written. `initial-state`: one such value per key may be its initial
@@ -27,10 +27,7 @@ export function findRegisterAnomalies(
     const t = transaction[place] ?? 0;
     const writer = writerOf(table, table.writer, seen);
     const aborted = writerOf(table, table.failedWriter, seen);
-    const show = (): Readonly<{ op: unknown; mop: unknown }> => ({
-      op: shownTransaction(table, t),
-      mop: microOperationAt(table, place),
-    });
+    const show = (): AnomalyCase => shownPlace(table, place);
     if (writer === none) {
       if (aborted !== none) findings.add('G1a', () => ({ ...show(), writer: shownTransaction(table, aborted) }));
       else if (mayBeInitial?.has(seen) === true) findings.add('possible-initial-read', show);

@@ -1,5 +1,4 @@
-import type { Secrets } from '#foundation';
-import { errorMessage } from '#foundation';
+import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';

@@ -1,12 +1,5 @@
-import { type AnomalyCase, type Findings, shownTransaction } from '../findings.ts';
-import {
-  initialOf,
-  microOperationAt,
-  microOperationKinds,
-  none,
-  several,
-  type TransactionTable,
-} from '../transaction-table.ts';
+import { type AnomalyCase, type Findings, shownPlace, shownTransaction } from '../findings.ts';
+import { initialOf, microOperationKinds, none, several, type TransactionTable } from '../transaction-table.ts';
 
 /** The versions that reads saw. */
 export type SeenVersions = Readonly<{
@@ -41,10 +34,7 @@ export function findReadAnomalies(
     if (kind[place] !== microOperationKinds.read) continue;
     const t = transaction[place] ?? 0;
     const saw = seen[place] ?? none;
-    const show = (): Readonly<{ op: unknown; mop: unknown }> => ({
-      op: shownTransaction(table, t),
-      mop: microOperationAt(table, place),
-    });
+    const show = (): AnomalyCase => shownPlace(table, place);
     const own = ownWrite[k] ?? none;
     if (own !== none && transaction[own] === t) {
       if (version[own] !== saw)

@@ -1,3 +1,4 @@
+import { hasFastRounds } from '#cluster-node';
 import { refuseUnsafeQuorums } from '#definitions';
 import { oneOf, UsageError, wholeNumber } from '#foundation';
 import { nodeNames, nodeSetNodesMax, type QuorumSystem, usesFastRounds } from '#quorums';
@@ -57,8 +58,4 @@ function planSystem(quorums: QuorumSystem, request: QuorumRequest): Omit<Planned
       ? `--protocol ${protocol} has no fast rounds, but --quorums defines fast quorums; remove them, or use --protocol fast-flexible.`
       : `--protocol ${protocol} has fast rounds, but --quorums defines no fast quorums; add them, or use --protocol flexible.`,
   );
-}
-
-function hasFastRounds(protocol: ProtocolName): boolean {
-  return protocol === 'fast' || protocol === 'fast-flexible';
 }

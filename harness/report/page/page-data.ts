@@ -1,5 +1,4 @@
-import type { Op, Operation } from '#checker';
-import { pairOps } from '#checker';
+import { type Op, type Operation, pairOps } from '#checker';
 import { visibleText } from '#foundation';
 import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';

@@ -1,4 +1,4 @@
-import { orElse } from '#foundation';
+import { errorMessage, orElse } from '#foundation';
 import { jumpInstruction, readVdso } from '#simulator/tracer/vdso';
 import { clockCode, layout, waitEntryBytes } from './clock-code.ts';
 import { Memory, mappings, procText } from './procfs.ts';
@@ -49,7 +49,7 @@ export class PatchedProcess {
       this.state = /^VmSize/m.test(procText(this.pid, 'status')) ? 'pending' : 'absent';
       this.#failingSinceMs ??= performance.now();
       if (performance.now() - this.#failingSinceMs < patienceMs) return;
-      this.failure = `${this.program} cannot be patched (${error instanceof Error ? error.message : String(error)})`;
+      this.failure = `${this.program} cannot be patched (${errorMessage(error)})`;
     }
   }
 
