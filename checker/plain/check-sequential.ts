@@ -2,7 +2,7 @@ import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returning, type Vocabulary } from './known-operations.ts';
-import { type PlainResult } from './plain-result.ts';
+import type { PlainResult } from './plain-result.ts';
 
 /** The result of `checkSequential`. */
 export type SequentialResult = PlainResult<{
