@@ -47,6 +47,7 @@ const keys: Partial<SystemDefinition> = {
   data: ['/data'],
   deduplicates: true,
   workloads: { register: client, set: client, bank: client },
+  actions: { compact: nothing },
   customFaults: {
     'my-fault': { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) },
   },

@@ -1,4 +1,4 @@
-import type { ClusterNode, CustomFault, LocalNode, StartOccasion } from '#interfaces';
+import type { Action, ClusterNode, CustomFault, LocalNode, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { DefinitionData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -41,6 +41,8 @@ export type SystemDefinition = DefinitionData &
   Readonly<{
     /** @internal Those of {phase1}, {classic}, {fast} and {quorums} that a YAML definition uses. */
     usedQuorumPlaceholders?: readonly string[];
+    /** @internal The folder in which the commands of actions run, without containers. */
+    folder?: string;
     /** @internal The HTTP statuses that a YAML definition lists in `fail`. */
     failStatuses?: readonly number[];
   }>;
@@ -87,6 +89,8 @@ export type DefinitionFunctions = Readonly<{
    * `check --consistency` (default: strict-serializable).
    */
   promises?: (s: Settings) => string;
+  /** What operators do to a running node, such as a compaction, for `--nemesis NAME` and hunts. */
+  actions?: Readonly<Record<string, Action>>;
   /** Custom faults, for `--nemesis NAME`. */
   customFaults?: Readonly<Record<string, CustomFault>>;
   /** @deprecated The earlier name of `customFaults`. */

@@ -53,17 +53,29 @@ test('clocks are changed only if the definition offers it, and never their rate'
 
 test('capabilities add faults and targets, but no damage to data', () => {
   const { kinds, entries } = drawn({ data: ['/data'], leader: async () => true, needs: 'majority' });
-  expect(kinds).toEqual(['kill', 'link', 'partition', 'pause', 'quorum', 'restart', 'starve']);
+  expect(kinds).toEqual(['kill', 'link', 'partition', 'pause', 'quorum', 'restart', 'starve', 'stop']);
   expect(entries.some((entry) => entry.endsWith('@leader'))).toBe(true);
 });
 
 test('a definition offers settings and faults, and leaves others out', () => {
-  const without = ['bank', 'link', 'restart', 'starve', 'partition:isolate'];
+  const without = ['bank', 'link', 'restart', 'stop', 'starve', 'partition:isolate'];
   const hunt = { settings: { batch: ['8', '64'] }, faults: ['power', 'wipe'], without };
   const { kinds, entries, workloads, set } = drawn({ data: ['/data'], hunt });
   expect(kinds).toEqual(['kill', 'partition', 'pause', 'power', 'wipe']);
   expect(entries.filter((entry) => /^partition(:isolate)?$/.test(entry))).toEqual([]);
   expect([workloads, set]).toEqual([['register'], ['{"batch":"64"}', '{"batch":"8"}']]);
+});
+
+test('actions are drawn unless they are left out, and no stop is where no kill is', () => {
+  const actions = { compact: nothing, snapshot: nothing, 'step-down': { at: 'leader', perform: nothing } } as const;
+  const hunt = { without: ['snapshot', 'kill', 'restart', 'link', 'starve', 'pause'] };
+  const { kinds, plans } = drawn({ data: ['/data'], leader: async () => true, actions, hunt }, {}, 4);
+  expect(kinds).toEqual(['compact', 'partition', 'step-down']);
+  const stepsDown = plans
+    .flatMap(({ schedule }) => schedule)
+    .filter(({ plan }) => 'name' in plan && plan.name === 'step-down');
+  expect(stepsDown.length).toBeGreaterThan(0);
+  expect(JSON.stringify(plans)).not.toContain('"name":"step-down","nodes"');
 });
 
 test('given options stay fixed, and the same seed draws the same plan', () => {

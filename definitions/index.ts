@@ -1,4 +1,13 @@
-export type { ClusterNode, CustomFault, LocalNode, NodeControl, Rng, StartOccasion } from '#interfaces';
+export type {
+  Action,
+  ActionTools,
+  ClusterNode,
+  CustomFault,
+  LocalNode,
+  NodeControl,
+  Rng,
+  StartOccasion,
+} from '#interfaces';
 export type { Claim } from './claims/claim.ts';
 export { type WatchClient, type WatchEvent, watchSession } from './clients/watch-session.ts';
 export {

@@ -11,12 +11,13 @@ import {
   type TestedSystem,
   traitsOf,
 } from '#harness/plan';
-import type { Capability } from '#interfaces';
+import type { Capability, HuntOffer } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { nodeNames, type QuorumSystem, quorumFamily, systemJson } from '#quorums';
 import { usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { customFaultsOf } from './custom-faults.ts';
+import { actionTargets } from './defined-actions.ts';
 import { plannedClaims } from './defined-claims.ts';
 import { definedProfile } from './defined-profile.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
@@ -79,8 +80,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     name,
     options: definitionOptions,
     presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
-    // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
-    hunt: { ...definition.hunt, without: [...(definition.hunt?.without ?? []), 'clock'] },
+    hunt: huntOffer(definition),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded),
     open: (plan) => {
@@ -108,6 +108,18 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
         },
       };
     },
+  };
+}
+
+function huntOffer(definition: SystemDefinition): HuntOffer {
+  const { without = [], settings = {} } = definition.hunt ?? {};
+  // A stop may end with a kill. A custom fault may have its name.
+  const hasStop = !without.includes('kill') && !('stop' in customFaultsOf(definition));
+  return {
+    ...definition.hunt,
+    settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
+    // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
+    without: [...without, 'clock', ...(hasStop ? [] : ['stop'])],
   };
 }
 
@@ -213,6 +225,7 @@ function planned(
     },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
+    actions: actionTargets(definition),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     seeksStaleReads: true,
     triesClients: true,

@@ -1,4 +1,5 @@
 export type { QuorumFamily, QuorumSystem } from '#quorums';
+export type * from './action.ts';
 export type * from './append-options.ts';
 export type * from './audit.ts';
 export type * from './call-faults.ts';

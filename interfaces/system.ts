@@ -1,4 +1,5 @@
 import type { QuorumFamily, QuorumSystem } from '#quorums';
+import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
@@ -129,6 +130,8 @@ export interface System {
   readonly quorumControl?: QuorumControl;
   /** Sets the quorums for the next starts of a node. Absent: they are the same for every start. */
   readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
+  /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
+  act?(request: ActionRequest): Promise<void>;
   /** Custom faults from the system definition, by name. */
   readonly customFaults?: Readonly<Record<string, CustomFault>>;
   /** The settings of a defined system, without secrets. */

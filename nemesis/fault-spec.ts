@@ -18,6 +18,8 @@ export type FaultSpec =
 export type FaultNames = Readonly<{
   /** Custom faults from the system definition (default: none). */
   customFaults?: readonly string[];
+  /** Its operator actions, each with its usual target; null: any (default: none). */
+  actions?: Readonly<Record<string, 'leader' | null>>;
   /** Default: none. */
   zones?: readonly Zone[];
 }>;
@@ -52,7 +54,7 @@ export function needsOf({ kind, target, ending }: SingleSpec): readonly Capabili
 export function canOverlap(one: SingleSpec, other: SingleSpec): boolean {
   const hits = [one, other].map(({ kind }) => faultSource(kind).hits);
   if (hits.includes('cluster')) return false;
-  if (hits.includes('links')) return true;
+  if (hits.includes('links') || hits.includes('nothing')) return true;
   const areNamed = one.target?.kind === 'node' && other.target?.kind === 'node';
   return areNamed && one.target.node !== other.target.node;
 }
@@ -86,12 +88,15 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
 }
 
 function parseFault(text: string, nodes: readonly string[], names: FaultNames): SingleSpec {
-  const { customFaults = [], zones = [] } = names;
+  const { customFaults = [], actions = {}, zones = [] } = names;
   const { kindWord, variantWord, targetWord, files } = partsOfProcessFault(text, customFaults) ?? partsOfText(text);
-  const target = targetWord === undefined ? null : parseTarget(targetWord, nodes, zones);
-  const kind = customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
+  const isAction = Object.hasOwn(actions, kindWord);
+  const aim = targetWord ?? (isAction ? actions[kindWord] : null) ?? null;
+  const target = aim === null ? null : parseTarget(aim, nodes, zones);
+  const kind = isAction ? 'action' : customFaults.includes(kindWord) ? 'own' : kindOfWord(kindWord);
   if (kind === null) {
-    throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...customFaults, 'none']);
+    const defined = [...customFaults, ...Object.keys(actions)];
+    throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...defined, 'none']);
   }
   const source = faultSource(kind);
   const variants = variantWord === undefined ? null : parseVariant(variantWord, { text, kind, name: kindWord });

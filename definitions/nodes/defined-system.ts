@@ -14,6 +14,7 @@ import { usualAliases } from '#workloads';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
 import { type WitnessedSession, witnessed } from '../clients/witnessed-session.ts';
 import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
+import { attemptAction } from '../defined-actions.ts';
 import { definedClaims } from '../defined-claims.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
@@ -118,6 +119,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
       return leads === null ? null : { node, leads, alarms: [] };
     },
+    act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: at }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(definition.changeQuorums !== undefined && {

@@ -56,7 +56,7 @@ test.each<[object, 'error' | 'warning', string]>([
   [{ ports: { 'my port': 1 } }, 'error', '"ports.my port" cannot be a name here'],
   [{ nodes: 0 }, 'error', 'nodes has to be a whole number from 1 to 31, not "0".'],
   [{ allowedAlarms: ['/[a/'] }, 'error', '"allowedAlarms" has "/[a/", which is no regular expression'],
-  [{ ...batch, hunt: { settings: { bach: ['1'] } } }, 'error', 'unknown setting "bach"; did you mean "batch"?'],
+  [{ ...batch, hunt: { settings: { bach: ['1'] } } }, 'warning', 'unknown setting "bach"; did you mean "batch"?'],
   [{ ...batch, hunt: { settings: { batch: [] } } }, 'error', '"hunt.settings.batch" is empty'],
   [{ ...batch, choices: { batch: 'number' }, hunt: { settings: { batch: ['many'] } } }, 'error', 'batch=many, which'],
   [{ needs: 'majorty' }, 'warning', 'needs: "majorty" is unknown; did you mean "majority"?'],

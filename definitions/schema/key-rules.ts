@@ -1,5 +1,6 @@
 import { suggestion } from '#foundation';
 import type { Problem } from '#harness/yaml';
+import { kindOfWord } from '#nemesis';
 import { logPatternObjection, logPatternText } from '../audit/log-pattern.ts';
 import { versionsObjection } from '../nodes/versions.ts';
 import type { DefinitionData } from './key-types.ts';
@@ -7,7 +8,7 @@ import type { DefinitionData } from './key-types.ts';
 /** `acceptedIn`: the formats in which an earlier release accepted it. There it is a warning. */
 export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
 
-type Keys = DefinitionData & Readonly<{ command?: unknown; process?: unknown; processes?: object }>;
+type Keys = DefinitionData & Readonly<{ command?: unknown; process?: unknown; processes?: object; actions?: object }>;
 
 /** The keys that say where the nodes come from. */
 export const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;
@@ -22,7 +23,7 @@ export function isExternal({ compose, containers }: DefinitionData): boolean {
 
 /** The rules between keys that a definition breaks. They are the same for YAML and for modules. */
 export function brokenRules(keys: Keys): readonly BrokenRule[] {
-  return [...originRules(keys), ...nodeRules(keys), ...settingRules(keys), ...alarmRules(keys)];
+  return [...originRules(keys), ...nodeRules(keys), ...settingRules(keys), ...alarmRules(keys), ...actionRules(keys)];
 }
 
 function broken(key: string | null, message: string, acceptedIn?: BrokenRule['acceptedIn']): BrokenRule {
@@ -89,9 +90,21 @@ function* settingRules({ settings = {}, versions, choices = {}, hunt }: Keys): I
     if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`, 'modules');
   }
   for (const [name, values] of Object.entries(hunt?.settings ?? {})) {
-    if (!known.includes(name)) yield broken('hunt', `"hunt" offers the unknown setting "${name}"; ${remedy(name)}`);
+    // A module that extends a bundled definition may have replaced its settings.
+    if (!known.includes(name))
+      yield broken('hunt', `"hunt" offers the unknown setting "${name}"; ${remedy(name)}`, 'modules');
     for (const wrong of values.flatMap((value) => refusal(name, value) ?? []))
       yield broken('hunt', `"hunt" offers ${wrong}`);
+  }
+}
+
+/** The name of an action becomes a word of `--nemesis`. */
+function* actionRules({ actions = {} }: Keys): Iterable<BrokenRule> {
+  for (const name of Object.keys(actions)) {
+    if (!/^[a-z][\w-]*$/i.test(name))
+      yield broken('actions', `an action name may contain only letters, digits and "-", not "${name}".`);
+    if (name === 'none' || kindOfWord(name) !== null)
+      yield broken('actions', `"${name}" is already a fault; give the action another name.`);
   }
 }
 

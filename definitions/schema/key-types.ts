@@ -142,6 +142,7 @@ export type YamlDefinition = DefinitionData &
     client?: string;
     workloads?: readonly string[];
     keys?: 'strings' | 'numbers';
+    actions?: Readonly<Record<string, string | Readonly<{ request?: string; command?: string; at?: 'leader' }>>>;
     $schema?: string;
   }>;
 

@@ -21,6 +21,13 @@ const claimKeys = {
   id: optional(code('(node) => name'), 'The name of a node among voters.'),
 };
 
+const attempt = code('(node, settings, tools) => promise');
+const actionKeys = {
+  perform: required(attempt, 'Makes one attempt.'),
+  at: optional(word('leader'), 'As in YAML.'),
+};
+const actions = byName(either(attempt, fields(actionKeys, unknownKey(actionKeys))), '{ compact: compactLog }');
+
 const faultStep = code('(control, victims) => promise');
 // A fault may keep its state in other keys.
 const faults = byName(
@@ -67,6 +74,7 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
     byName(code('(node, settings) => session'), '{ register: openSession }'),
     'A client for each workload, such as `register`.',
   ),
+  actions: optional(actions, 'As in YAML.'),
   customFaults: optional(faults, 'Faults for `--nemesis NAME`.'),
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
   customWorkloads: optional(workloads, 'Workloads whose clients are in `workloads`.'),

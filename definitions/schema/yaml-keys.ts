@@ -41,6 +41,12 @@ const claimKeys = {
   election: optional(list(text), 'Patterns with the groups `round` and `voters`.'),
 };
 
+const actionKeys = {
+  request: optional(text, 'An HTTP request.'),
+  command: optional(text, 'A shell command.'),
+  at: optional(word('leader'), 'Its usual target.'),
+};
+
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
 export const yamlKeys: is.Shape = {
   port: optional(port, 'The client port of a container; required with an image.'),
@@ -91,5 +97,9 @@ export const yamlKeys: is.Shape = {
   client: optional(text, 'A client program instead of `register`: `./client {address} {port}`.'),
   workloads: optional(list(word(...workloadNames)), 'The workloads of `client` (default: `register`).'),
   keys: optional(word('strings', 'numbers'), 'The keys that `client` gets (default: `strings`).'),
+  actions: optional(
+    byName(either(text, fields(actionKeys, unknownKey(actionKeys))), '{ compact: POST /compact }'),
+    'What operators do, for `--nemesis NAME` and hunts.',
+  ),
   $schema: is.schemaKey,
 };

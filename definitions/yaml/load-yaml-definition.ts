@@ -7,6 +7,7 @@ import type { YamlDefinition } from '../schema/key-types.ts';
 import { resolvedData } from '../schema/resolved-data.ts';
 import { warnOnce } from '../schema/warn-once.ts';
 import { keysOfProgram, keysOfRegister } from '../schema/yaml-keys.ts';
+import { actionFields } from './action-fields.ts';
 import { nodeFields } from './node-fields.ts';
 import { programClient } from './program-client.ts';
 import { registerClient } from './register-client.ts';
@@ -27,6 +28,7 @@ export function loadYamlDefinition(path: string): SystemDefinition {
   return {
     ...resolvedData(keys, source.folder, file.at('quorums').place),
     ...nodeFields(source),
+    ...actionFields(source),
     ...(keys.client === undefined ? registerClient(source) : programClient(source, keys.client)),
   };
 }

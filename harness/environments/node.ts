@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { OperatingError, waitUntil } from '#foundation';
+import { invariant, OperatingError, waitUntil } from '#foundation';
 import type {
   FailedStart,
   Fault,
@@ -248,10 +248,19 @@ export class Node implements FaultyNode, StatedNode {
     return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
   }
 
-  async kill(): Promise<void> {
+  async act(name: string, number: number): Promise<void> {
+    const { system } = this.#parts;
+    invariant(system.act !== undefined, 'a run with actions has a system that performs them');
+    if (!this.isRunning || (await this.driver.isReachable?.()) === false) throw new Error('it is down');
+    await system.act({ name, number, at: this.address, runBeside: this.runBeside });
+  }
+
+  async kill(graceMs?: number): Promise<void> {
     await this.#starting;
     const ports = this.isRunning ? await this.openPorts() : [];
-    this.#askForEnd('kill');
+    if (graceMs === undefined) this.#askForEnd('kill');
+    else await this.#terminate(graceMs);
+    // After a stop too, because a process of the node may have outlived its command.
     await this.signal('SIGKILL');
     await this.#waitForEnd(endTimeoutMs);
     // Another container may share the network of a node, and keep a port of its own.
@@ -270,10 +279,7 @@ export class Node implements FaultyNode, StatedNode {
     const { driver } = this;
     await this.#starting;
     if (driver.isAttached !== true) {
-      this.#askForEnd('stop');
-      await this.signal('SIGCONT');
-      await (driver.stop === undefined ? this.signal('SIGTERM') : driver.stop(timeoutMs));
-      if (!(await this.#waitForEnd(timeoutMs))) await this.signal('SIGKILL');
+      if (!(await this.#terminate(timeoutMs))) await this.signal('SIGKILL');
       await this.#waitForEnd(endTimeoutMs);
     }
     await this.#reading; // so that a crash during the stop has been reported
@@ -372,6 +378,15 @@ export class Node implements FaultyNode, StatedNode {
     const tail = this.#reading.then(() => savedLogTail(this.driver, fromBytes));
     this.#reading = tail;
     return tail;
+  }
+
+  /** Asks the node to end. False: it has not within `timeoutMs`. */
+  async #terminate(timeoutMs: number): Promise<boolean> {
+    const { driver } = this;
+    this.#askForEnd('stop');
+    await this.signal('SIGCONT');
+    await (driver.stop === undefined ? this.signal('SIGTERM') : driver.stop(timeoutMs));
+    return this.#waitForEnd(timeoutMs);
   }
 
   #askForEnd(end: 'kill' | 'stop'): void {

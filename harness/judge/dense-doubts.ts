@@ -1,4 +1,5 @@
 import { counted } from '#foundation';
+import { isRefusedAction } from './action-windows.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /** Fewer faults may be one episode, in which no write has to succeed. */
@@ -11,12 +12,16 @@ const faultsOfEpisodes = 7;
 export function denseDoubts({ dense, windows }: RunFacts): readonly string[] {
   if (dense === undefined) return [];
   const effective = windows.filter(({ outcome }) => outcome === 'effective').length;
+  // A system may refuse an action while other faults disturb it.
+  const expected = effective === 0 ? windows : windows.filter((window) => !isRefusedAction(window));
   const cuts = windows.filter(({ kind }) => kind === 'partition');
   return [
     ...windows
       .filter(({ outcome }) => outcome === 'failed')
       .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`),
-    ...(effective * 3 < windows.length ? [`only ${effective} of ${counted(windows.length, 'fault')} took effect`] : []),
+    ...(effective * 3 < expected.length
+      ? [`only ${effective} of ${counted(windows.length, 'fault')} took effect`]
+      : []),
     ...(cuts.length >= 3 && cuts.every(({ outcome }) => outcome !== 'effective')
       ? ['no partition stopped any traffic of the nodes. They may talk past the links that are cut']
       : []),

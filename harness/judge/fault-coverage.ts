@@ -6,7 +6,7 @@ import type { WindowFacts } from './run-facts.ts';
 /** How often one fault hit one kind of target, and with which effect. All zero: it never happened. */
 export type FaultCoverage = Readonly<{
   kind: FaultKind;
-  /** The kind with its variant, for example `partition ring`, or the name of a custom fault. */
+  /** The kind with its variant, for example `partition ring`, or the name of a custom fault or an action. */
   fault: string;
   /** A word such as `leader`, or the name of a node; null: the fault chooses its own targets. */
   target: string | null;
@@ -55,7 +55,7 @@ function placesOf(plan: FaultPlan): readonly Place[] {
   if (plan.on === 'quorums') return [{ kind: 'quorum', fault: `quorum ${plan.choice.variant}`, target: null }];
   const fault = plan.on === 'leader' ? plan : plan.fault;
   const target = plan.on === 'leader' ? 'leader' : plan.target;
-  if (fault.kind === 'own') return [{ kind: 'own', fault: fault.name, target }];
+  if (fault.kind === 'own' || fault.kind === 'action') return [{ kind: fault.kind, fault: fault.name, target }];
   return [{ kind: fault.kind, fault: 'variant' in fault ? `${fault.kind} ${fault.variant}` : fault.kind, target }];
 }
 

@@ -7,6 +7,9 @@ type Case = readonly [row: string, changes: Partial<RunFacts>, verdict: string, 
 
 const digest = (node: string, applied: number, value: string) => ({ node, applied, digest: value });
 
+const action = (name: string, number: number, outcome: 'effective' | 'idle') =>
+  goodWindow({ number, kind: 'action', text: `${name} n1`, actions: [name], outcome, evidence: 'no leader' });
+
 const clocksThatLied = { greatestSkews: [], leaseReads: null };
 
 const outage = { forMs: 20_400, attempts: 90, nodes: ['n3'], lastError: 'timeout' };
@@ -160,6 +163,27 @@ const cases: readonly Case[] = [
     'valid',
     0,
     'window 2 (crash n1) does not count: no rename',
+  ],
+  [
+    'an action that never succeeded',
+    { faultKinds: ['action'], windows: [action('compact', 1, 'effective'), action('snapshot', 2, 'idle')] },
+    'unknown',
+    2,
+    'the action snapshot never succeeded, so it was not tested (no leader)',
+  ],
+  [
+    'an action that was refused',
+    { faultKinds: ['action'], windows: [action('compact', 1, 'effective'), action('compact', 2, 'idle')] },
+    'valid',
+    0,
+    'window 2 (compact n1) does not count: no leader',
+  ],
+  [
+    'an action that was refused',
+    { dense: { writes: 9 }, windows: [goodWindow(), ...[2, 3, 4].map((number) => action('compact', number, 'idle'))] },
+    'valid',
+    0,
+    'the action compact never succeeded, so it was not tested (no leader)',
   ],
   [
     'a partition of links that the nodes do not use',

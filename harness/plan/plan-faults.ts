@@ -29,7 +29,11 @@ export function planFaults(
   const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   const events = when === undefined ? null : askedEvents(when, system, environment);
   try {
-    const specs = parseFaultSpecs(text, nodes, { customFaults: Object.keys(customFaults), zones });
+    const specs = parseFaultSpecs(text, nodes, {
+      customFaults: Object.keys(customFaults),
+      actions: system.actions ?? {},
+      zones,
+    });
     for (const spec of specs.flatMap(partsOf)) {
       requireCapabilities(system, needsOf(spec), `--nemesis ${spec.text}`);
       const objection = spec.kind === 'own' ? (customFaults[spec.name] ?? null) : null;

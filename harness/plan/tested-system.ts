@@ -60,6 +60,8 @@ export type SystemPlan<Own> = Readonly<{
   nodesMax?: number;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
+  /** The operator actions of its definition, each with its usual target; null: any. */
+  actions?: Readonly<Record<string, 'leader' | null>>;
   /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */
   customFaults?: Readonly<Record<string, string | null>>;
   /** Whether the run seeks stale reads: its first partition isolates nodes, and some clients give up early (default: false). */

@@ -50,6 +50,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly settings: readonly (readonly string[])[];
   /** Whether the system declares its quorums. */
   readonly hasQuorums: boolean;
+  /** The names of the system's operator actions. */
+  readonly actions: readonly string[];
   readonly #system: TestedSystem;
   /** Finding the faults of a workload and its settings takes a plan for each variant. */
   readonly #faults = new Map<string, readonly SurvivedFault[]>();
@@ -82,12 +84,13 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     this.settings = Object.entries(settings)
       .filter(([key]) => fixed.set?.some((given) => given.startsWith(`${key}=`)) !== true)
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
-    const { workloads, customFaults = {}, defaults, can } = system.plan(fixed, 'register');
+    const { workloads, customFaults = {}, actions = {}, defaults, can } = system.plan(fixed, 'register');
+    this.actions = Object.keys(actions);
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
     this.#busyRate = rate === 0 ? null : Math.min(rate === 'max' ? simulatedRateMax : rate, simulatedRateMax);
-    refuseUnknownNames(system, workloads, Object.keys(customFaults));
+    refuseUnknownNames(system, workloads, { custom: Object.keys(customFaults), actions: this.actions });
     const wanted =
       fixed.workload === undefined ? workloads.filter((name) => !without.includes(name)) : [fixed.workload];
     const [first] = wanted;
@@ -157,7 +160,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     // A crash is a kill at a system call. Only `check` knows whether this machine may trace.
     const hasCrash = this.#check !== undefined && survived.some(({ whole }) => whole === 'kill');
     const crashes = hasCrash && ![...faults, ...without].some((name) => name.startsWith('crash')) ? ['crash'] : [];
-    return [...survived, ...[...faults, ...crashes].map((whole) => ({ whole, variants: [] }))]
+    const actions = this.actions.filter((name) => ![...faults, ...without].includes(name));
+    return [...survived, ...[...faults, ...crashes, ...actions].map((whole) => ({ whole, variants: [] }))]
       .map(({ whole, variants }) => ({
         whole: whole !== null && isPossible(whole) ? whole : null,
         variants: variants.filter(isPossible),
@@ -240,12 +244,16 @@ export function likelyCombinations(
 }
 
 /** A misspelt name would silently change what is tested. @throws UsageError */
-function refuseUnknownNames(system: TestedSystem, workloads: readonly string[], custom: readonly string[]): void {
+function refuseUnknownNames(
+  system: TestedSystem,
+  workloads: readonly string[],
+  { custom, actions }: Readonly<Record<'custom' | 'actions', readonly string[]>>,
+): void {
   const { faults = [], without = [] } = system.hunt ?? {};
   const bundled = namedFaults.flatMap(({ word, variants }) => [word, ...variants.map((one) => `${word}:${one}`)]);
   const lists = [
-    ['faults', faults, [...bundled, ...custom]],
-    ['without', without, [...workloads, ...bundled]],
+    ['faults', faults, [...bundled, ...custom, ...actions]],
+    ['without', without, [...workloads, ...bundled, ...actions]],
   ] as const;
   for (const [key, names, known] of lists) {
     const unknown = names.find((name) => !known.includes(name));

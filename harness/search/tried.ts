@@ -8,7 +8,7 @@ import { faultWindows, nemesisEvent } from '../judge/fault-windows.ts';
 export type Tried = Readonly<{
   faults: Readonly<Record<string, number>>;
   events: Readonly<Partial<Record<CueKind, number>>>;
-  /** The starts of nodes after a kill, a crash or a power failure. */
+  /** The starts of nodes after a kill, a stop, a crash or a power failure. */
   recoveries: number;
 }>;
 
@@ -21,7 +21,7 @@ export function triedIn(ops: readonly Op[]): Tried {
     .flatMap((fault): readonly WindowFault[] => (fault.kind === 'overlap' ? fault.faults : [fault]));
   const cues = ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'inject' ? (event.cue ?? []) : []));
   const ended = faults.flatMap((fault) =>
-    'nodes' in fault && ['kill', 'power', 'crash'].includes(fault.kind) ? fault.nodes : [],
+    'nodes' in fault && ['kill', 'stop', 'power', 'crash'].includes(fault.kind) ? fault.nodes : [],
   );
   return {
     faults: totals(faults.map((fault) => [describeFault(fault).text.split(' ')[0] ?? '', 1])),

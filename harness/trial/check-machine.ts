@@ -126,9 +126,10 @@ async function checkEnvironments(
   );
 }
 
-/** A kind of fault as users know it. Custom faults have no common word in `--nemesis`. */
+/** A kind of fault as users know it. Custom faults and actions have no common word in `--nemesis`. */
 function faultWord(kind: string): string {
   if (kind === 'own') return 'custom faults';
+  if (kind === 'action') return 'actions';
   return namedFaults.find((named) => named.kind === kind)?.word ?? kind;
 }
 

@@ -95,6 +95,25 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
   burst: (dealer, top) => cuedFaults(dealer, top, 1 / 2),
 };
 
+/** An operator acts on a node, which crashes meanwhile. Or the operator acts on the leader, while a follower falls behind. */
+export const operate: Episode = (dealer, top) => {
+  if (!dealer.has('action')) return null;
+  const act = (node: string): Move => ({ plan: dealer.fault('action', [node]), healAfterMs: dealer.ms(1, 2) });
+  if (dealer.has('crash') && dealer.chance(2 / 3)) {
+    const node = dealer.rng.pick(dealer.nodes);
+    return [
+      { ...act(node), aim: 'leader' },
+      { ...crashOf(dealer, node), aim: 'same', healAfterMs: dealer.ms(1 / 20, 1) },
+    ];
+  }
+  if (!dealer.has('removal') || dealer.nodes.length < 3) return null;
+  const awayMs = dealer.ms(2, 6);
+  return [
+    { plan: dealer.fault('removal', [dealer.rng.pick(dealer.nodes.slice(1))]), aim: 'leader', healAfterMs: awayMs },
+    { ...act(top), aim: 'same', gapMs: Math.round(awayMs / 2) },
+  ];
+};
+
 /** Any faults, of which this share waits for an event. Those hit the node of the event, unless their entry names a target. */
 export function cuedFaults(dealer: Dealer, top: string, cuedShare: number): readonly Move[] {
   return Array.from({ length: dealer.rng.int(2, 5) }).flatMap((): readonly Move[] => {

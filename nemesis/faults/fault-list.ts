@@ -1,3 +1,4 @@
+import { action } from './action.ts';
 import { type CallFaultType, crash, delay, error } from './call-fault.ts';
 import { clock } from './clock.ts';
 import { custom } from './custom.ts';
@@ -10,6 +11,7 @@ import { quorumChange } from './quorum-change.ts';
 export type FaultList = Readonly<{
   partition: typeof partition;
   kill: NodeFaultType<'kill'>;
+  stop: NodeFaultType<'stop'>;
   pause: NodeFaultType<'pause'>;
   restart: NodeFaultType<'restart', 'rolling' | 'storm' | 'early' | 'swizzle'>;
   power: NodeFaultType<'power'>;
@@ -20,6 +22,7 @@ export type FaultList = Readonly<{
   error: CallFaultType<'error'>;
   link: typeof link;
   own: typeof custom;
+  action: typeof action;
   clock: typeof clock;
   quorums: typeof quorumChange;
 }>;
@@ -28,6 +31,8 @@ export type FaultList = Readonly<{
 export const faultList: FaultList = {
   partition,
   kill: nodeFault('kill', { effect: 'down', state: 'down', isDense: true, risk: () => 'memory' }),
+  // SIGTERM, so the nodes run their code for a clean end.
+  stop: nodeFault('stop', { effect: 'down', state: 'stopped', isDense: true, risk: () => 'memory' }),
   pause: nodeFault('pause', { effect: 'down', state: 'paused', isDense: true, note: () => 'is paused' }),
   // The nodes die and restart repeatedly. `rolling`: one after the other; `storm`: at short intervals; `early`: before they are ready;
   // `swizzle`: they stop in one order and start in another.
@@ -69,6 +74,7 @@ export const faultList: FaultList = {
   error,
   link,
   own: custom,
+  action,
   clock,
   quorums: quorumChange,
 };

@@ -25,8 +25,8 @@ export interface FaultSource<Plan> {
   readonly shorthands?: Readonly<Record<string, readonly string[]>>;
   /** The capabilities that the system must have. The environment prepares `disks` and `bad-links` only if a fault needs them. */
   readonly needs: readonly Capability[];
-  /** Decides overlaps. `links`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
-  readonly hits: 'links' | 'nodes' | 'cluster';
+  /** Decides overlaps. `links` and `nothing`: with any other fault; `nodes`: with faults on other nodes; `cluster`: with none. */
+  readonly hits: 'links' | 'nothing' | 'nodes' | 'cluster';
   /** Whether it hits system calls, and so takes `=FILES` and an ending (default: false). */
   readonly isAtCalls?: boolean;
   /** Whether it can be part of a dense schedule, where no heal waits for a node and other faults come and go (default: false). */

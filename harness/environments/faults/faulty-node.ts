@@ -21,8 +21,13 @@ export interface FaultyNode {
   life(): Promise<NodeLife | null>;
   /** Sends a signal to the latest process. Does nothing when that has ended. */
   signal(name: NodeJS.Signals): void | Promise<void>;
-  /** Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. */
-  kill(): Promise<void>;
+  /**
+   * Sends SIGKILL and waits a limited time for the exit. The caller must check that the node exited. With `graceMs`, the node first gets
+   * SIGTERM and that time to end by itself.
+   */
+  kill(graceMs?: number): Promise<void>;
+  /** Makes the attempt with this number of an operator action. Rejects unless it has succeeded. Absent: the node has no actions. */
+  act?(name: string, number: number): Promise<void>;
   /** A power failure is about to kill it. In a simulation its peers may then hear nothing of it until it starts again. */
   unplug?(): Promise<void>;
   /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */

@@ -3,8 +3,11 @@ import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
-/** `mayHaveExited`: an earlier step of the same fault may have ended a node (default: false). */
-export type KillParts = Omit<NodeFaultParts, 'clock'> & Readonly<{ mayHaveExited?: boolean }>;
+/**
+ * `mayHaveExited`: an earlier step of the same fault may have ended a node (default: false). `graceMs`: the time that a node has after
+ * SIGTERM; absent: it gets no SIGTERM.
+ */
+export type KillParts = Omit<NodeFaultParts, 'clock'> & Readonly<{ mayHaveExited?: boolean; graceMs?: number }>;
 
 /**
  * Sends SIGKILL to each node. The proof is that its process has ended, its ports are closed and no other one replaces it. Healing
@@ -15,11 +18,13 @@ export class KillFault implements ActiveFault {
   readonly #nodes: readonly FaultyNode[];
   readonly #readyTimeoutMs: number;
   readonly #mayHaveExited: boolean;
+  readonly #graceMs: number | undefined;
   readonly #killed = new Map<FaultyNode, NodeLife>();
   readonly #portsBefore = new Map<FaultyNode, readonly number[]>();
 
   constructor(parts: KillParts) {
     this.#mayHaveExited = parts.mayHaveExited ?? false;
+    this.#graceMs = parts.graceMs;
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
     this.#readyTimeoutMs = parts.readyTimeoutMs;
@@ -33,7 +38,7 @@ export class KillFault implements ActiveFault {
         this.#portsBefore.set(node, (await node.openPorts?.()) ?? []);
       }),
     );
-    await Promise.all([...this.#killed.keys()].map((node) => node.kill()));
+    await Promise.all([...this.#killed.keys()].map((node) => node.kill(this.#graceMs)));
   }
 
   async probe(): Promise<ProbeResult> {

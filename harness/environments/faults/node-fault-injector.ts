@@ -4,6 +4,7 @@ import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks, type TroubledLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
+import { ActionFault } from './action-fault.ts';
 import { BegunFaults, type Injectors } from './begun-faults.ts';
 import { CallFault } from './call-fault.ts';
 import { DefinedFault } from './custom-fault.ts';
@@ -39,6 +40,9 @@ export type NodeFaultInjectorParts = Readonly<{
   clock: Clock;
 }>;
 
+/** As long as `docker stop` waits. */
+const stopGraceMs = 10_000;
+
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   constructor(parts: NodeFaultInjectorParts) {
@@ -59,6 +63,7 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
   return {
     partition: (fault) => new PartitionFault(fault, links),
     kill: (fault) => new KillFault(on(fault)),
+    stop: (fault) => new KillFault({ ...on(fault), graceMs: stopGraceMs }),
     pause: (fault) => new PauseFault(on(fault)),
     restart: (fault) => new RestartFault(on(fault)),
     power: (fault) => new PowerFault(on(fault)),
@@ -76,6 +81,7 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
       invariant(badLinks !== null, 'a run with link faults has links that can be bad');
       return new LinkFault({ fault, links: badLinks, packets, clock });
     },
+    action: (fault) => new ActionFault(on(fault)),
     own: (fault) => {
       const { customFaults = {}, settings = {} } = parts.system ?? {};
       const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
