@@ -10,14 +10,23 @@ export type Answer = Readonly<Record<string, unknown>>;
 /** `fetch` would take more processor time than etcd needs for the answer. */
 const agent = new Agent({ keepAlive: true });
 
-/** Sends a request to a node. @throws NotConnected if no connection was made, else an error that means an unknown outcome */
-export async function askEtcd(at: ClusterNode, path: string, body: object, timeoutMs = 2000): Promise<Answer> {
+/**
+ * Sends a request to a node. `read` reads an answer with status 200.
+ * @throws NotConnected if no connection was made, else an error that means an unknown outcome
+ */
+export async function askEtcd(
+  at: ClusterNode,
+  path: string,
+  body: object,
+  timeoutMs = 2000,
+  read: (answer: IncomingMessage) => Promise<unknown> = json,
+): Promise<Answer> {
   const sent = request(gatewayUrl(at, path), { method: 'POST', agent });
   const timer = setTimeout(() => sent.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
   try {
     const [answer] = (await once(sent.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
     sent.on('error', (error) => answer.destroy(error));
-    const said = (await json(answer)) as Answer;
+    const said = (await (answer.statusCode === 200 ? read : json)(answer)) as Answer;
     if (answer.statusCode !== 200) throw new Error(`${String(said['code'])} ${String(said['error'])}`);
     return said;
   } catch (error) {

@@ -1,5 +1,6 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { askEtcd, encoded } from './ask-etcd.ts';
+import { etcdActions } from './etcd-actions.ts';
 import { etcdProcess } from './etcd-process.ts';
 import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
@@ -17,10 +18,18 @@ export const etcd: SystemDefinition = defineSystem({
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
   // `snapshot-count`: the entries between two snapshots, after which a leader drops all but the last 5,000.
-  settings: { reads: 'linearizable', lease: '2', renewal: 'yes', upgrade: '', 'snapshot-count': '100000' },
-  choices: { 'snapshot-count': 'number' },
+  // `deletes=yes`: the workload `watch` publishes every second value as a delete.
+  settings: {
+    reads: 'linearizable',
+    lease: '2',
+    renewal: 'yes',
+    upgrade: '',
+    'snapshot-count': '100000',
+    deletes: 'no',
+  },
+  choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'] },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
-  hunt: { without: ['lock'] },
+  hunt: { without: ['lock'], settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'] } },
   command: ({ name, all, hasShell }, { 'snapshot-count': snapshots }, occasion) => {
     const command = [
       `etcd --name ${name} --data-dir /var/lib/etcd/data`,
@@ -44,6 +53,7 @@ export const etcd: SystemDefinition = defineSystem({
     return leader === header.member_id;
   },
   needs: 'majority',
+  actions: etcdActions,
   customFaults: { 'replace-member': replaceMember, upgrade },
   workloads: { register: registerSession, lock: lockSession, watch: watchClient },
 });

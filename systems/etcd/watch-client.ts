@@ -1,23 +1,28 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import { type Session, type WatchEvent, watchSession } from '#definitions';
+import { type Session, type Settings, type WatchEvent, watchSession } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 import { askEtcd, decoded, encoded, gatewayUrl } from './ask-etcd.ts';
 
-type Put = Readonly<{ header: Readonly<{ revision: string }> }>;
+type Change = Readonly<{ header: Readonly<{ revision: string }>; deleted?: string }>;
 type Result = Readonly<{
-  events?: readonly Readonly<{ kv: Readonly<{ mod_revision: string; value: string }> }>[];
+  events?: readonly Readonly<{ type?: string; kv: Readonly<{ key: string; mod_revision: string; value: string }> }>[];
   compact_revision?: string;
   canceled?: boolean;
 }>;
 
 const key = encoded('watch');
+/** A delete has no value, so its key ends with the value. These keys sort between `key` and `keysEnd`. */
+const deletedPrefix = 'watch/';
+const keysEnd = encoded('watch0');
 
-/** All values are written to one key, which subscribers watch. */
-export function watchClient(at: ClusterNode): Session {
+/** Values are written to one key, which subscribers watch. With the setting `deletes`, each odd value is the delete of a key of its own. */
+export function watchClient(at: ClusterNode, { deletes }: Settings): Session {
+  const keys = deletes === 'yes' ? { key, range_end: keysEnd } : { key };
   return watchSession({
     publish: async (value) => {
-      const { header } = (await askEtcd(at, 'kv/put', { key, value: encoded(value) })) as Put;
+      if (deletes === 'yes' && value % 2 === 1) return publishDelete(at, value);
+      const { header } = (await askEtcd(at, 'kv/put', { key, value: encoded(value) })) as Change;
       return Number(header.revision);
     },
     subscribe: async (after, signal) => {
@@ -25,11 +30,19 @@ export function watchClient(at: ClusterNode): Session {
       // Without keep-alive, a connection that died during a fault would look like a server that sends nothing.
       asked.setSocketKeepAlive(true, 1000);
       asked.on('error', () => undefined); // the response reports errors after its start
-      asked.end(JSON.stringify({ create_request: { key, start_revision: after + 1 } }));
+      asked.end(JSON.stringify({ create_request: { ...keys, start_revision: after + 1 } }));
       const [response] = (await once(asked, 'response')) as [IncomingMessage];
       return watchEvents(response.setEncoding('utf8'));
     },
   });
+}
+
+async function publishDelete(at: ClusterNode, value: number): Promise<number> {
+  const own = encoded(`${deletedPrefix}${value}`);
+  await askEtcd(at, 'kv/put', { key: own, value: encoded(value) });
+  const { header, deleted } = (await askEtcd(at, 'kv/deleterange', { key: own })) as Change;
+  if (deleted !== '1') throw new Error('the key that was just written is missing');
+  return Number(header.revision);
 }
 
 /** The events in a response of the gateway, which has one message a line. @throws Error if etcd ends the watch */
@@ -41,7 +54,11 @@ export async function* watchEvents(chunks: AsyncIterable<string>): AsyncIterable
     rest = lines.pop() ?? '';
     for (const line of lines) {
       const { result } = JSON.parse(line) as Readonly<{ result?: Result }>;
-      for (const { kv } of result?.events ?? []) yield [Number(kv.mod_revision), decoded(kv.value)];
+      for (const { type, kv } of result?.events ?? []) {
+        const revision = Number(kv.mod_revision);
+        if (type === 'DELETE') yield [revision, Number(String(decoded(kv.key)).slice(deletedPrefix.length))];
+        else if (kv.key === key) yield [revision, decoded(kv.value)];
+      }
       // The revision of a compaction can still be watched.
       if (result?.compact_revision !== undefined) yield { compacted: Number(result.compact_revision) - 1 };
       if (result === undefined || result.canceled === true) throw new Error(`the watch ended: ${line}`);

@@ -15,6 +15,7 @@ type Answer = Readonly<{
   error?: ApiError;
   cluster?: Readonly<{ leader?: string; replicas?: readonly Peer[] }>;
   num_pending?: number;
+  success?: boolean;
 }>;
 
 /** The single stream of a test. Its messages use the stream's name as their subject. */
@@ -50,6 +51,11 @@ export class JetStream {
   /** The name of the node that orders the messages. */
   async leader(): Promise<string | null> {
     return (await this.#ask('STREAM.INFO')).cluster?.leader ?? null;
+  }
+
+  /** Whether the leader of the stream has stepped down. */
+  async stepDown(): Promise<boolean> {
+    return accepted(await this.#ask('STREAM.LEADER.STEPDOWN')).success === true;
   }
 
   /** Resolves when the stream has stored the message. */

@@ -44,6 +44,12 @@ export const nats: SystemDefinition = defineSystem({
       }
     }),
   leader: (at) => withStream(at, async (stream) => (await stream.leader()) === at.name),
+  actions: {
+    'transfer-leadership': {
+      at: 'leader',
+      perform: (at, _settings, { signal }) => withStream(at, (stream) => stream.stepDown(), signal),
+    },
+  },
   needs: 'majority',
   // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
@@ -63,9 +69,15 @@ export const nats: SystemDefinition = defineSystem({
   },
 });
 
-async function withStream<T>({ address, port }: ClusterNode, use: (stream: JetStream) => Promise<T>): Promise<T> {
+async function withStream<T>(
+  { address, port }: ClusterNode,
+  use: (stream: JetStream) => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> {
   const client = await NatsClient.connect(address, port);
   try {
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', () => client.close(), { once: true });
     return await use(new JetStream(client));
   } finally {
     client.close();

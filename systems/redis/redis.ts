@@ -60,6 +60,7 @@ export function withSentinels(family: 'redis' | 'valkey'): SystemDefinition {
       return (await hasAllSentinels(at)) && (await hasItsRole(at));
     },
     leader: async (at) => (await replicationOf(at)).role === 'master',
+    actions: { snapshot: (at) => askOnce(at, 'server', 'SAVE') },
     workloads: {
       register: (at, { wait = '0' }) => {
         const client = new PrimaryClient(at);

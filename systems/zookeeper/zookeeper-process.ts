@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { advertisedAddress, giveUp, listeningPort, requireProgram, type Settings, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#interfaces';
-import { commonLines, mainClass } from './configuration.ts';
+import { commonLines, mainClass, snapshotLines } from './configuration.ts';
 
 const debianJars = '/usr/share/java';
 /** A small JVM that starts quickly, and takes host names from a file instead of the network. */
@@ -12,13 +12,15 @@ const javaOptions = [
 ].join(' ');
 
 /** The shell command that runs a server as a local process. */
-export function zookeeperProcess(at: LocalNode, { jars = '' }: Settings): string {
+export function zookeeperProcess(at: LocalNode, settings: Settings): string {
+  const { jars = '' } = settings;
   const server = (node: string): string =>
     node === at.name
       ? `${ownHost(at)}:${listeningPort(at, 'quorum')}:${listeningPort(at, 'election')}`
       : `${advertisedAddress(at, 'quorum', node)}:${advertisedAddress(at, 'election', node).split(':')[1]}`;
   const configuration = [
     ...commonLines,
+    ...snapshotLines(settings),
     'dataDir=./zookeeper',
     `clientPortAddress=${at.address}`,
     `clientPort=${at.port}`,

@@ -1,6 +1,6 @@
 import { DefiniteFailure, defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
-import { commonLines, mainClass } from './configuration.ts';
+import { commonLines, mainClass, snapshotLines } from './configuration.ts';
 import { askServer, type FoundNode, ZooKeeperClient } from './zookeeper-client.ts';
 import { zookeeperProcess } from './zookeeper-process.ts';
 
@@ -13,11 +13,14 @@ export const zookeeper: SystemDefinition = defineSystem({
   nodes: 3,
   // A node answers reads alone and may lag behind. `sync` makes it catch up first.
   // `jars`: the folder with the jars of local processes, instead of Debian's.
-  settings: { sync: 'no', jars: '' },
-  choices: { sync: ['yes', 'no'] },
-  files: ({ all }) => ({
+  // `snapshot-count`: the greatest number of transactions between two snapshots.
+  settings: { sync: 'no', jars: '', 'snapshot-count': '' },
+  choices: { sync: ['yes', 'no'], 'snapshot-count': 'number' },
+  hunt: { settings: { 'snapshot-count': ['10', '100'] } },
+  files: ({ all }, settings) => ({
     '/etc/zookeeper.cfg': [
       ...commonLines,
+      ...snapshotLines(settings),
       `dataDir=${directory}`,
       'clientPort=2181',
       ...all.map((node, index) => `server.${index + 1}=${node}:2888:3888`),
