@@ -152,6 +152,7 @@ export function capabilitiesOf(
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers,
     'bad-links': isVirtual || (isInContainers && isOwn),
+    supervision: isVirtual,
     'link-delay': isOwn,
     cues: true,
   };

@@ -20,5 +20,6 @@ export type Capability =
   | 'calls'
   | 'shell'
   | 'bad-links'
+  | 'supervision'
   | 'link-delay'
   | 'cues';

@@ -12,6 +12,7 @@ export type * from './environment.ts';
 export type * from './fault-injector.ts';
 export type * from './generator.ts';
 export type { HuntOffer } from './hunt-offer.ts';
+export type * from './interference.ts';
 export type * from './quorum-control.ts';
 export type * from './recorder.ts';
 export type * from './rng.ts';

@@ -3,7 +3,16 @@
  * nodes. The controller runs the clients and the faults as in any run, but it is supervised too, so its time is virtual.
  */
 import type { Secrets } from '#foundation';
-import type { CallRule, Command, Exit, LinkTrouble, NodeEvent, RuleHits } from '#interfaces';
+import type {
+  CallRule,
+  Command,
+  Exit,
+  Interference,
+  InterferenceEffect,
+  LinkTrouble,
+  NodeEvent,
+  RuleHits,
+} from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
 
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
@@ -98,6 +107,10 @@ export interface Control {
   troubleCounts(fault: number): readonly LinkCounts[];
   /** Sends a packet that belongs to no connection. */
   probe(link: Link): void;
+  /** As in `Interferences`. */
+  beginInterference(fault: Interference): number;
+  interferenceEffect(number: number): InterferenceEffect;
+  endInterference(number: number): void;
   setClockOffset(node: string, offsetMs: number): void;
   setClockRate(node: string, rate: number): void;
   /** Null: the node has not read its clocks since they went wrong. */

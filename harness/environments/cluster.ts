@@ -80,6 +80,7 @@ class NodeCluster implements Cluster {
       links,
       badLinks,
       packets,
+      interferences: resources.interferences,
       readyTimeoutMs,
       clock: this.clock,
       quorumNodes: drivers.flatMap((driver) => system.quorumControl?.nodeAt(driver.node, () => driver.address) ?? []),

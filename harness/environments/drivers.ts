@@ -73,7 +73,7 @@ export interface NodeDriver
 }
 
 /** The nodes of a cluster before their first start, and the links between them. */
-export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks' | 'packets'> &
+export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks' | 'packets' | 'interferences'> &
   Readonly<{
     drivers: readonly NodeDriver[];
     /** The proxies between nodes; null or absent: there are none. */

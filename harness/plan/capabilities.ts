@@ -53,6 +53,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no links here whose packets can be relayed',
     'Use --environment docker, with "dockerfile", "image" or "packages" in its definition, or --environment sim',
   ],
+  supervision: [
+    'has no connections and threads here that can be held',
+    'Use --environment sim, with a definition that has "process"',
+  ],
   cues: ['has a hunt of its own, and its faults wait for no events', null],
   'link-delay': [
     'has networks that are defined elsewhere',

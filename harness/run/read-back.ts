@@ -13,7 +13,17 @@ const waitMsMax = 10_000;
 /** The reads through each node during a fault that may restart it, and the least time between them. */
 const duringFault = { reads: 20, everyMsMin: 200 } as const;
 /** No node restarts during these faults, or they need the operations exactly as planned. */
-const undisturbedKinds: readonly string[] = ['partition', 'pause', 'link', 'clock', 'starve', 'quorum', 'quorums'];
+const undisturbedKinds: readonly string[] = [
+  'partition',
+  'pause',
+  'link',
+  'connection',
+  'clock',
+  'starve',
+  'stall',
+  'quorum',
+  'quorums',
+];
 const once: Round = { everyMs: null };
 
 /**

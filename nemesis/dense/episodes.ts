@@ -114,6 +114,29 @@ export const operate: Episode = (dealer, top) => {
   ];
 };
 
+/** Messages from or to the leader are held while the leadership changes, and arrive in a later term. */
+export const straggler: Episode = (dealer, top) => {
+  const chase = dealer.has('hold') && dealer.nodes.length > 1 ? episodes.chase(dealer, top) : null;
+  if (chase === null) return null;
+  const follower = dealer.rng.pick(dealer.nodes.slice(1));
+  const plan = dealer.chance(1 / 2) ? dealer.hold(top, follower) : dealer.hold(follower, top);
+  // The release comes with a change of leader or its first write, or at any moment.
+  const end = dealer.chance(2 / 3)
+    ? { healAfterMs: dealer.ms(16), untilStep: dealer.rng.int(2, chase.length) }
+    : { healAfterMs: dealer.ms(2, 8) };
+  const gapMs = dealer.ms(1 / 8, 1);
+  return [{ plan, aim: 'leader', ...end }, ...chase.map((move, place) => (place === 0 ? { ...move, gapMs } : move))];
+};
+
+/** Threads stall for a long time, because a race needs many tries. Meanwhile the leader may change. */
+export const stutter: Episode = (dealer, top) => {
+  if (!dealer.has('stall')) return null;
+  const plan = dealer.fault('stall', dealer.chance(1 / 2) ? dealer.nodes : [dealer.rng.pick(dealer.nodes)]);
+  const stall: Move = { plan, aim: 'leader', healAfterMs: dealer.ms(3, 8) };
+  if (!dealer.has('removal') || dealer.chance(1 / 2)) return [stall];
+  return [stall, { plan: dealer.fault('removal', [top]), aim: 'same', gapMs: dealer.ms(1, 3), ...untilServed(dealer) }];
+};
+
 /** Any faults, of which this share waits for an event. Those hit the node of the event, unless their entry names a target. */
 export function cuedFaults(dealer: Dealer, top: string, cuedShare: number): readonly Move[] {
   return Array.from({ length: dealer.rng.int(2, 5) }).flatMap((): readonly Move[] => {

@@ -51,9 +51,9 @@ export const error: CallFaultType<'error'> = callFault('error', {
   },
 });
 
-/** Whether the fault, or one of its parts, hits system calls. */
+/** Whether the fault, or one of its parts, hits system calls or the threads that make them. */
 export function hitsCalls(fault: WindowFault): boolean {
-  return fault.kind === 'overlap' ? fault.faults.some(hitsCalls) : 'rules' in fault;
+  return fault.kind === 'overlap' ? fault.faults.some(hitsCalls) : 'rules' in fault || fault.kind === 'stall';
 }
 
 /** Low, because a window may see only a few calls. Renames are the rarest. */

@@ -1,11 +1,13 @@
 import { action } from './action.ts';
 import { type CallFaultType, crash, delay, error } from './call-fault.ts';
 import { clock } from './clock.ts';
+import { connection } from './connection.ts';
 import { custom } from './custom.ts';
 import { link } from './link.ts';
 import { type NodeFaultType, nodeFault } from './node-fault.ts';
 import { partition } from './partition.ts';
 import { quorumChange } from './quorum-change.ts';
+import { stall } from './stall.ts';
 
 /** The type of each kind of fault. `Fault`, `FaultKind` and the types of plans follow from it. */
 export type FaultList = Readonly<{
@@ -20,7 +22,9 @@ export type FaultList = Readonly<{
   delay: CallFaultType<'delay'>;
   crash: CallFaultType<'crash'>;
   error: CallFaultType<'error'>;
+  stall: typeof stall;
   link: typeof link;
+  connection: typeof connection;
   own: typeof custom;
   action: typeof action;
   clock: typeof clock;
@@ -72,7 +76,9 @@ export const faultList: FaultList = {
   delay,
   crash,
   error,
+  stall,
   link,
+  connection,
   own: custom,
   action,
   clock,

@@ -12,6 +12,7 @@ import type { Thread } from '../processes/thread.ts';
 import type { Control, ControllerEvent, SupervisorMessage } from '../protocol.ts';
 import { rescheduleTimers } from '../system-calls/timers.ts';
 import type { ControlChannel, World } from '../world.ts';
+import { type BegunInterference, interfere } from './interfere.ts';
 
 const standardOutput = 1;
 
@@ -73,6 +74,7 @@ function controlOf(world: World): Control {
     for (const thread of world.named(node).threads()) thread.setTimer();
     rescheduleTimers(world.named(node));
   };
+  const interferences: BegunInterference[] = [];
   return {
     begin: (ports, delaysMs) => {
       for (const [index, node] of world.nodes.entries()) {
@@ -110,6 +112,9 @@ function controlOf(world: World): Control {
     endTrouble: (fault) => network.badLinks.end(fault),
     troubleCounts: (fault) => network.badLinks.countsOf(fault).map(({ sent, suffered }) => ({ sent, suffered })),
     probe: (link) => routes([link]).forEach((route) => route.delayNs(0, agenda.nowNs)),
+    beginInterference: (fault) => interferences.push(interfere(world, fault)) - 1,
+    interferenceEffect: (number) => (interferences[number] as BegunInterference).effect(),
+    endInterference: (number) => interferences[number]?.end(),
     setClockOffset: (node, offsetMs) => turnClock(node, ({ clock }) => clock.setOffset(offsetMs * MS)),
     setClockRate: (node, rate) => turnClock(node, ({ clock }) => clock.setRate(rate)),
     seenClocks: (node) => world.named(node).clock.seen,

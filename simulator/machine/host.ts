@@ -9,6 +9,7 @@ import { nodePlaces } from '../places.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import type { Stall } from '../stalls/stall.ts';
 import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
 import { HostLog } from './host-log.ts';
@@ -42,6 +43,8 @@ export class Host {
   hasNews = false;
   /** Whether it has crashed at a system call, and waits to be killed. */
   isHalted = false;
+  /** The fault that stalls its threads. */
+  stall: Stall | null = null;
   #starts = 0;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 

@@ -5,7 +5,8 @@ import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { Address } from './addresses.ts';
-import { nextRetryNs } from './route.ts';
+import type { PacketFate } from './connection-trouble.ts';
+import { nextRetryNs, type Route } from './route.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
 import { type TimedConnection, Timeouts } from './timeouts.ts';
 import { newUnixSocket } from './unix-sockets.ts';
@@ -34,6 +35,9 @@ export class ConnectionEnd implements TimedConnection {
   /** Whether the handshake has succeeded. */
   isEstablished = false;
   isClosed = false;
+  /** Whether a fault holds the packets for this end, and whether one ever did. */
+  isHeld = false;
+  hasBeenHeld = false;
   /** The error that the program has not been told yet; 0: none. */
   error = 0;
   /** The options of the program's socket. */
@@ -148,10 +152,24 @@ export class ConnectionEnd implements TimedConnection {
     this.vanish();
   }
 
-  /** Ends without a packet, and loses those that are on their way. The peer gets a reset when it sends something. */
+  /** Delivers the packets that a fault has held. */
+  release(): void {
+    if (!this.isHeld) return;
+    this.isHeld = false;
+    this.#deliver();
+  }
+
+  /** Gets a reset, as from a proxy or a firewall. The peer gets one too, after the data that is on its way. */
+  sever(): void {
+    if (this.isClosed) return;
+    this.error = this.#hasGotFin ? ERROR.EPIPE : ERROR.ECONNRESET;
+    this.#reset();
+  }
+
+  /** Ends without a packet, and loses those that are on their way, unless a fault holds them. The peer gets a reset when it sends something. */
   vanish(): void {
     const { peer } = this;
-    [peer.#arriving.length, peer.#arrivingBytes, peer.#retryNs, peer.#isFull] = [0, 0, 0, false];
+    if (!peer.isHeld) [peer.#arriving.length, peer.#arrivingBytes, peer.#retryNs, peer.#isFull] = [0, 0, 0, false];
     this.#hasVanished = true;
     this.#close();
   }
@@ -186,6 +204,11 @@ export class ConnectionEnd implements TimedConnection {
     for (let packet = this.#arriving[0]; packet !== undefined; packet = this.#arriving[0]) {
       if (packet.atNs > agenda.nowNs) return agenda.set(this.#timer, packet.atNs);
       if (packet.kind === 'SYN' && this.peer.#hasGivenUp()) return this.peer.#close();
+      const fate = this.#fateOf(packet, route);
+      this.isHeld = fate === 'hold';
+      this.hasBeenHeld ||= this.isHeld;
+      if (this.isHeld) return;
+      if (fate === 'reset-before') this.sever();
       if (!route.isOpen) {
         if (route.isCut) route.held += 1;
         this.peer.timeouts.noteStuck();
@@ -199,6 +222,7 @@ export class ConnectionEnd implements TimedConnection {
       this.host.hasNews = true;
       const size = packet.data.length;
       const left = this.#take(packet);
+      if (fate === 'reset-after') this.sever();
       this.#arrivingBytes -= size - left;
       this.#isFull = left > 0;
       this.timeouts.noteHeard();
@@ -211,6 +235,16 @@ export class ConnectionEnd implements TimedConnection {
       this.#lastDelivered = packet.number;
       this.#arriving.shift();
     }
+  }
+
+  /** The probe of a partition belongs to no connection, and tests only the cut. */
+  #fateOf({ kind }: Packet, route: Route): PacketFate {
+    if (route.troubles.size === 0 || this.id < 0) return 'pass';
+    for (const trouble of route.troubles) {
+      const fate = trouble.fateOf(this, route, kind);
+      if (fate !== 'pass') return fate;
+    }
+    return 'pass';
   }
 
   /** Returns the number of bytes for which the program has no room yet. */

@@ -1,6 +1,7 @@
 import type { Rng } from '#foundation';
 import type { BadLinks, Link } from '#nemesis';
 import { MS, US } from '../linux.ts';
+import type { ConnectionTrouble } from './connection-trouble.ts';
 import { segmentsOf } from './segments.ts';
 
 const headerBytes = 40;
@@ -20,6 +21,8 @@ export class Route {
   held = 0;
   /** Whether one of its hosts has lost power, and answers nothing. */
   isDark = false;
+  /** The faults that hold or reset its connections. */
+  readonly troubles: Set<ConnectionTrouble> = new Set();
   readonly #rng: Rng;
   readonly #link: Link;
   readonly #badLinks: BadLinks;

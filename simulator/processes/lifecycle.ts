@@ -56,6 +56,7 @@ export function adoptChild(thread: Thread): void {
   const child = (flags & CLONE.THREAD) === 0 ? new Process(id, host, process) : process;
   if ((flags & CLONE.VM) !== 0) child.space = process.space;
   addThread(id, child);
+  if (child.space !== process.space) host.stall?.atFork(process, child);
   if ((flags & CLONE.VFORK) === 0) return;
   child.holdsParent = true;
   thread.waitUntil({ isReady: () => !child.holdsParent || !process.waitingForChild.add(thread) });

@@ -49,8 +49,10 @@ export class Watchdog {
     if (this.#ticks++ === 0) [this.#firstCpuMs, this.#sleepingTicks] = [cpuMs, 0];
     this.#sleepingTicks = state === 'S' || state === 'Z' ? this.#sleepingTicks + 1 : 0;
     if (cpuMs - this.#firstCpuMs >= spinMs) {
+      const advice =
+        thread.host.stall?.isHolding === true ? '. It may wait for a stalled thread; leave out the fault "stall"' : '';
       throw thread.refusal(
-        `spins: its thread ${thread.tid} has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one`,
+        `spins: its thread ${thread.tid} has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one${advice}`,
       );
     }
     this.#checkPace(thread, cpuMs);

@@ -65,6 +65,7 @@ export function beginCall(thread: Thread): boolean {
       deadline: host.clock.after(Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs))),
     });
   }
+  if (isCounted) host.stall?.atCall(thread);
   return !isCounted || !host.isNode || host.rng.fraction() >= turnEndChance;
 }
 

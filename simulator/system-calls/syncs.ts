@@ -43,15 +43,19 @@ export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, re
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
   const end = disk.cache.beginSync(request);
-  thread.waitUntil({
-    deadline: thread.host.clock.after(disk.drawSyncNs()),
-    onTimeout: () => {
-      const error = disk.errorOf(false);
-      end(error === 0);
-      thread.answer(error === 0 || thread.callName === 'sync' ? result : -error); // `sync` cannot report an error
-    },
-    onEnd: () => end(false),
-  });
+  const onEnd = (): void => end(false);
+  const proceed = (): void =>
+    thread.waitUntil({
+      deadline: thread.host.clock.after(disk.drawSyncNs()),
+      onTimeout: () => {
+        const error = disk.errorOf(false);
+        end(error === 0);
+        thread.answer(error === 0 || thread.callName === 'sync' ? result : -error); // `sync` cannot report an error
+      },
+      onEnd,
+    });
+  if (thread.host.stall === null) proceed();
+  else thread.host.stall.atSync(thread, proceed, onEnd);
 }
 
 /** The disk that has the file. The controller proves a fault by writing and syncing a file of its own, which is handled like those of the node. */

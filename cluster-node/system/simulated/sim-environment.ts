@@ -5,6 +5,7 @@ import { optionsOf } from '../recorded-node.ts';
 import { unsimulatedKinds } from './sim-fault-injector.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';
 
+const definitionsOnly = 'they work only for a definition';
 const disksElsewhere = 'for real ones use --environment process or docker';
 
 /**
@@ -29,6 +30,8 @@ export class SimEnvironment implements Environment {
           ...Object.fromEntries(
             unsimulatedKinds.map((kind) => [kind, 'it has no injector for them; use --environment process or docker']),
           ),
+          connection: definitionsOnly,
+          stall: definitionsOnly,
           'starve:files': 'simulated nodes open no files',
           power: `a simulated kill already loses unsynced writes; ${disksElsewhere}`,
           disk: `"ballotproof hunt" injects simulated disk faults; ${disksElsewhere}`,

@@ -9,7 +9,7 @@ import { startCluster } from '../cluster.ts';
 import { ExternalCluster } from '../compose/external-cluster.ts';
 import { missingDisks } from '../disk/index.ts';
 import type { ClusterDriver } from '../drivers.ts';
-import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
+import { noFaults, supportedFaults, unsupervised } from '../faults/supported-faults.ts';
 import { controllerVariable } from './controller/own-container.ts';
 import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
 import { engineOrThrow, findEngine, isEngine } from './engine.ts';
@@ -58,6 +58,7 @@ export class DockerEnvironment implements Environment {
           clock: hidesClocks ? missingClockPatch(found.architecture) : null,
           disks: missingDisks(),
           calls: missingTracing('containers'),
+          supervision: unsupervised,
         },
         refuses: {
           'starve:files': isMoved ? 'a controller in a container cannot change the limits of a node' : ofUser,

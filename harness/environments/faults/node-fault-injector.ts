@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { Clock, ClusterNode, QuorumNode, System } from '#interfaces';
+import type { Clock, ClusterNode, Interferences, QuorumNode, System } from '#interfaces';
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks, type TroubledLinks } from '../links/link-fault.ts';
@@ -11,6 +11,7 @@ import { DefinedFault } from './custom-fault.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
 import { FullFileTable } from './full-file-table.ts';
+import { InterferenceFault } from './interference-fault.ts';
 import { KillFault } from './kill-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import { PauseFault } from './pause-fault.ts';
@@ -34,6 +35,8 @@ export type NodeFaultInjectorParts = Readonly<{
   badLinks?: TroubledLinks | null;
   /** Null or absent: bad links affect messages. */
   packets?: PacketLinks | null;
+  /** Only a simulation has them. */
+  interferences?: Interferences | undefined;
   /** Time limit for a node to answer `/health` after a heal. */
   readyTimeoutMs: number;
   /** The controller's clock, with which those of the nodes are compared. */
@@ -77,6 +80,8 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
     delay: (fault) => new CallFault(on(fault)),
     crash: (fault) => new CallFault(on(fault)),
     error: (fault) => new CallFault(on(fault)),
+    stall: (fault) => new InterferenceFault(fault, parts.interferences, clock),
+    connection: (fault) => new InterferenceFault(fault, parts.interferences, clock),
     link: (fault) => {
       invariant(badLinks !== null, 'a run with link faults has links that can be bad');
       return new LinkFault({ fault, links: badLinks, packets, clock });

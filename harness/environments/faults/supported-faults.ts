@@ -30,5 +30,8 @@ export function supportedFaults({
   return { faults: injectedKinds.filter((kind) => missing[kind] === undefined), missing };
 }
 
+/** The reason of every environment that lacks `supervision`. */
+export const unsupervised = 'they work only for a definition, with --environment sim';
+
 /** No faults, because the environment cannot be used. */
 export const noFaults: Pick<Capabilities, 'faults' | 'missing'> = { faults: [], missing: {} };

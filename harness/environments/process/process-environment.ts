@@ -5,7 +5,7 @@ import { missingTracing } from '../calls/index.ts';
 import { type ClockInterposition, faketimeRemedy, findFaketimeLibrary, missingClockPatch } from '../clock/index.ts';
 import { startCluster } from '../cluster.ts';
 import { missingDisks } from '../disk/index.ts';
-import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
+import { noFaults, supportedFaults, unsupervised } from '../faults/supported-faults.ts';
 import { hasProc } from '../left-overs/index.ts';
 import { ProcessCluster } from './process-cluster.ts';
 
@@ -41,6 +41,7 @@ export class ProcessEnvironment implements Environment {
           clock: hidesClocks ? missingClockPatch() : noLibrary,
           disks: missingDisks(),
           calls: missingTracing('processes'),
+          supervision: unsupervised,
           shell: 'custom faults work only in Docker',
         },
       }),

@@ -9,7 +9,7 @@ import { linkDelays } from '../links/link-delays.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { namespaces } from './namespaces.ts';
 import { SupervisedDriver, type SupervisedPorts } from './supervised-driver.ts';
-import { supervisedBadLinks, supervisedLinks } from './supervised-faults.ts';
+import { supervisedBadLinks, supervisedInterferences, supervisedLinks } from './supervised-faults.ts';
 
 /** Node n1 has port 20100, and its named ports follow. Adding 10000, as Redis Cluster does, gives no other node's port. */
 const portsFrom = 20_000;
@@ -62,6 +62,7 @@ export class SupervisedEnvironment implements Environment {
         drivers: nodes.map((node) => new SupervisedDriver({ node, setup, ports, events })),
         links: supervisedLinks(),
         listeners: events.listeners,
+        interferences: supervisedInterferences,
         ...supervisedBadLinks(),
       };
     };

@@ -1,6 +1,6 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
-import type { NodeCalls } from '#interfaces';
+import type { Interferences, NodeCalls } from '#interfaces';
 import type { Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../clock/index.ts';
@@ -36,6 +36,12 @@ export function supervisedBadLinks(): Readonly<{ badLinks: TroubledLinks; packet
     packets: { sendPacket: async (link) => ask('probe', link) },
   };
 }
+
+export const supervisedInterferences: Interferences = {
+  begin: (fault) => ask('beginInterference', fault),
+  effect: (number) => ask('interferenceEffect', number),
+  end: (number) => ask('endInterference', number),
+};
 
 export function supervisedClocks(node: string): ServerClocks {
   const clock = new SystemClock();

@@ -40,6 +40,19 @@ def flood():
             file.write(str(minute))
 
 
+def count_with_stalls(program):
+    """Runs counter.c on n2: without a fault, then with stalls in its code, also stripped and with its lock. Says where they began."""
+    for seed, (file, *args) in enumerate([[program], [program], [f'{program}-stripped'], [program, 'locked']]):
+        fault = ask('beginInterference', {'kind': 'stall', 'variant': 'code', 'nodes': ['n2'] if seed else [], 'seed': seed})
+        ask('start', 'n2', {'file': file, 'args': args, 'env': {}})
+        time.sleep(20)
+        say(ask('interferenceEffect', fault)['first'])
+    ask('start', 'n2', {'file': program, 'args': ['locked'], 'env': {}})
+    time.sleep(0.3)
+    ask('endInterference', fault)  # a breakpoint that stays would kill the program
+    time.sleep(20)
+
+
 def list_descriptors():
     say(*(descriptor for descriptor in range(1024) if error_of(os.fstat, descriptor) is None))
 

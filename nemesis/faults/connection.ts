@@ -1,0 +1,66 @@
+import type { Grudge, Rng } from '#interfaces';
+import { grudgeEnds, grudgeText, without } from '../grudge.ts';
+import { drawVictims, type LinkTarget, printTarget, type Target, target } from '../target.ts';
+import type { FaultType, OnNodes } from './fault-type.ts';
+import { aimedGrudge } from './partition.ts';
+import { type TargetCard, targetDeck, targetsOf, variantsOf } from './target-deck.ts';
+
+/**
+ * `hold`: all data on a link waits, and arrives at the heal. `hold-one`: only that of the first connection that sends. `overtake`: the
+ * sender of that one also gets a reset, so its next connection is faster than the old data. `reset`: connections break while they send.
+ */
+const variants = ['hold', 'hold-one', 'overtake', 'reset'] as const;
+
+/** `seed`: for the choices that the simulator makes during the fault. */
+type Trouble = Readonly<{ kind: 'connection'; variant: (typeof variants)[number]; seed: number }>;
+/** `links`: for each receiving node, the senders whose data is affected. */
+type OnLinks = Trouble & Readonly<{ links: Grudge }>;
+/** `peer`: the place of the only other node among the followers; null: all take part. */
+type OnLeader = Trouble & Readonly<{ on: 'leader'; side: 'isolate' | 'deaf' | 'mute'; peer: number | null }>;
+type Plan = OnNodes<OnLinks> | OnLeader;
+
+/** Holds or resets TCP connections between nodes. */
+export const connection: FaultType<OnLinks, OnLeader> = {
+  variants,
+  needs: ['supervision', 'bad-links'],
+  hits: 'links',
+  isDense: true,
+  deck: (entry, cluster, rng) => {
+    const { nodes } = cluster;
+    if (nodes.length < 2) return null;
+    const targets = entry.target === null ? targetsOf(entry, ['one', 'leader', 'minority']) : [entry.target];
+    const cards = variantsOf(entry, variants).flatMap((variant) =>
+      targets.map(
+        (aim): TargetCard<Plan> => ({
+          target: aim,
+          // In an overlap, the other fault may silence the chosen links.
+          draw: (random, isOverlap) =>
+            drawn(variant, isOverlap && entry.target === null ? target('all') : aim, nodes, random),
+        }),
+      ),
+    );
+    return targetDeck(cards, cluster, rng);
+  },
+  onLeader: ({ kind, variant, seed, side, peer }, leader, nodes) => {
+    const followers = without(nodes, [leader]).filter((_, place) => peer === null || place === peer);
+    return { kind, variant, seed, links: aimedGrudge(side, [leader, ...followers], [leader]) };
+  },
+  describe: ({ variant, links }) => ({
+    text: `connection ${variant}`,
+    targets: grudgeText(links),
+    lanes: [{ nodes: Object.keys(links), words: `connections: ${variant}` }],
+    lines: [{ nodes: grudgeEnds(links), words: `connections (${variant})` }],
+  }),
+  effect: () => ({ isUnsteady: true }),
+};
+
+function drawn(variant: Trouble['variant'], aim: Target | LinkTarget, nodes: readonly string[], rng: Rng): Plan {
+  const trouble: Trouble = { kind: 'connection', variant, seed: rng.int(0, 2 ** 30) };
+  const onLinks = (links: Grudge): Plan => ({ on: 'nodes', target: printTarget(aim), fault: { ...trouble, links } });
+  if (aim.kind === 'link') return onLinks({ [aim.to]: [aim.from] });
+  const side = rng.pick<OnLeader['side']>(['isolate', 'deaf', 'mute']);
+  const victims = drawVictims(aim, nodes, rng);
+  if (victims !== 'leader') return onLinks(aimedGrudge(side, nodes, victims));
+  // Only the links of a leader are sure to carry data, so only those are hit singly.
+  return { ...trouble, on: 'leader', side, peer: rng.fraction() < 1 / 2 ? rng.int(0, nodes.length - 2) : null };
+}

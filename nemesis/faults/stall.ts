@@ -1,0 +1,40 @@
+import type { Rng } from '#interfaces';
+import { nodeCard, type TypeOn } from './node-fault.ts';
+import { targetDeck, targetsOf, variantsOf } from './target-deck.ts';
+
+/** `sync`: a sync waits until the heal. `calls` and `code`: threads wait briefly at system calls, or at the entries of functions. */
+const variants = ['sync', 'calls', 'code'] as const;
+
+/** `seed`: for the choices that the simulator makes during the fault. */
+type Trouble = Readonly<{ kind: 'stall'; variant: (typeof variants)[number]; seed: number }>;
+
+/** Stalls single threads of nodes, while their other threads run. */
+export const stall: TypeOn<Trouble> = {
+  variants,
+  needs: ['supervision'],
+  hits: 'nodes',
+  isDense: true,
+  risk: (variant) => (variant === 'sync' ? 'memory' : null), // so `hunt` draws it only for a system that has something to sync
+  deck: (entry, cluster, rng) => {
+    const how = { nodes: cluster.nodes, isOrdered: false, isNamed: entry.target !== null };
+    const cards = variantsOf(entry, variants).flatMap((variant) =>
+      targetsOf(entry, variant === 'sync' ? ['one', 'leader', 'minority'] : ['leader', 'all']).map((aim) => ({
+        target: aim,
+        draw: (random: Rng, hasBadLinks: boolean) =>
+          nodeCard<Trouble>({ kind: 'stall', variant, seed: random.int(0, 2 ** 30) }, aim, how).draw(
+            random,
+            hasBadLinks,
+          ),
+      })),
+    );
+    return targetDeck(cards, cluster, rng);
+  },
+  onLeader: ({ kind, variant, seed }, leader) => ({ kind, variant, seed, nodes: [leader] }),
+  describe: ({ variant, nodes }) => ({
+    text: `stall ${variant} ${nodes.join(', ')}`,
+    targets: nodes.join(' '),
+    lanes: [{ nodes, words: `stall: ${variant}` }],
+    lines: nodes.map((node) => ({ nodes: [node], words: `stall: ${variant}` })),
+  }),
+  effect: () => ({ isUnsteady: true }),
+};

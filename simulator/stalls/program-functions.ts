@@ -1,0 +1,108 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+
+/** `address`: counted from the entry point of the program, so it holds wherever the program is loaded. */
+export type ProgramFunction = Readonly<{ name: string; address: number }>;
+
+export type ProgramFunctions = Readonly<{ functions: readonly ProgramFunction[]; isGo: boolean }>;
+
+type Section = Readonly<{ address: number; size: number; isCode: boolean; bytes: () => Buffer }>;
+type Sections = ReadonlyMap<string, Section>;
+
+const [SECTION_BYTES, SYMBOL_BYTES] = [64, 24];
+const [SHF_EXECINSTR, STT_FUNC] = [4, 2];
+/** The tables of Go 1.18 and of Go 1.20 and later. */
+const goMagics: readonly number[] = [0xfffffff0, 0xfffffff1];
+/** Version 1, with a count and a table of 32-bit numbers. */
+const usualUnwindHeader = '011b033b';
+/** The runtime cannot switch goroutines in itself, and the rest of the standard library would outnumber the program's own functions. */
+const goLibrary = new RegExp(
+  `^(?:go[:/]|(?:${`archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt hash
+    html internal io iter log maps math mime net os path reflect regexp runtime slices sort strconv strings syscall testing text time type
+    unicode unique vendor weak`.replaceAll(/\s+/g, '|')})[.:/]|[^.]*$)`,
+);
+
+/**
+ * The functions of an ELF program at which a thread may be stalled. They come from its symbols. For a stripped program they come from the
+ * table of Go, or else from the table for unwinding, which has no names. A file with none of these has none.
+ */
+export function programFunctions(path: string): ProgramFunctions {
+  const file = openSync(path, 'r');
+  const read = (at: number, size: number): Buffer => {
+    const bytes = Buffer.alloc(size);
+    return bytes.subarray(0, readSync(file, bytes, 0, size, at));
+  };
+  try {
+    const header = read(0, 64);
+    const sections = sectionsOf(header, read);
+    const isGo = sections.has('.go.buildinfo');
+    const code = [...sections.values()].filter(({ isCode }) => isCode);
+    const functions = (symbols(sections) ?? (isGo ? goFunctions(sections) : unwoundFunctions(sections)))
+      .filter(({ address }) => code.some((part) => address >= part.address && address < part.address + part.size))
+      // V8 copies its built-in functions, and would copy a breakpoint with them.
+      .filter(({ name }) => !(isGo ? goLibrary : /^Builtins_/).test(name))
+      .map(({ name, address }) => ({ name, address: address - word(header, 24) }));
+    return { functions, isGo };
+  } catch (error) {
+    if (error instanceof RangeError) return { functions: [], isGo: false }; // the kernel runs a program whatever its tables say
+    throw error;
+  } finally {
+    closeSync(file);
+  }
+}
+
+function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer): Sections {
+  const table = read(word(header, 40), SECTION_BYTES * header.readUInt16LE(60));
+  const sections = rows(table, SECTION_BYTES).map((row) => ({
+    nameAt: row.readUInt32LE(0),
+    isCode: (word(row, 8) & SHF_EXECINSTR) !== 0,
+    address: word(row, 16),
+    size: word(row, 32),
+    bytes: () => read(word(row, 24), word(row, 32)),
+  }));
+  const names = sections[header.readUInt16LE(62)]?.bytes();
+  return new Map(names === undefined ? [] : sections.map((section) => [text(names, section.nameAt), section]));
+}
+
+/** Null: the program is stripped. */
+function symbols(sections: Sections): readonly ProgramFunction[] | null {
+  const [table, names] = [sections.get('.symtab')?.bytes(), sections.get('.strtab')?.bytes()];
+  if (table === undefined || names === undefined) return null;
+  return rows(table, SYMBOL_BYTES)
+    .filter((row) => (row.readUInt8(4) & 0xf) === STT_FUNC && word(row, 16) > 0)
+    .map((row) => ({ name: text(names, row.readUInt32LE(0)), address: word(row, 8) }));
+}
+
+function goFunctions(sections: Sections): readonly ProgramFunction[] {
+  const table = (sections.get('.gopclntab') ?? sections.get('.data.rel.ro.gopclntab'))?.bytes();
+  if (table === undefined || !goMagics.includes(table.readUInt32LE(0))) return [];
+  const [count, namesAt, functionsAt] = [word(table, 8), word(table, 32), word(table, 64)];
+  // The table may leave out where the code begins. Without code in C, which brings the table for unwinding, that is the section's start.
+  const codeAt = word(table, 24) || (sections.has('.eh_frame') ? 0 : (sections.get('.text')?.address ?? 0));
+  if (codeAt === 0) return [];
+  return rows(table.subarray(functionsAt, functionsAt + 8 * count), 8).map((row) => ({
+    name: text(table, namesAt + table.readUInt32LE(functionsAt + row.readUInt32LE(4) + 4)),
+    address: codeAt + row.readUInt32LE(0),
+  }));
+}
+
+function unwoundFunctions(sections: Sections): readonly ProgramFunction[] {
+  const section = sections.get('.eh_frame_hdr');
+  const table = section?.bytes();
+  if (section === undefined || table?.toString('hex', 0, 4) !== usualUnwindHeader) return [];
+  return rows(table.subarray(12, 12 + 8 * table.readUInt32LE(8)), 8).map((row) => {
+    const address = section.address + row.readInt32LE(0);
+    return { name: `0x${address.toString(16)}`, address };
+  });
+}
+
+function rows(table: Buffer, size: number): readonly Buffer[] {
+  return Array.from({ length: Math.floor(table.length / size) }, (_, at) => table.subarray(at * size, (at + 1) * size));
+}
+
+function word(bytes: Buffer, at: number): number {
+  return Number(bytes.readBigUInt64LE(at));
+}
+
+function text(bytes: Buffer, at: number): string {
+  return bytes.toString('utf8', at, bytes.indexOf(0, at));
+}
