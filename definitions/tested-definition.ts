@@ -24,7 +24,7 @@ import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { canRunInContainers, definedSystem, externalNodes } from './nodes/defined-system.ts';
 import { keepsData } from './nodes/keeps-data.ts';
-import { namedCertificates } from './nodes/named-certificates.ts';
+import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
@@ -76,13 +76,14 @@ const nodesMax = 31;
 export function testedDefinition(loaded: DefinitionToRun): TestedSystem<DefinitionOptions, DefinedFields> {
   const { name, definition } = loaded;
   const custom = customWorkloadsOf(definition);
+  const certificatesOf = certificateFinder(loaded.source);
   return {
     name,
     options: definitionOptions,
     presets: Object.keys(custom).map((workload) => ({ name: workload, description: '', options: { workload } })),
     hunt: huntOffer(definition),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
-    plan: (given) => planned(given, loaded),
+    plan: (given) => planned(given, loaded, certificatesOf),
     open: (plan) => {
       const { system, nodes, workload } = plan;
       const settings = { ...defaultSettings(definition), ...system.set };
@@ -169,6 +170,7 @@ function nodeForm(definition: SystemDefinition, environment: string): NodeForm {
 function planned(
   given: Given,
   { name, source, definition, isBundled = false, nodes: external = null }: DefinitionToRun,
+  certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
@@ -222,7 +224,7 @@ function planned(
       ...pace,
       resend: '0',
       ...(changeTo !== null && rollingDefaults(given)),
-      ...(isVirtual && { startDate: startDateFor(namedCertificates(source, Object.values(set))) }),
+      ...(isVirtual && { startDate: startDateFor(certificatesOf(Object.values(set))) }),
     },
     ...(lists !== undefined && { append: lists }),
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),

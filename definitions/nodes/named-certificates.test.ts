@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { namedCertificates } from './named-certificates.ts';
+import { certificateFinder, namedCertificates } from './named-certificates.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-certificates-'));
 
@@ -31,4 +31,13 @@ test.each([
   writeFileSync(source, text);
   const found = namedCertificates(source, settings).map(({ fromMs, toMs }) => Math.round((toMs - fromMs) / 86_400_000));
   expect(found.toSorted((one, other) => one - other)).toEqual(days);
+});
+
+test('a finder reads the files once for each setting', () => {
+  const source = join(folder, 'once.yaml');
+  writeFileSync(source, 'process: ./server {cert}');
+  const find = certificateFinder(source);
+  expect([find([]).length, find(['tls/ca.pem']).length]).toEqual([0, 1]);
+  rmSync(source);
+  expect(find(['tls/ca.pem'])).toHaveLength(1);
 });

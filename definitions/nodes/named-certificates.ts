@@ -19,9 +19,14 @@ const pem = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
  */
 export function namedCertificates(source: string, settings: readonly string[]): readonly Validity[] {
   const texts = new Map<string, string>();
+  const listings = new Map<string, readonly string[]>();
+  const list = (folder: string): readonly string[] => {
+    if (!listings.has(folder)) listings.set(folder, filesIn(folder));
+    return listings.get(folder) ?? [];
+  };
   const follow = (text: string): readonly string[] =>
     [...new Set(text.replaceAll(key, '').match(word))]
-      .flatMap((name) => filesNamed(resolve(dirname(source), name), name))
+      .flatMap((name) => filesNamed(resolve(dirname(source), name), name, list))
       .filter((path) => !texts.has(path) && texts.set(path, textOf(path)))
       .map((path) => texts.get(path) ?? '');
   const own = textOf(source);
@@ -29,21 +34,37 @@ export function namedCertificates(source: string, settings: readonly string[]): 
   return [own, ...texts.values()].flatMap(validitiesIn);
 }
 
-function filesNamed(path: string, name: string): readonly string[] {
+/** Gives the `namedCertificates` for the values of settings. */
+export type CertificateFinder = (settings: readonly string[]) => readonly Validity[];
+
+/** Reads the files only once for equal settings, because a hunt makes hundreds of plans. */
+export function certificateFinder(source: string): CertificateFinder {
+  const found = new Map<string, readonly Validity[]>();
+  return (settings) => {
+    const id = JSON.stringify(settings);
+    const certificates = found.get(id) ?? namedCertificates(source, settings);
+    found.set(id, certificates);
+    return certificates;
+  };
+}
+
+function filesNamed(path: string, name: string, list: typeof filesIn): readonly string[] {
   const parts = basename(path).split(placeholder);
   // Words such as "." and "{node}" would name every file.
   if (!/\w/.test(basename(name).split(placeholder).join(''))) return [];
-  if (parts.length === 1) return [path, ...filesIn(path).filter((file) => /\.(?:pem|ce?rt|cer)$/.test(file))];
+  if (parts.length === 1) return [path, ...list(path).filter((file) => /\.(?:pem|ce?rt|cer)$/.test(file))];
   const pattern = new RegExp(`^${parts.map((part) => part.replaceAll(/\W/g, '\\$&')).join('.*')}$`);
-  return filesIn(dirname(path)).filter((file) => pattern.test(basename(file)));
+  return list(dirname(path)).filter((file) => pattern.test(basename(file)));
 }
 
 function filesIn(folder: string): readonly string[] {
   try {
+    // Most words are no folders, and an error for each would take long.
+    if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
     const names = readdirSync(folder).toSorted();
     return names.length > filesPerFolderMax ? [] : names.map((name) => join(folder, name));
   } catch {
-    return []; // most words are no folders
+    return [];
   }
 }
 
