@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { checkInWorker } from './check-in-worker.ts';
 import type { Op } from './history/op.ts';
 import type { Progress } from './linearizability/budget.ts';
@@ -21,6 +21,26 @@ test('a worker returns the same verdict as the checker', async () => {
     kind: 'invalid',
     violations: [{ key: 'x', operations: [{ invokeIndex: 2, node: 'n2' }, { invokeIndex: 0 }] }],
   });
+});
+
+test('checks share a thread, unless their memory limits differ or one was stopped', async () => {
+  const legal = historyOf('1 invoke write 1\n1 ok write 1');
+  const limit = { memoryLimitBytes: 2 ** 29 };
+  await checkInWorker(legal, limit);
+  const started: unknown[] = [];
+  const count = (worker: unknown): unknown => started.push(worker);
+  process.on('worker', count);
+  onTestFinished(() => void process.off('worker', count));
+  await checkInWorker(legal, limit);
+  expect(started).toHaveLength(0);
+  const controller = new AbortController();
+  const stopped = checkInWorker(hardHistory, { ...limit, signal: controller.signal });
+  controller.abort();
+  await stopped;
+  expect(await checkInWorker(legal, limit)).toMatchObject({ kind: 'valid' });
+  expect(started).toHaveLength(1);
+  await checkInWorker(legal);
+  expect(started).toHaveLength(2);
 });
 
 test('a worker rejects the same input as the checker', async () => {

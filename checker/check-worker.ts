@@ -1,4 +1,4 @@
-import { parentPort, workerData } from 'node:worker_threads';
+import { parentPort } from 'node:worker_threads';
 import type { FileCheck } from './check-file.ts';
 import { type CheckTask, readyCheck } from './check-task.ts';
 import { HistoryError } from './history/history-error.ts';
@@ -12,6 +12,12 @@ export type CheckAnswer =
   | Readonly<{ kind: 'checked'; check: FileCheck }>
   | Readonly<{ kind: 'no-history'; code: HistoryError['code']; message: string; line: number | null }>
   | Readonly<{ kind: 'no-model'; message: string }>;
+
+async function perform(task: CheckTask): Promise<void> {
+  const answer = await answerTo(task);
+  const { heapUsed, external } = process.memoryUsage();
+  tell({ kind: 'answer', answer, heldBytes: heapUsed + external });
+}
 
 async function answerTo(task: CheckTask): Promise<CheckAnswer> {
   const { history } = task;
@@ -40,6 +46,6 @@ function tell(message: WorkerMessage<CheckAnswer, Progress>): void {
   parentPort?.postMessage(message);
 }
 
-/** The worker thread of `checkFile` and `checkInWorker`. It checks one history and posts the result. */
+/** The worker thread of `checkFile` and `checkInWorker`. It checks one history at a time, and posts each result. */
 tell({ kind: 'loaded' });
-tell({ kind: 'answer', answer: await answerTo(workerData) });
+parentPort?.on('message', (task: CheckTask) => void perform(task));

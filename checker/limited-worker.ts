@@ -10,12 +10,15 @@ export type WorkerLimits = Readonly<{
   signal?: AbortSignal | undefined;
 }>;
 
-/** Messages of a worker: its modules are loaded, the timed work has started (`subject` names it), its progress, its answer. */
+/**
+ * Messages of a worker: its modules are loaded; for each task, the timed work has started (`subject` names it), its progress, its answer.
+ * `heldBytes`: the memory that it then holds.
+ */
 export type WorkerMessage<Answer, Progress> =
   | Readonly<{ kind: 'loaded' }>
   | Readonly<{ kind: 'started'; subject?: string }>
   | Readonly<{ kind: 'progress'; progress: Progress }>
-  | Readonly<{ kind: 'answer'; answer: Answer }>;
+  | Readonly<{ kind: 'answer'; answer: Answer; heldBytes: number }>;
 
 /** The outcome of a worker: its answer, or the limit that stopped it, with its last progress and subject. */
 export type WorkerOutcome<Answer, Progress> =
@@ -24,9 +27,14 @@ export type WorkerOutcome<Answer, Progress> =
 
 /** A worker enforces its own time limit. If it fails to, it is terminated this much later. */
 const graceMs = 2_000;
+/** Starting a thread costs more than most checks, and each run has several. So one thread that holds little memory waits for more. */
+const spareLimits = { heldBytes: 128 * 2 ** 20, waitMs: 120_000 } as const;
+
+/** `kind`: its module and its limits. */
+let spare: Readonly<{ worker: Worker; kind: string; timer: NodeJS.Timeout }> | null = null;
 
 /**
- * Runs the module at `url` in a thread with hard limits. The thread has ended when the promise settles, except after an
+ * Sends `task` to the module at `url`, in a thread with hard limits. The thread has ended or is idle when the promise settles, except after an
  * abort: then the promise settles immediately, and the thread ends soon after. Rethrows the thread's errors.
  */
 export async function runInWorker<Answer, Progress>(
@@ -37,44 +45,72 @@ export async function runInWorker<Answer, Progress>(
 ): Promise<WorkerOutcome<Answer, Progress>> {
   const { timeLimitMs, heapLimitBytes, signal } = limits;
   if (signal?.aborted) return { kind: 'stopped', by: 'signal', progress: null, subject: null };
-  const worker = new Worker(url, {
-    workerData: task,
-    execArgv: [],
-    resourceLimits: heapLimits(heapLimitBytes),
-  });
+  const kind = `${heapLimitBytes} ${url.href}`;
+  const used = takeSpare(kind);
+  const worker = used ?? new Worker(url, { execArgv: [], resourceLimits: heapLimits(heapLimitBytes) });
   const { promise, resolve, reject } = Promise.withResolvers<WorkerOutcome<Answer, Progress>>();
   const loaded = Promise.withResolvers<void>();
-  for (const event of ['message', 'error', 'exit']) worker.once(event, () => loaded.resolve());
+  if (used !== null) loaded.resolve();
+  let heldBytes = Infinity;
   let timer: NodeJS.Timeout | undefined;
   let last: Progress | null = null;
   let subject: string | null = null;
   const stop = (by: 'time' | 'memory' | 'signal'): void => resolve({ kind: 'stopped', by, progress: last, subject });
   const onAbort = (): void => stop('signal');
   signal?.addEventListener('abort', onAbort);
-  worker.on('message', (message: WorkerMessage<Answer, Progress>) => {
-    if (message.kind === 'answer') resolve(message);
-    else if (message.kind === 'started') {
+  const onMessage = (message: WorkerMessage<Answer, Progress>): void => {
+    loaded.resolve();
+    if (message.kind === 'answer') {
+      heldBytes = message.heldBytes;
+      resolve({ kind: 'answer', answer: message.answer });
+    } else if (message.kind === 'started') {
       subject = message.subject ?? null;
       timer = setTimeout(() => stop('time'), timeLimitMs + graceMs);
     } else if (message.kind === 'progress') {
       last = message.progress;
       onProgress?.(message.progress);
     }
-  });
-  worker.once('error', (error) => {
+  };
+  const onError = (error: unknown): void => {
+    loaded.resolve();
     if (isOutOfMemory(error)) stop('memory');
     else reject(error);
-  });
-  worker.once('exit', (status) => reject(new Error(`the thread ended with status ${status} without a result`)));
+  };
+  const onExit = (status: number): void =>
+    onError(new Error(`the thread ended with status ${status} without a result`));
+  worker.on('message', onMessage).on('error', onError).on('exit', onExit);
   try {
+    worker.postMessage(task, []);
     return await promise;
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', onAbort);
-    // Node can crash if a thread is terminated while it loads its modules, which may take a second.
-    const gone = loaded.promise.then(() => worker.terminate());
-    if (!signal?.aborted) await gone;
+    if (heldBytes <= spareLimits.heldBytes && spare === null) {
+      keepSpare(worker.off('message', onMessage).off('error', onError).off('exit', onExit), kind);
+    } else {
+      // Node can crash if a thread is terminated while it loads its modules, which may take a second.
+      const gone = loaded.promise.then(() => worker.terminate());
+      if (!signal?.aborted) await gone;
+    }
   }
+}
+
+/** A spare thread does not keep the process alive. */
+function keepSpare(worker: Worker, kind: string): void {
+  worker.unref();
+  spare = { worker, kind, timer: setTimeout(() => takeSpare(null), spareLimits.waitMs).unref() };
+}
+
+/** Ends the spare thread unless it is of this kind. */
+function takeSpare(kind: string | null): Worker | null {
+  const found = spare;
+  spare = null;
+  if (found === null) return null;
+  clearTimeout(found.timer);
+  found.worker.ref();
+  if (found.kind === kind) return found.worker;
+  void found.worker.terminate();
+  return null;
 }
 
 function isOutOfMemory(error: unknown): boolean {
