@@ -22,7 +22,9 @@ export function newSystem(given: string, folder: string): number {
   const files = ownImage === undefined ? ['server.py'] : ['server.py', 'Dockerfile'];
   const definition = `# yaml-language-server: $schema=${schemaPath(folder)}
 # A system for Ballotproof to test. In its package, docs/reference.md has all keys, and docs/definitions.md the placeholders.
-${ownImage === undefined ? '' : imageKeys(code, ownImage)}${exampleText('my-kv-process.yaml', code)}`;
+${ownImage === undefined ? '' : imageKeys(code, ownImage)}${exampleText('my-kv-process.yaml', code)}# If your system promises that acknowledged writes survive a power failure, let hunts test that:
+# hunt: { faults: [power] }
+`;
   try {
     mkdirSync(join(folder, code));
     for (const file of files) copyFileSync(join(examples, 'my-kv', file), join(folder, code, file));

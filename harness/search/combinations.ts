@@ -169,6 +169,12 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       .filter(({ whole, variants }) => whole !== null || variants.length > 0);
   }
 
+  /** Whether the nodes are killed and restarted, but the definition neither offers nor excludes power failures. */
+  lacksPower(one: Combination): boolean {
+    const { faults = [], without = [] } = this.#system.hunt ?? {};
+    return this.faults(one).some(({ whole }) => whole === 'kill') && ![...faults, ...without].includes('power');
+  }
+
   /** @throws UsageError */
   plan(one: Combination): RunPlan {
     const plan = prepareRun(undefined, this.#request(one), this.#system);

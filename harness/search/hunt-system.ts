@@ -1,4 +1,4 @@
-import { counted, errorLine, UsageError, visibleText } from '#foundation';
+import { counted, visibleText } from '#foundation';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
@@ -27,6 +27,8 @@ export type HuntPlace = Readonly<{
 const unknownKeptMax = 3;
 /** Of this many simulations, the first runs twice. */
 const sampleEvery = 10;
+const withoutPower =
+  'no power failures, so a missing sync stays unnoticed; to try them, add "hunt: { faults: [power] }"';
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
@@ -39,33 +41,18 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
   const environment = await environmentOf(system, fixed, place);
   const isSimulated = traitsOf(environment).isVirtual;
-  const combinations = isSimulated
-    ? await simulatedCombinations(system, { ...fixed, environment })
-    : new Combinations(system, { ...fixed, environment }, timeLimitMs);
+  const combinations = await possibleCombinations(system, { ...fixed, environment }, isSimulated ? null : timeLimitMs);
   const first = combinations.draw(firstSeed);
   const kinds = combinations.faults(first).flatMap(({ whole, variants }) => whole ?? variants);
   say(
     `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
   );
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
+  if (combinations.lacksPower(first)) say(withoutPower);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
 
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes }) : null;
-  const simulate = async (one: Combination, isSample: boolean, unwanted: AbortSignal): Promise<PlanAttempt | null> => {
-    const { nodes, ...usual } = one.dense ?? {};
-    const isNewSize =
-      nodes !== undefined && nodes !== String(sizes[0]) && !finished.some(({ dense }) => dense?.nodes === nodes);
-    const attempt = runs.twice(combinations.plan(one), isSample, unwanted);
-    if (!isNewSize || draws === null) return attempt;
-    return attempt.catch((error: unknown) => {
-      if (!(error instanceof UsageError)) throw error;
-      if (draws.dense.sizes.length > 0)
-        say(`${nodes} nodes do not start, so the hunt keeps ${sizes[0]}: ${errorLine(error)}`);
-      draws.dense.sizes = [];
-      return runs.twice(combinations.plan({ ...one, dense: usual }), isSample, unwanted);
-    });
-  };
+  const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes, say }) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
   const finished: Combination[] = [];
@@ -75,8 +62,13 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     {
       draw: (seed) => (draws ?? combinations).draw(seed),
       vary: (one, seed) => (draws ?? combinations).vary(one, seed),
-      run: (one, { number, unwanted }) =>
-        isSimulated ? simulate(one, number % sampleEvery === 1, unwanted) : runs.once(combinations.plan(one), unwanted),
+      run: (drawn, { number, unwanted }) => {
+        const run = (one: Combination): Promise<PlanAttempt | null> =>
+          isSimulated
+            ? runs.twice(combinations.plan(one), number % sampleEvery === 1, unwanted)
+            : runs.once(combinations.plan(one), unwanted);
+        return draws?.withUsableSize(drawn, run) ?? run(drawn);
+      },
     },
     {
       firstSeed,
@@ -126,16 +118,17 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   });
 }
 
-/** Only with faults that the simulator has. @throws UsageError if this machine cannot simulate, or a given fault is missing */
-async function simulatedCombinations(
+/** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */
+async function possibleCombinations(
   system: TestedSystem,
   fixed: FixedOptions & Readonly<{ environment: string }>,
+  huntMs: number | null,
 ): Promise<Combinations> {
   const { environment } = fixed;
   const any = new Combinations(system, fixed, null);
   const { profile } = system.open(any.plan(any.draw(0)));
   const capabilities = await (await environmentNamed(environment, [], profile)).capabilities(profile);
-  return new Combinations(system, fixed, null, (plan) =>
+  return new Combinations(system, fixed, huntMs, (plan) =>
     refuseMissingFaults(environment, capabilities, faultsOfPlan(plan)),
   );
 }

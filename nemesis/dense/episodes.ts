@@ -81,12 +81,14 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
   /** Several faults at once on the leader, which is removed and may not know it. */
   pile: (dealer, top) => {
     if (!dealer.has('removal')) return null;
-    const healAfterMs = dealer.ms(2, 5);
-    const more = Array.from({ length: dealer.rng.int(1, 2) }, () => dealer.anyFault([top]));
+    const healAfterMs = dealer.ms(3, 5);
+    // A wrong clock matters most to a leader that has to notice that it no longer leads.
+    const clock = dealer.has('clock') && dealer.chance(3 / 4) ? [dealer.fault('clock', [top])] : [];
+    const more = [...clock, ...(dealer.chance(1 / 2) ? [dealer.anyFault([top])] : [])];
     return [
       { plan: dealer.fault('removal', [top]), aim: 'leader', healAfterMs },
       ...more.flatMap((plan): readonly Move[] =>
-        plan === null ? [] : [{ plan, aim: 'same', gapMs: dealer.ms(1 / 50, 1), healAfterMs: dealer.ms(1, 5) }],
+        plan === null ? [] : [{ plan, aim: 'same', gapMs: dealer.ms(1 / 50, 1), healAfterMs: dealer.ms(2, 5) }],
       ),
     ];
   },
