@@ -40,7 +40,11 @@ export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence } from './naming/anomaly-sentence.ts';
+export { assertionGoals } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
+export type { LocalRead, NodeRecords, SeenAssertion, SeenDigest, SeenLeader } from './oracles/oracle.ts';
+export { oracleVerdicts } from './oracles/oracle-verdicts.ts';
+export { sdkAssertions } from './oracles/sdk-assertions.ts';
 export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
 export {

@@ -34,6 +34,7 @@ export function definedProfile(
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
     ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
+    oracles: { hasLocalReads: system.hasLocalRead === true, allowedAssertions: system.allowedAssertions ?? [] },
     audit: async (files, record) => {
       const audit = await auditDefined(plan, files, record.ops);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };

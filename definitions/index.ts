@@ -17,6 +17,7 @@ export {
   type Load,
   type Session,
   type Settings,
+  type StateHash,
   type SystemDefinition,
 } from './definition.ts';
 export type { OwnFault } from './deprecated.ts';

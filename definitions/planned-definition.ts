@@ -24,6 +24,12 @@ export type PlannedDefinition = Readonly<{
   /** Absent: an earlier release made the run. It searched no log for crashes, and all its alarms are plain texts. */
   allowedAlarms?: readonly string[];
   hasLeader: boolean;
+  /** Whether the definition has `digest`, and `localRead`; absent: no. */
+  hasDigest?: boolean;
+  hasLocalRead?: boolean;
+  /** As in the definition. */
+  leaderLog?: string;
+  allowedAssertions?: readonly string[];
   promisesRecovery?: boolean;
   /** From `agreeSeconds`; absent: the final reads do not wait. */
   agreeMs?: number;

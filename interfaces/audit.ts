@@ -1,4 +1,4 @@
-import type { Explanation, Op, Verdict, VerdictKind } from '#checker';
+import type { Explanation, Op, SeenLeader, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
 
 /** The verdict of one checker, under its name in the summary. Some checkers add an explanation, and a sentence that names the anomaly. */
@@ -55,6 +55,8 @@ export type SystemAudit = Readonly<{
   /** The alarms from the record and from the nodes' files, as readable text. */
   alarms: readonly Readonly<{ node: string; message: string }>[];
   findings: readonly AuditFinding[];
+  /** The terms that nodes have led, as their logs say (default: none). */
+  leaders?: readonly SeenLeader[];
   /** Facts that the run demonstrated about the system, as sentences. */
   evidence: readonly string[];
   /** A table for the summary; null: none. */

@@ -45,9 +45,9 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
 /**
  * How an attempt ended. `indefinite` with `sent: false`: no byte of the attempt was sent. Only this and a logged rejection
  * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
- * client knows that it was another one than its own.
+ * client knows that it was another one than its own. `revision`: the one that the answer named.
  */
-export type Completion = Readonly<{ receipt?: Receipt; answeredBy?: string }> &
+export type Completion = Readonly<{ receipt?: Receipt; answeredBy?: string; revision?: number }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>
     | Readonly<{ kind: 'rejected'; error: string }>

@@ -1,3 +1,4 @@
+import type { SeenAssertion } from '#checker';
 import type { Endpoint } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
@@ -9,6 +10,8 @@ export type StatusReport = Readonly<{
   leads: boolean;
   /** The leader's round. If several nodes claim to lead, the highest round wins. Absent: the system has no rounds. */
   round?: Readonly<{ number: number; kind: 'classic' | 'fast' }>;
+  /** The term that only this node may lead. Null: it should have named one. Absent: the system promises no such thing. */
+  term?: number | null;
   /** The round as readable text, for example `fast round 3`. */
   roundText?: string;
   alarms: readonly string[];
@@ -77,6 +80,8 @@ export interface Cluster extends AsyncDisposable {
   unexpectedExits(): readonly UnexpectedExit[];
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   mishaps?(): readonly string[];
+  /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */
+  assertions?(): readonly SeenAssertion[];
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }

@@ -43,8 +43,11 @@ export class CallMatcher {
 
 /** Sockets, pipes, devices and the kernel's own files. */
 const notOnDisk = /^(?:\w+:|\/(?:dev|proc|sys)\/|\/memfd:)/;
+/** The files in which a node reports its assertions. A fault there would hide a violation. */
+const assertions = /^(?:\/ballotproof-)?assertions\//;
 
 function isOn(files: RegExp | null, { path, to, isLog }: SystemCall): boolean {
+  if (assertions.test(path)) return false;
   if (files === null) return !isLog && !notOnDisk.test(path);
   return files.test(path) || (to !== undefined && files.test(to));
 }

@@ -24,6 +24,8 @@ export type Op = Readonly<{
   node?: string;
   /** On a completion: the node that answered, if it was not the home node. */
   answeredBy?: string;
+  /** On a completion: the revision that the answer named. */
+  revision?: number;
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;
 }>;

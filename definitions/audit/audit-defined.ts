@@ -26,7 +26,8 @@ export async function auditDefined(
   const logs = await auditLogs(files, { ...system, faults, ops });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
-    'state digests',
+    ...(system.hasDigest === true ? [] : ['state digests']),
+    ...(system.leaderLog !== undefined && logs.leaders.length === 0 ? [`"${system.leaderLog}" in a log`] : []),
     ...(system.claims === undefined ? ['protocol claims'] : []),
   ];
   const declared = declaredQuorums(system);
@@ -38,6 +39,7 @@ export async function auditDefined(
     quorums: declared === null ? neededQuorums(nodes.length, needs ?? undefined) : quorumFamily(declared),
     quorumText: declared === null ? neededText(nodes.length, needs ?? undefined) : systemText(declared),
     alarms: logs.alarms,
+    leaders: logs.leaders,
     findings: [...logs.findings, ...claims.findings],
     promisesRecovery: system.promisesRecovery === true,
     isExitViolation: true,

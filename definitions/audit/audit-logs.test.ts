@@ -52,3 +52,11 @@ test('a pattern that never finishes makes the verdict unknown', async () => {
   const run = { alarms: ['/(a+)+$/'], allowedAlarms: [], timeoutMs: 50 };
   expect(await audited(`${'a'.repeat(80)}b\n`, run)).toEqual([expect.stringMatching(/^unknown: .* took too long/)]);
 });
+
+test('a log names the terms that its node has led', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'logs-'));
+  const files = [{ node: 'n1', log: join(folder.path, 'node.log'), journal: null, trace: null }];
+  writeFileSync(join(folder.path, 'node.log'), 'became candidate at term 2\n{"msg":"8e became leader at term 3"}\n');
+  const { leaders } = await auditLogs(files, { alarms: [], faults: [], ops: [], leaderLog: 'became leader at term' });
+  expect(leaders).toEqual([{ node: 'n1', term: 3, source: 'in line 2 of its log' }]);
+});

@@ -1,31 +1,36 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { runInNewContext } from 'node:vm';
-import { busError, crashReader, type Op } from '#checker';
+import { busError, crashReader, type Op, type SeenLeader } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
+import { countIn } from '../nodes/own-state.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { logPattern } from './log-pattern.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
-export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms'> &
+export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog'> &
   Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number }>;
 
-type LogAudit = Pick<SystemAudit, 'alarms' | 'findings'>;
+type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 
 const quotedLengthMax = 300;
 const batchLines = 1000;
 
-/** Searches the logs for the alarms of the definition, and for the first report of each kind of crash. */
+/** Searches the logs for the alarms of the definition, for elections, and for the first report of each kind of crash. */
 export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun): Promise<LogAudit> {
   const audits = await Promise.all(files.map((file) => auditLog(file, run)));
-  return { alarms: audits.flatMap(({ alarms }) => alarms), findings: audits.flatMap(({ findings }) => findings) };
+  return {
+    alarms: audits.flatMap(({ alarms }) => alarms),
+    findings: audits.flatMap(({ findings }) => findings),
+    leaders: audits.flatMap(({ leaders }) => leaders),
+  };
 }
 
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
-  if (log === null) return { alarms: [], findings: [] };
-  const { allowedAlarms, faults, ops, timeoutMs = 30_000 } = run;
+  if (log === null) return { alarms: [], findings: [], leaders: [] };
+  const { allowedAlarms, leaderLog, faults, ops, timeoutMs = 30_000 } = run;
   // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
   const isEarlier = allowedAlarms === undefined;
   const alarms = [...run.alarms, processEndAlarm].map((entry) =>
@@ -35,9 +40,12 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   const excused = faults.some(mayFailMappedFiles) ? busError : null;
   const [reportIn, isEcho] = [crashReader(), echoTest(ops)];
   const [messages, crashes, allowedLines] = [new Set<string>(), new Map<string, string>(), [] as string[]];
+  const leaders: SeenLeader[] = [];
   let number = 0;
   const isSearched = await forEachLine(log, timeoutMs, (line) => {
     number += 1;
+    const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
+    if (term !== null) leaders.push({ node, term, source: `in line ${number} of its log` });
     const report = isEarlier ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
@@ -61,7 +69,12 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
     findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
   }
-  return { alarms: [...messages].map((message) => ({ node, message })), findings };
+  return { alarms: [...messages].map((message) => ({ node, message })), findings, leaders };
+}
+
+/** The number after `text` in the line; null: there is none. */
+function termAfter(text: string, line: string): number | null {
+  return countIn(/^\s*(\d+)/.exec(line.split(text)[1] ?? '')?.[1]);
 }
 
 /** False: `take` was too slow, as a regular expression can be. Only a script can be given a time limit. */

@@ -94,7 +94,9 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
       const result = session.perform(f, value, key, { id: requestIdOf(attempt) });
       const returned = await within(result, Math.max(1, Math.ceil(untilMs - performance.now())));
       if (hasNoNumber(returned)) throw new Error('the client returned NaN, which is not a valid value');
-      return { kind: 'ok', value: hiddenInValue(returned, this.#secrets) };
+      const { revision } = session;
+      const isNamed = revision !== undefined && Number.isSafeInteger(revision);
+      return { kind: 'ok', value: hiddenInValue(returned, this.#secrets), ...(isNamed && { revision }) };
     } catch (error) {
       if (isNotConnected(error)) return { kind: 'indefinite', error: this.#explain(error), sent: false };
       if (isDefinite(error)) return { kind: 'rejected', error: this.#explain(error) };

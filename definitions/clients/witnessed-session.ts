@@ -25,6 +25,9 @@ export function witnessed(session: Session, given: NonNullable<Exchange['reached
     get answeredBy() {
       return session.answeredBy;
     },
+    get revision() {
+      return session.revision;
+    },
     perform: async (...operation) => {
       answer = 'none';
       try {

@@ -1,4 +1,5 @@
 import { hiddenSecrets, invariant, type Secrets, UsageError } from '#foundation';
+import { localReadWorkload } from '#harness/run';
 import type {
   ClusterNode,
   ContainerSetup,
@@ -7,6 +8,7 @@ import type {
   NodeAddress,
   ProcessSetup,
   Receipt,
+  StateDigest,
   System,
 } from '#interfaces';
 import { type QuorumSystem, quorumFamily } from '#quorums';
@@ -23,6 +25,7 @@ import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { NodeDirectory } from './node-directory.ts';
+import { digestOf, statusOf, tryRequest } from './own-state.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { hasDefaultVersion, imageSource } from './versions.ts';
 
@@ -78,6 +81,9 @@ export function definedSystem(given: DefinedSystemParts): System {
     isPassedOn,
     answers,
   });
+  const { digest, localRead } = definition;
+  const askDigest = async (address: NodeAddress): Promise<StateDigest> =>
+    digestOf(await digest?.(at(address), settings), secrets);
   return {
     name,
     nodes,
@@ -86,7 +92,13 @@ export function definedSystem(given: DefinedSystemParts): System {
     secrets,
     hidesClocks: true,
     ...definedClaims(definition, nodes, secrets),
-    prepare: (first) => prepareAt(at(first), parts, secrets),
+    prepare: async (first) => {
+      await prepareAt(at(first), parts, secrets);
+      const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;
+      if (digest !== undefined) await tryRequest(failed('digest'), () => askDigest(first), secrets);
+      if (localRead !== undefined)
+        await tryRequest(failed('localRead'), async () => localRead(at(first), settings, 'ready'), secrets);
+    },
     failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
     connect: (address) =>
       new SessionEndpoint(
@@ -117,8 +129,11 @@ export function definedSystem(given: DefinedSystemParts): System {
       const { node } = address;
       if (definition.leader === undefined) return null;
       const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
-      return leads === null ? null : { node, leads, alarms: [] };
+      return leads === null ? null : statusOf(node, leads);
     },
+    ...(digest !== undefined && {
+      digest: (address, timeoutMs) => within(askDigest(address), timeoutMs).catch(() => null),
+    }),
     act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: at }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
@@ -140,15 +155,18 @@ function refuseHiddenAlarms({ name, definition: { alarms = [] } }: DefinedSystem
 }
 
 async function openSession(
-  { workloads }: SystemDefinition,
+  { workloads, localRead }: SystemDefinition,
   workload: string,
   at: ClusterNode,
   settings: Settings,
 ): Promise<WitnessedSession> {
+  const given = { host: at.address, port: at.port ?? null };
+  if (workload === localReadWorkload && localRead !== undefined)
+    return witnessed({ perform: (_f, _value, key = '') => localRead(at, settings, key) }, given);
   // The client may be listed under the short name of the workload.
   const open = workloads[workload] ?? Object.entries(workloads).find(([name]) => usualAliases[name] === workload)?.[1];
   if (open === undefined) throw new Error(`there is no client for ${workload}`);
-  return witnessed(await open(at, settings), { host: at.address, port: at.port ?? null });
+  return witnessed(await open(at, settings), given);
 }
 
 function containerSetup(

@@ -147,6 +147,11 @@ export const dataKeys: is.Shape = {
     logPatterns,
     'Log lines that are no violation, although they match `alarms` or look like a crash.',
   ),
+  allowedAssertions: optional(list(text), 'The messages of Antithesis assertions that may fail.'),
+  leaderLog: optional(
+    textLike(/\S/, 'a text, such as "became leader at term"'),
+    'The text before the term in the log of a node that has won an election.',
+  ),
 };
 
 /** The key `file` of `claims`. */

@@ -8,7 +8,8 @@ import type { DefinitionData } from './key-types.ts';
 /** `acceptedIn`: the formats in which an earlier release accepted it. There it is a warning. */
 export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
 
-type Keys = DefinitionData & Readonly<{ command?: unknown; process?: unknown; processes?: object; actions?: object }>;
+type Keys = DefinitionData &
+  Readonly<{ command?: unknown; process?: unknown; localRead?: unknown; processes?: object; actions?: object }>;
 
 /** The keys that say where the nodes come from. */
 export const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;
@@ -64,6 +65,11 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
     yield broken(
       'changeQuorums',
       '"changeQuorums" cannot give other settings to nodes that are defined elsewhere; remove it.',
+    );
+  if (keys.localRead !== undefined && keys.agreeSeconds === undefined)
+    yield broken(
+      'localRead',
+      '"localRead" needs the time in which a node catches up; add it, such as "agreeSeconds: 5".',
     );
   // A process name becomes a target of faults, and a part of file names.
   for (const name of Object.keys(processes ?? {})) {

@@ -111,6 +111,10 @@ export type DefinitionData = Readonly<{
   alarms?: readonly (string | RegExp)[];
   /** Log lines that are no violation, although they match `alarms` or look like a crash. */
   allowedAlarms?: readonly (string | RegExp)[];
+  /** The messages of Antithesis assertions that may fail. */
+  allowedAssertions?: readonly string[];
+  /** The text before the term in the log of a node that has won an election. */
+  leaderLog?: string;
 }>;
 
 /** A definition file as its schema reads it. */
@@ -132,9 +136,18 @@ export type YamlDefinition = DefinitionData &
           choice?: readonly string[];
           election?: readonly string[];
         }>;
-    register?: Readonly<{ read: YamlRequest; write: YamlRequest; cas?: YamlRequest; version?: string }>;
+    register?: Readonly<{
+      read: YamlRequest;
+      write: YamlRequest;
+      cas?: YamlRequest;
+      version?: string;
+      revision?: string;
+    }>;
     ready?: YamlRequest;
     leader?: YamlRequest;
+    term?: string;
+    digest?: Readonly<{ request: YamlRequest; applied: string; hash: string }>;
+    localRead?: YamlRequest;
     headers?: Readonly<Record<string, string>>;
     tls?: Readonly<{ ca: string; cert?: string; key?: string }>;
     fail?: readonly number[];

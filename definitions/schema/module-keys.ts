@@ -68,7 +68,9 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
   ),
   ready: required(code('(node, settings) => promise'), 'A function that says whether a node serves clients.'),
   prepare: optional(code('(node, settings) => promise'), 'Called once when all nodes are ready.'),
-  leader: optional(code('(node, settings) => promise'), 'Whether the node leads.'),
+  leader: optional(code('(node, settings) => promise'), 'Whether the node leads. A leader may return `{ term }`.'),
+  digest: optional(code('(node, settings) => promise'), "The node's own state: `{ applied, hash }`."),
+  localRead: optional(code('(node, settings, key) => promise'), 'As in YAML.'),
   promises: optional(code('(settings) => model'), 'The consistency of `append` (default: `strict-serializable`).'),
   workloads: required(
     byName(code('(node, settings) => session'), '{ register: openSession }'),

@@ -12,7 +12,17 @@ export const workloadNames: readonly string[] = [
 ];
 
 /** The keys that have an effect only beside `register`, and only beside `client`. */
-export const keysOfRegister = ['ready', 'leader', 'headers', 'tls', 'fail', 'notLeader'] as const;
+export const keysOfRegister = [
+  'ready',
+  'leader',
+  'term',
+  'digest',
+  'localRead',
+  'headers',
+  'tls',
+  'fail',
+  'notLeader',
+] as const;
 export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
 
 const headers = byName(text, '{ Accept: text/plain }');
@@ -78,11 +88,22 @@ export const yamlKeys: is.Shape = {
       write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
       cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
       version: optional(text, "The part of a read's answer that `cas` gets as `{version}`."),
+      revision: optional(text, 'The part of answers with a revision, which never goes back.'),
     }),
     'The HTTP requests of the clients. Required, unless there is a `client`.',
   ),
   ready: optional(request, 'Succeeds when a node serves clients (default: a read).'),
   leader: optional(request, 'Tells whether a node leads: `GET /status -> leader`.'),
+  term: optional(text, 'The part of that answer with the term, which only one node may lead.'),
+  digest: optional(
+    fields({
+      request: required(request, "Returns the node's own state, such as `GET /dump`."),
+      applied: required(text, 'The part with the applied index.'),
+      hash: required(text, 'The part with the hash of the state at that index.'),
+    }),
+    'Equal indexes must have equal hashes.',
+  ),
+  localRead: optional(request, "Reads `{key}` from the node's own state. Needs `agreeSeconds`."),
   headers: optional(headers, 'Headers of all requests.'),
   tls: optional(
     fields({

@@ -3,6 +3,7 @@ import type { ClusterNode } from '#interfaces';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
+import { countIn } from '../nodes/own-state.ts';
 import { excerpt } from '../nodes/secrets.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
 import type { HttpRoutes } from './http-routes.ts';
@@ -23,6 +24,12 @@ export type HttpRegister = HttpRules &
     version: AnswerPart | null;
     /** The request that checks whether a node leads; null if the system does not report it. */
     leader: RequestLine | null;
+    /** The part of its answer with the term, and the part of other answers with a revision; null or absent: there is none. */
+    term?: AnswerPart | null;
+    revision?: AnswerPart | null;
+    /** The requests for a node's own state; null or absent: there is none. */
+    digest?: Readonly<{ line: RequestLine; applied: AnswerPart; hash: AnswerPart }> | null;
+    localRead?: RequestLine | null;
   }>;
 
 /** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
@@ -46,6 +53,8 @@ export class HttpSession implements WitnessedSession {
   readonly isWitnessed = true;
   /** The beginning of the last answer, for error messages. */
   lastAnswer = '';
+  revision: number | undefined;
+  hasSeenRevision = false;
   /** The fields in the answers to its reads, and their values in the part that confirms a write. */
   readonly readTraits: Set<string> = new Set();
   readonly #parts: HttpSessionParts;
@@ -101,15 +110,24 @@ export class HttpSession implements WitnessedSession {
     else this.#confirm(await this.#send(ready, {}, 'ready'), ready);
   }
 
-  /** Whether the node itself answers `true`, its own name or the expected text. */
-  async leads(): Promise<boolean> {
+  /** Whether the node itself answers `true`, its own name or the expected text. A leader gives its term, if there are terms. */
+  async leads(): Promise<boolean | Readonly<{ term: number }>> {
     const { register, at } = this.#parts;
-    const { leader, notLeader } = register;
+    const { leader, notLeader, term = null } = register;
     if (leader === null) return false;
     const answer = await this.#send(leader, {}, 'own');
     if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
     const said = valueOf(this.#accepted(answer, leader), leader);
-    return this.#isYes(said, leader) || (leader.expected === null && said === at.name);
+    const leads = this.#isYes(said, leader) || (leader.expected === null && said === at.name);
+    return leads && term !== null ? { term: countIn(valueIn(answer, term)) ?? Number.NaN } : leads;
+  }
+
+  /** The answer of the node itself. It has no body if `key` does not exist. */
+  async askOwn(line: RequestLine, key?: string): Promise<HttpAnswer> {
+    const { fail, notLeader } = this.#parts.register;
+    const answer = await this.#send(line, key === undefined ? {} : { key }, 'own');
+    const isMissing = key !== undefined && answer.status === 404 && ![...fail, ...notLeader].includes(404);
+    return isMissing ? { ...answer, body: '' } : this.#accepted(answer, line);
   }
 
   close(): void {
@@ -175,6 +193,9 @@ export class HttpSession implements WitnessedSession {
       body: line.body === null ? null : filled(line.body, values, isForm ? encodeURIComponent : undefined),
     };
     const answer = await this.#sender.send(request, kind);
+    const { revision = null } = this.#parts.register;
+    this.revision = revision === null ? undefined : (countIn(valueIn(answer, revision)) ?? undefined);
+    this.hasSeenRevision ||= this.revision !== undefined;
     this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
     return answer;
   }

@@ -1,10 +1,10 @@
 import type { YamlValue } from '#harness/yaml';
 import type { ClusterNode } from '#interfaces';
-import type { Settings, SystemDefinition } from '../definition.ts';
+import type { Settings, StateHash, SystemDefinition } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';
 import type { YamlRequest } from '../schema/key-types.ts';
 import { warnOnce } from '../schema/warn-once.ts';
-import { parseAnswerPart } from './answer-part.ts';
+import { type AnswerPart, parseAnswerPart, valueIn, wholeBody } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { type HttpCluster, type HttpRegister, HttpSession } from './http-session.ts';
@@ -13,7 +13,10 @@ import { parseRequestLine, type RequestLine } from './request-line.ts';
 import { tlsFields } from './tls-fields.ts';
 import { tryRegister } from './try-register.ts';
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'leader' | 'prepare' | 'failStatuses' | 'without' | 'workloads'>;
+type ClientPart = Pick<
+  SystemDefinition,
+  'ready' | 'leader' | 'digest' | 'localRead' | 'prepare' | 'failStatuses' | 'without' | 'workloads'
+>;
 
 /** The HTTP clients of a definition file. @throws UsageError */
 export function registerClient(source: YamlSource): ClientPart {
@@ -31,6 +34,7 @@ export function registerClient(source: YamlSource): ClientPart {
   const secretsOf = secretsAmong(keys.secrets ?? []);
   const open = (at: ClusterNode, settings: Settings): HttpSession =>
     new HttpSession({ register, at, settings, secrets: secretsOf(settings), cluster });
+  const { digest, localRead } = register;
   return {
     ready: async (at, s) => {
       cluster.routes.nodes.add(at);
@@ -38,6 +42,18 @@ export function registerClient(source: YamlSource): ClientPart {
       return true;
     },
     ...(register.leader !== null && { leader: (at, s) => answersInTime(open(at, s), (session) => session.leads()) }),
+    ...(digest !== null && {
+      digest: async (at, s) => {
+        const answer = await answersInTime(open(at, s), (session) => session.askOwn(digest.line));
+        return { applied: valueIn(answer, digest.applied), hash: valueIn(answer, digest.hash) } as StateHash;
+      },
+    }),
+    ...(localRead !== null && {
+      localRead: async (at, s, key) => {
+        const answer = await answersInTime(open(at, s), (session) => session.askOwn(localRead, key));
+        return valueIn(answer, localRead.part ?? wholeBody);
+      },
+    }),
     prepare: async (at, s) => {
       const sessions: HttpSession[] = [];
       const openNext = (): HttpSession => {
@@ -49,6 +65,13 @@ export function registerClient(source: YamlSource): ClientPart {
       const failed = await tryRegister({ open: openNext, hasCas: register.cas !== null });
       const last = sessions.at(-1);
       cluster.usualTraits = last?.readTraits ?? null;
+      if (failed === null && register.revision !== null && !sessions.some(({ hasSeenRevision }) => hasSeenRevision)) {
+        throw file
+          .at('register', 'revision')
+          .error(
+            `no answer had a whole number in this part. The last answer was "${last?.lastAnswer}". Correct the part.`,
+          );
+      }
       if (failed === null) return;
       throw file
         .at('register', failed.f)
@@ -62,7 +85,7 @@ export function registerClient(source: YamlSource): ClientPart {
   };
 }
 
-function readRegister({ keys, file, folder }: YamlSource): HttpRegister {
+function readRegister({ keys, file, folder }: YamlSource): Required<HttpRegister> {
   const { register, headers = {}, port = null, fail = [], notLeader = [], tls } = keys;
   if (register === undefined) {
     throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
@@ -93,6 +116,14 @@ function readRegister({ keys, file, folder }: YamlSource): HttpRegister {
       '"version" has no effect unless "cas" contains {version}; use it there, or remove it.',
     );
   }
+  const { digest, localRead, term } = keys;
+  if (term !== undefined && keys.leader === undefined)
+    throw file.at('term').error('"term" is a part of the answer to "leader"; add it, or remove this key.');
+  const plain = (given: YamlRequest, place: YamlValue, known: readonly string[] = []): RequestLine => {
+    const line = request(given, place, known);
+    if (line.expected !== null) throw place.error('"==" has no effect here; remove it.');
+    return line;
+  };
   return {
     port,
     ready: keys.ready === undefined ? null : request(keys.ready, file.at('ready')),
@@ -103,6 +134,24 @@ function readRegister({ keys, file, folder }: YamlSource): HttpRegister {
     fail,
     notLeader,
     leader: keys.leader === undefined ? null : request(keys.leader, file.at('leader')),
+    term: term === undefined ? null : partAt(file.at('term'), term),
+    revision: register.revision === undefined ? null : partAt(at('revision'), register.revision),
+    localRead: localRead === undefined ? null : plain(localRead, file.at('localRead'), ['key']),
+    digest:
+      digest === undefined
+        ? null
+        : {
+            line: plain(digest.request, file.at('digest', 'request')),
+            applied: partAt(file.at('digest', 'applied'), digest.applied),
+            hash: partAt(file.at('digest', 'hash'), digest.hash),
+          },
     tls: tls === undefined ? null : tlsFields(tls, file.at('tls'), folder),
   };
+}
+
+/** @throws UsageError */
+function partAt(place: YamlValue, text: string): AnswerPart {
+  const part = parseAnswerPart(text);
+  if (part !== null) return part;
+  throw place.error(`"${text}" is not a part of an answer; write for example "status.index" or "header X-Index".`);
 }

@@ -1,3 +1,4 @@
+import type { SeenAssertion } from '#checker';
 import { invariant, OperatingError, SystemClock } from '#foundation';
 import type {
   Clock,
@@ -14,6 +15,7 @@ import type {
   UnexpectedExit,
 } from '#interfaces';
 import { AdminPorts } from './admin-ports.ts';
+import { AssertionFiles } from './assertion-files.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './faults/node-fault-injector.ts';
 import { LogTimer } from './log-times.ts';
@@ -58,6 +60,7 @@ class NodeCluster implements Cluster {
   readonly #logTimers: readonly LogTimer[];
   readonly #order: StartOrder;
   readonly #adminPorts: AdminPorts;
+  readonly #assertionFiles: AssertionFiles[] = [];
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #mishaps = new Set<string>();
   #isRemoved = false;
@@ -128,8 +131,13 @@ class NodeCluster implements Cluster {
     return [...this.#mishaps, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.mishap?.() ?? [])];
   }
 
+  assertions(): readonly SeenAssertion[] {
+    return this.#assertionFiles.flatMap(({ all }) => all);
+  }
+
   async collect(): Promise<readonly CollectedNode[]> {
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
+    for (const files of this.#assertionFiles) files.read({ renews: false });
     const { system, runDirectory } = this.#parts;
     const claims = await system.claims?.collect(
       await Promise.all(this.#members.map((node) => node.output())),
@@ -147,6 +155,7 @@ class NodeCluster implements Cluster {
     for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();
     await this.#parts.driver.remove();
+    for (const files of this.#assertionFiles) files[Symbol.dispose]();
     this.#isRemoved = true;
   }
 
@@ -162,6 +171,8 @@ class NodeCluster implements Cluster {
   }
 
   #member(driver: NodeDriver): Node {
+    const assertions = new AssertionFiles(driver.node, driver.files.assertions, this.#parts.system.secrets ?? {});
+    this.#assertionFiles.push(assertions);
     const member: Node = new Node({
       driver,
       system: this.#parts.system,
@@ -170,7 +181,11 @@ class NodeCluster implements Cluster {
       onReady: ({ node, adminPort }) => {
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
       },
-      onEvent: (kind) => this.#listeners.emit({ kind, node: driver.node }),
+      onEvent: (kind) => {
+        // If somebody else restarts the node, it may already have opened its files again.
+        if (kind === 'exit') assertions.read({ renews: driver.restartTimeoutMs === undefined });
+        this.#listeners.emit({ kind, node: driver.node });
+      },
       onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
       onMishap: (sentence) => void this.#mishaps.add(sentence),
     });

@@ -9,6 +9,8 @@ export class NodeFiles {
   readonly log: string;
   readonly version: string;
   readonly mayEnd: string;
+  /** The folder for the output of the Antithesis SDKs. */
+  readonly assertions: string;
 
   constructor(directory: string) {
     this.directory = directory;
@@ -16,6 +18,7 @@ export class NodeFiles {
     this.log = join(directory, 'node.log');
     this.version = join(directory, 'version.txt');
     this.mayEnd = join(directory, 'may-end');
+    this.assertions = join(directory, 'assertions');
   }
 
   get forStart(): Pick<NodeStart, 'directory' | 'dataDirectory' | 'logFile'> {

@@ -5,6 +5,8 @@ export type Testimony = Readonly<{
   /** The verdict on the clients' history. */
   history: NamedVerdict;
   audit: Pick<SystemAudit, 'verdicts' | 'alarms' | 'witness'>;
+  /** The verdicts on what the harness has recorded of the nodes (default: none). */
+  oracles?: readonly NamedVerdict[];
   /** Contradictions in the record itself. */
   contradictions: readonly string[];
   /** Kills and restarts that did not happen as planned (default: none). */
@@ -21,10 +23,11 @@ export type SupportedVerdicts = Readonly<{
 }>;
 
 /**
- * If the record of the harness is wrong, a violation in the history says nothing about the system, and that verdict becomes
- * `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
+ * If the record of the harness is wrong, a violation in the history or by an oracle says nothing about the system, and that verdict
+ * becomes `unknown`. Violations in the nodes' own files still count, unless the harness misconfigured or damaged the nodes.
  */
-export function discountUnsupported({ history, audit, contradictions, mishaps = [] }: Testimony): SupportedVerdicts {
+export function discountUnsupported(testimony: Testimony): SupportedVerdicts {
+  const { history, audit, oracles = [], contradictions, mishaps = [] } = testimony;
   const { contradictions: seen = [], explainsHistory = null } = audit.witness ?? {};
   const mistreatedNodes = [...(audit.witness?.mistreatedNodes ?? []), ...mishaps];
   const isRefuted = history.verdict.kind === 'invalid' && explainsHistory === true;
@@ -45,6 +48,7 @@ export function discountUnsupported({ history, audit, contradictions, mishaps = 
     verdicts: [
       found.length === 0 ? history : downgradeToUnknown(history),
       ...(nodesRanAsPlanned ? audit.verdicts : audit.verdicts.map(downgradeToUnknown)),
+      ...(found.length === 0 ? oracles : oracles.map(downgradeToUnknown)),
     ],
     contradictions: found,
     areAlarmsEvidence: nodesRanAsPlanned,

@@ -13,6 +13,7 @@ import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
+import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
@@ -57,6 +58,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const testimony = discountUnsupported({
     history: { checker: workload.checker, verdict: clientsView },
     audit,
+    oracles: judgeRecords({ nodes: plan.nodes, ops, records: observations?.records ?? {}, profile, audit }),
     contradictions: checkRecord({ plan, profile, ops, observations }),
     mishaps: observations?.mishaps ?? [],
   });

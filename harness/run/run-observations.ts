@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import type { NodeRecords } from '#checker';
 import type { CollectedNode, StepOutcome, UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
@@ -21,6 +22,8 @@ export type RunObservations = Readonly<{
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string }>[];
+  /** For the oracles. Absent: the built-in node, or an older run. */
+  records?: NodeRecords;
   /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];

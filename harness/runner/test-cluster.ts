@@ -4,10 +4,13 @@ import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import { DigestSamples } from '../run/digest-samples.ts';
 import { readAllKeys } from '../run/final-reads.ts';
 import { tryFinalWrites } from '../run/final-writes.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
+import { NodeReports } from '../run/node-reports.ts';
+import { readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
@@ -31,18 +34,29 @@ const timeouts = {
   steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
 } as const;
 
+/** For oracles, a node that lags is no violation, so it is not worth a long wait. */
+const laggingMsMax = 3000;
+
 /** Steps 4 to 8: everything that needs a cluster. Writes the history and the observations of the run. */
 export async function testCluster(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, system, profile, stop, abandon, observe } = execution;
   const stopOrAbandon = AbortSignal.any([stop, abandon]);
-  const { script } = profile;
+  const { script, oracles, agreeMs } = profile;
+  const reports = oracles === undefined ? null : new NodeReports(system);
 
   const workload = await workloadOfRun(plan, profile);
 
   observe({ kind: 'phase', phase: 'start' });
   await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
-  await using cluster = await startCluster(run, execution, stopOrAbandon);
-  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums: system.quorums, observe });
+  await using cluster = await startCluster(run, { ...execution, system: reports?.system ?? system }, stopOrAbandon);
+  if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
+  const samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
+  const observeAll: RunObserver = (event) => {
+    if (event.kind === 'op') samples?.take(event.op);
+    observe(event);
+  };
+  const { quorums } = system;
+  await using stage = new RunStage({ run, plan, profile, workload, cluster, quorums, observe: observeAll });
   const watch = new ClusterWatch(cluster, observe);
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad();
@@ -50,12 +64,15 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   observe({ kind: 'phase', phase: 'workload' });
   const steps = script === undefined ? null : await script.perform({ ...stage.forPlay, signal: stopOrAbandon });
   const perform = (): Promise<readonly number[]> =>
-    whileWatching([watch, guard, load], { clock: cluster.clock, signal: abandon }, () =>
-      runWorkload(stage, {
-        firstProcess: script?.operations ?? 0,
-        readyTimeoutMs: timeoutsOf(execution).readyMs,
-        signal: stopOrAbandon,
-      }),
+    whileWatching(
+      [watch, guard, load, ...(samples === null ? [] : [samples])],
+      { clock: cluster.clock, signal: abandon },
+      () =>
+        runWorkload(stage, {
+          firstProcess: script?.operations ?? 0,
+          readyTimeoutMs: timeoutsOf(execution).readyMs,
+          signal: stopOrAbandon,
+        }),
     );
   const processes = await (profile.receipts === undefined
     ? perform()
@@ -69,24 +86,37 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   observe({ kind: 'phase', phase: 'final reads' });
   const idle = await tryFinalWrites(stage, { processes, signal: stopOrAbandon });
   // An interrupted run waits too, because its final reads could otherwise convict a correct system.
-  if (profile.agreeMs !== undefined) await cluster.clock.sleep(profile.agreeMs, abandon);
+  if (agreeMs !== undefined) await cluster.clock.sleep(agreeMs, abandon);
+  // They come first, because other reads may repair a replica.
+  const localReads =
+    oracles?.hasLocalReads === true && agreeMs !== undefined && notReady === null && !stop.aborted
+      ? await readLocally(cluster, { keys: [...stage.keys], agreeMs, signal: abandon })
+      : null;
   load.look();
   const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, signal: abandon });
   load.look();
-  const digests = system.digest === undefined ? null : await waitForDigests(cluster, digestsMs, abandon);
+  const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
+  const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
   await watch.look();
   guard.look();
 
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(run.files.directory, await cluster.collect(abandon));
   const mishaps = cluster.mishaps?.() ?? [];
+  const assertions = cluster.assertions?.() ?? [];
+  const records = {
+    ...reports?.records,
+    ...(localReads && { localReads }),
+    ...(assertions.length > 0 && { assertions }),
+  };
   const observations: RunObservations = {
     version: 1,
     isInterrupted: stop.aborted,
     steps,
     final,
     notReady,
-    digests,
+    digests: reports === null ? digests : null,
+    ...(Object.keys(records).length > 0 && { records }),
     alarms: watch.alarms(),
     leaders: watch.leaders.all,
     unexpectedExits: cluster.unexpectedExits(),

@@ -23,6 +23,8 @@ export type HuntedSystem = Readonly<{
   runs: Readonly<Record<VerdictKind, number>>;
   /** The number of different situations of each sort. */
   reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
+  /** The messages of the assertions that should be true at some time. Absent: the nodes have none. */
+  assertions?: Readonly<{ met: readonly string[]; neverTrue: readonly string[] }>;
   tried: Tried;
   /** The number of the last run that reached a new situation. */
   lastNewsRun: number;
@@ -56,6 +58,10 @@ export function huntedSystem(
 ): HuntedSystem {
   const { verdict, counts, failure, reached } = hunted;
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
+  const goals = [...reached].flatMap((text) => /^goal: (.*)/s.exec(text)?.[1] ?? []).toSorted();
+  const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
+    reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
+  );
   const command = (name: string): string =>
     `npx ballotproof ${name} ${shellQuoted(failure?.directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
@@ -81,6 +87,7 @@ export function huntedSystem(
     ...rest,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
+    ...(goals.length > 0 && { assertions: { met, neverTrue } }),
     failures: failure === null ? [] : [{ ...reported(failure), ...commands }],
     unknown: unknown.map(reported),
     ...(repeats !== null && {
@@ -100,7 +107,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
     ...(failures.length === 0
-      ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...newsLines(hunted)]
+      ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...assertionLines(hunted), ...newsLines(hunted)]
       : []),
     ...repeatLines(hunted),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
@@ -122,6 +129,15 @@ function untriedLines({ faults, workloads }: Untried): readonly string[] {
   return [
     ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
     ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
+  ];
+}
+
+function assertionLines({ assertions }: HuntedSystem): readonly string[] {
+  if (assertions === undefined) return [];
+  const { met, neverTrue } = assertions;
+  return [
+    `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,
+    ...neverTrue.map((message) => `  Never true: ${message}`),
   ];
 }
 

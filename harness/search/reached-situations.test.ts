@@ -6,7 +6,7 @@ import { readHistory } from '#checker';
 import { runFiles } from '../run/run-store.ts';
 import { reachedSituations } from './reached-situations.ts';
 
-test('a run reaches changes of leader during a fault, and kinds of errors and log lines', async () => {
+test('a run reaches changes of leader during a fault, kinds of errors and log lines, and assertions', async () => {
   const files = runFiles(mkdtempSync(join(tmpdir(), 'reached-')));
   onTestFinished(() => rmSync(files.directory, { recursive: true, force: true }));
   const window = (number: number, kind: string) =>
@@ -28,7 +28,13 @@ test('a run reaches changes of leader during a fault, and kinds of errors and lo
     { text: 'left', startMs: 4000, endMs: 10_000 },
     { text: 'right', startMs: 12_000, endMs: 20_000 },
   ];
-  writeFileSync(files.observations, JSON.stringify({ leaders }));
+  const assertions = ['true', 'false'].map((result) => ({
+    message: `is ${result}`,
+    kind: 'sometimes',
+    result,
+    mustHit: true,
+  }));
+  writeFileSync(files.observations, JSON.stringify({ leaders, records: { assertions } }));
   mkdirSync(join(files.nodes, 'left'), { recursive: true });
   const log = [
     '2026-11-22T01:49:15Z 8e9e05c5 votes for left in term 2, see /tmp/run-a/wal',
@@ -41,5 +47,8 @@ test('a run reaches changes of leader during a fault, and kinds of errors and lo
     'error: read fail refused',
     'log: votes for in term see',
     'log: lost the leader',
+    'goal: is true',
+    'goal: is false',
+    'met: is true',
   ]);
 });

@@ -1,4 +1,4 @@
-import type { Op } from '#checker';
+import { assertionGoals, type Op } from '#checker';
 import { maskedText } from '#foundation';
 import { faultWindows } from '../judge/fault-windows.ts';
 import { LogLines } from '../report/page/log-lines.ts';
@@ -10,7 +10,10 @@ const linesMax = 20_000;
 /** A log that prints random words must not fill the memory. */
 const kindsMax = 500;
 
-/** The situations of a stored run: changes of leader by kind of fault, kinds of client errors, and kinds of log lines. */
+/**
+ * The situations of a stored run: changes of leader by kind of fault, kinds of client errors, kinds of log lines, and the assertions that
+ * should be true at some time (`goal`) and that were (`met`).
+ */
 export function reachedSituations(files: RunFiles, ops: readonly Op[], nodes: readonly string[]): readonly string[] {
   const observations = (readJson(files.observations) ?? null) as RunObservations | null;
   const changesNs = (observations?.leaders ?? [])
@@ -22,7 +25,9 @@ export function reachedSituations(files: RunFiles, ops: readonly Op[], nodes: re
   const errors = new Set(ops.flatMap(({ type, f, error }) => (error === undefined ? [] : `${f} ${type} ${error}`)));
   const logs = nodeFiles(files, nodes, observations).flatMap(({ log }) => (log === null ? [] : logKinds(log, nodes)));
   const errorKinds = new Set([...errors].map((error) => `error: ${maskedText(error, nodes)}`));
-  return [...new Set([...changes, ...[...errorKinds].slice(0, kindsMax), ...logs])];
+  const { wanted, met } = assertionGoals(observations?.records?.assertions ?? []);
+  const goals = [...wanted.map((message) => `goal: ${message}`), ...met.map((message) => `met: ${message}`)];
+  return [...new Set([...changes, ...[...errorKinds].slice(0, kindsMax), ...logs, ...goals])];
 }
 
 function logKinds(path: string, nodes: readonly string[]): readonly string[] {

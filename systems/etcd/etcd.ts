@@ -5,6 +5,7 @@ import { etcdProcess } from './etcd-process.ts';
 import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
 import { replaceMember } from './replace-member.ts';
+import { stateHash } from './state-hash.ts';
 import { upgrade } from './upgrade.ts';
 import { watchClient } from './watch-client.ts';
 
@@ -52,6 +53,9 @@ export const etcd: SystemDefinition = defineSystem({
     const { leader, header } = (await askEtcd(at, 'maintenance/status', {}, 500)) as Status;
     return leader === header.member_id;
   },
+  // The status has the term of the last applied entry, which a new leader shares with the old one.
+  leaderLog: 'became leader at term',
+  digest: stateHash,
   needs: 'majority',
   actions: etcdActions,
   customFaults: { 'replace-member': replaceMember, upgrade },

@@ -25,6 +25,8 @@ export type ProjectStart = Readonly<{
   /** The project name. With a suffix, it also names the networks and volumes. */
   name: string;
   labels: Readonly<Record<string, string>>;
+  /** For each node, the folder that gets its assertions. */
+  assertions: ReadonlyMap<string, string>;
   /** An image with `cp`. */
   toolImage: string;
   run: Readonly<{ runId: string; directory: string }>;
@@ -44,7 +46,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
   }
   const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
   for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
-  const project = ownProject(file, { networks, copies, kindOf, labels });
+  const project = ownProject(file, { networks, copies, kindOf, labels, assertions: start.assertions });
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
   const perform: Perform = (args, environment = {}) =>
     runCompose(compose, {

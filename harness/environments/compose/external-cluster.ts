@@ -1,6 +1,7 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
+import { createAssertionFiles } from '../assertion-files.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
@@ -92,8 +93,23 @@ export class ExternalCluster implements ClusterDriver {
     const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
-    const { secrets = {} } = this.#parts.system;
-    await startProject({ docker, variables, source, secrets, name, labels, toolImage, run, announce, signal });
+    const { secrets = {}, nodes } = this.#parts.system;
+    const folderOf = (node: string): string => new NodeFiles(resolve(place.directory, 'nodes', node)).assertions;
+    const assertions = new Map(nodes.map((node) => [node, folderOf(node)]));
+    for (const folder of assertions.values()) createAssertionFiles(folder);
+    await startProject({
+      docker,
+      variables,
+      source,
+      secrets,
+      name,
+      labels,
+      assertions,
+      toolImage,
+      run,
+      announce,
+      signal,
+    });
     const label = [`${clusterLabel}=${name}`, serviceLabel];
     const listed = await docker.listContainers({ all: true, filters: { label } });
     return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));

@@ -80,3 +80,23 @@ test('volumes and networks are private to the run, even external ones with fixed
     volumes: { data: { labels: { run: '1' } }, 'run-copy-1': { external: true, name: 'run-copy-1' } },
   });
 });
+
+test('a node gets a folder for its assertions, and keeps its own variables', () => {
+  const services = {
+    listed: { environment: ['A', 'ANTITHESIS_OUTPUT_DIR=/own'] },
+    mapped: { environment: { A: '1' } },
+    proxy: {},
+  };
+  const assertions = new Map(['listed', 'mapped'].map((node) => [node, `/run/${node}`]));
+  const { listed, mapped, proxy } = ownProject({ name: 'shop', services }, { ...parts, assertions }).services;
+  const target = '/ballotproof-assertions';
+  expect(listed?.['environment']).toEqual([
+    `ANTITHESIS_SDK_LOCAL_OUTPUT=${target}/local.jsonl`,
+    ...services.listed.environment,
+  ]);
+  expect(mapped).toMatchObject({
+    environment: { A: '1', ANTITHESIS_OUTPUT_DIR: target },
+    volumes: [{ type: 'bind', source: '/run/mapped', target }],
+  });
+  expect(proxy).not.toHaveProperty('volumes');
+});

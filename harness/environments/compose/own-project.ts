@@ -1,3 +1,4 @@
+import { assertionVariables } from '../assertion-files.ts';
 import { buildOf, ownImage } from './built-images.ts';
 import {
   type ComposeFile,
@@ -18,6 +19,8 @@ export type OwnProjectParts = Readonly<{
   /** Maps each host folder that a container may write to, to the volume with its copy. */
   copies: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
+  /** For each service that is a node, the folder of this machine that gets its assertions (default: none). */
+  assertions?: ReadonlyMap<string, string>;
   /** The labels for everything that the project creates. */
   labels: Readonly<Record<string, string>>;
 }>;
@@ -32,7 +35,10 @@ export function ownProject(file: ComposeFile, parts: OwnProjectParts): ComposeFi
   return {
     ...others,
     services: Object.fromEntries(
-      Object.entries(file.services).map(([name, service]) => [name, ownService(service, { ...parts, file, name })]),
+      Object.entries(file.services).map(([name, service]) => [
+        name,
+        withAssertions(ownService(service, { ...parts, file, name }), parts.assertions?.get(name)),
+      ]),
     ),
     networks: Object.fromEntries(
       Object.entries(networks).map(([key, { name }]) => [key, { external: true, name }] as const),
@@ -72,6 +78,20 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
       [publishedLabel]: listedMappings(service).join(','),
     },
   };
+}
+
+const assertionsInside = '/ballotproof-assertions';
+
+/** Variables that the service sets itself are kept. Its environment is a list of `name=value`, or a map. */
+function withAssertions(service: ComposeService, folder: string | undefined): ComposeService {
+  if (folder === undefined) return service;
+  const { environment: own, volumes = [] } = service;
+  const added = assertionVariables(assertionsInside);
+  const isSet = (name: string): boolean => name in labelsIn(own);
+  const environment = Array.isArray(own)
+    ? [...Object.entries(added).flatMap(([name, value]) => (isSet(name) ? [] : `${name}=${value}`)), ...own.map(String)]
+    : { ...added, ...labelsIn(own) };
+  return { ...service, environment, volumes: [...volumes, { type: 'bind', source: folder, target: assertionsInside }] };
 }
 
 /** The names that the container has in the user's own project become aliases, because peers may use them. */

@@ -10,8 +10,10 @@ import { installedInImage } from './node-image.ts';
 /** The directory of the node on this machine, as the container sees it. */
 export const directoryInside = '/node';
 
+/** The files of the node, as the container sees them. */
+export const filesInside: NodeFiles = new NodeFiles(directoryInside);
+
 const scriptName = 'start.sh';
-const filesInside = new NodeFiles(directoryInside);
 /** Outside the run's directory, because a script may contain secrets. */
 const privateScript = '/.ballotproof-start.sh';
 

@@ -1,10 +1,18 @@
 import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { System } from '#interfaces';
+import { assertionVariables } from '../assertion-files.ts';
 import type { NodeClocks } from '../clock/index.ts';
 import { NodeDisk } from '../disk/index.ts';
 import type { NodeFiles } from '../node-files.ts';
-import { type ContainerStart, copyFiles, directoryInside, scriptOf, startOptions } from './container-start.ts';
+import {
+  type ContainerStart,
+  copyFiles,
+  directoryInside,
+  filesInside,
+  scriptOf,
+  startOptions,
+} from './container-start.ts';
 import type { Holder } from './holder.ts';
 import { diskBinds, fillFromImage } from './image-disk.ts';
 import { refusedStart } from './refused-start.ts';
@@ -78,14 +86,13 @@ function containerOptions(
 ): Docker.ContainerCreateOptions {
   const { holder, name, image, setup, place, labels } = parts;
   const { HostConfig, ...command } = startOptions(parts);
+  const variables = { ...assertionVariables(filesInside.assertions), ...setup.environment(place), ...clocks.variables };
   return {
     name,
     Image: image,
     Labels: { ...labels },
     ...command,
-    Env: Object.entries({ ...setup.environment(place), ...clocks.variables }).map(
-      ([variable, value]) => `${variable}=${value}`,
-    ),
+    Env: Object.entries(variables).map(([variable, value]) => `${variable}=${value}`),
     HostConfig: {
       ...HostConfig,
       NetworkMode: `container:${holder.id}`,

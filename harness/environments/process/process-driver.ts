@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
 import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#interfaces';
+import { assertionVariables } from '../assertion-files.ts';
 import {
   type ClockAgent,
   type ClockInterposition,
@@ -147,7 +148,13 @@ export class ProcessDriver implements NodeDriver {
     const spawned = await spawnNode({
       ...command,
       node,
-      env: { ...command.env, ...owned.environment, ...this.clocks.variables, [nodeVariable]: this.#mark },
+      env: {
+        ...assertionVariables(this.files.assertions),
+        ...command.env,
+        ...owned.environment,
+        ...this.clocks.variables,
+        [nodeVariable]: this.#mark,
+      },
       secrets: system.secrets ?? {},
       logPath: this.files.log,
       isGroup: system.isOneProcess !== true,

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
 import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
+import { assertionVariables } from '../assertion-files.ts';
 import { NodeClocks, type ServerClocks } from '../clock/index.ts';
 import type { FaultyDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
@@ -75,7 +76,8 @@ export class SupervisedDriver implements NodeDriver {
         Object.keys(namedPorts).map((name) => [name, byNode(({ named }) => `${host}:${named[name]}`)]),
       ),
     });
-    ask('start', node, { ...command, env: nodeVariables(node, command) });
+    const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command) };
+    ask('start', node, { ...command, env });
     return { exited: events.exitOf(node) };
   }
 

@@ -1,0 +1,46 @@
+import { counted } from '#foundation';
+import { held, type OracleVerdict, type RunRecords, type SeenAssertion, violated } from './oracle.ts';
+
+/** No `always` is false and no `unreachable` is reached. Each assertion that fails is a check of its own, with its own fingerprint. */
+export function assertionsHold({ assertions = [], allowedAssertions = [] }: RunRecords): readonly OracleVerdict[] {
+  if (assertions.length === 0) return [];
+  const failed = Map.groupBy(assertions.filter(isFailure), ({ message }) => message);
+  const messages = [...failed.keys()].toSorted();
+  const violations = messages
+    .filter((message) => !allowedAssertions.includes(message))
+    .map((message) => violation(message, failed.get(message) ?? []));
+  if (violations.length > 0) return violations;
+  const reached = new Set(assertions.flatMap(({ result, message }) => (result === 'declared' ? [] : message)));
+  const except = messages.length === 0 ? '' : `, except those that "allowedAssertions" excuses: ${quoted(messages)}`;
+  return [held('assertions', `The nodes reached ${counted(reached.size, 'assertion')}. None failed${except}.`)];
+}
+
+/** The messages of the assertions that some run should make true, and of those that were true. */
+export function assertionGoals(
+  assertions: readonly SeenAssertion[],
+): Readonly<{ wanted: readonly string[]; met: readonly string[] }> {
+  const goals = assertions.filter(({ mustHit }) => mustHit);
+  const met = goals.filter(({ kind, result }) => (kind === 'sometimes' ? result === 'true' : result !== 'declared'));
+  const messagesOf = (some: typeof goals): readonly string[] => [...new Set(some.map(({ message }) => message))];
+  return { wanted: messagesOf(goals), met: messagesOf(met) };
+}
+
+function isFailure({ kind, result }: SeenAssertion): boolean {
+  return kind === 'unreachable' ? result !== 'declared' : kind === 'always' && result === 'false';
+}
+
+function violation(message: string, failures: readonly SeenAssertion[]): OracleVerdict {
+  const { kind, place = '', details = '' } = failures[0] ?? {};
+  const nodes = [...new Set(failures.map(({ node }) => node))].join(', ');
+  const sentence = [
+    `${quoted([message])} was ${kind === 'unreachable' ? 'reached' : 'false'} on ${nodes}`,
+    place === '' ? '' : `, at ${place}`,
+    details === '' ? '' : `, with ${details}`,
+  ].join('');
+  // Fingerprints ignore what is in double quotes and in parentheses.
+  return violated(`assertion [${message.replaceAll(/["()]/g, '')}]`, 'Failed assertion', `${sentence}.`);
+}
+
+function quoted(messages: readonly string[]): string {
+  return messages.map((message) => `"${message}"`).join(', ');
+}
