@@ -58,7 +58,7 @@ test('a command runs in the folder of the definition, or else in the container, 
   await attempt(definition, { number: 1 });
   expect(readFileSync(join(folder, 'said'), 'utf8')).toBe('n2 7000 a long secret\n');
   await expect(attempt(definition)).rejects.toThrow(/^the command exited with status 2: n2 7000 (?!a long)/);
-  const runBeside = vi.fn(async (_script: string) => '');
+  const runBeside = vi.fn<(script: string) => Promise<string>>(async () => '');
   await attempt(definition, { runBeside });
   expect(runBeside.mock.calls).toEqual([[expect.stringMatching(/^echo n2 7000 "\$\{TOKEN/)]]);
 });

@@ -43,6 +43,7 @@ test.each([
   [{ versions: { conda: ['shop'] } }, { runsImage: true }, { version: '3.10' }],
   [{ versions: { conda: ['shop'] } }, { runsImage: true, image: 'other:1' }, { image: 'other:1' }],
   [{ versions: { conda: ['shop'] } }, {}, {}],
+  [{ versions: { conda: ['shop'] } }, { isUnpacked: true }, { version: '3.10' }],
 ])('%j with %j has only what the nodes really run: %j', async (keys, run, known) => {
   const version = await systemVersion(loaded('absent/shop.yaml', keys), {
     ...nodes,

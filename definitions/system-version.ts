@@ -5,13 +5,13 @@ import type { Settings } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { imageSource } from './nodes/versions.ts';
 
-/** `image`: the value of `--image`. */
-type Nodes = Readonly<{ settings: Settings; image: string | null; runsImage: boolean }>;
+/** `image`: the value of `--image`. `isUnpacked`: the nodes run the unpacked programs of their version (default: false). */
+type Nodes = Readonly<{ settings: Settings; image: string | null; runsImage: boolean; isUnpacked?: boolean }>;
 
 /** What is known about the code that the nodes of a run execute. */
 export async function systemVersion(
   { name, source, definition, isBundled = false }: LoadedDefinition,
-  { settings, image: asked, runsImage }: Nodes,
+  { settings, image: asked, runsImage, isUnpacked = false }: Nodes,
 ): Promise<SystemVersion> {
   // The folder of a bundled definition has the commit of Ballotproof.
   const commit = isBundled ? null : await commitOf(dirname(source));
@@ -19,7 +19,7 @@ export async function systemVersion(
   const { version = '' } = settings;
   // A version that selects the image says nothing about an installed program, or about another image.
   const selectsImage = definition.versions !== undefined || definition.image?.includes('{version}') === true;
-  const isInUse = !selectsImage || (runsImage && asked === null);
+  const isInUse = !selectsImage || isUnpacked || (runsImage && asked === null);
   return {
     name,
     ...(commit !== null && { commit }),

@@ -87,6 +87,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     open: (plan) => {
       const { system, nodes, workload } = plan;
       const settings = { ...defaultSettings(definition), ...system.set };
+      const unpackedVersion = traitsOf(plan.environment).isVirtual ? system.set['version'] : undefined;
       return {
         plan,
         system: definedSystem({
@@ -96,6 +97,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
           nodes,
           workload,
           image: system.image,
+          unpackedVersion,
           quorums: declaredQuorums(system),
         }),
         profile: {
@@ -104,6 +106,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
             systemVersion(loaded, {
               settings,
               image: system.image,
+              isUnpacked: unpackedVersion !== undefined && definition.versions !== undefined,
               runsImage: nodeForm(definition, plan.environment) === 'image',
             }),
         },
@@ -177,7 +180,7 @@ function planned(
   const set = chosenSettings(given.set ?? [], definition, name);
   const { isVirtual } = traitsOf(given.environment);
   const form = nodeForm(definition, given.environment);
-  refuseVersion(definition, set, { image: given.image, form });
+  refuseVersion(definition, set, { image: given.image, form, isVirtual });
   // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
   const ignoresImage = !isVirtual && !isBundled;
   if (given.image !== undefined && form !== 'image' && !ignoresImage) {

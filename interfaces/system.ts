@@ -179,6 +179,8 @@ export type ProcessStart = NodeStart &
 /** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
   command(start: ProcessStart): Command;
+  /** The packages whose programs a simulation puts first on the PATH; absent: the nodes run those of this machine. */
+  readonly version?: VersionSource;
   /** The names of further ports on which a node listens (default: none). */
   readonly portNames?: readonly string[];
   /** For a node that chooses its ports and prints them: the ports in a line of its log; null for other lines. */

@@ -37,6 +37,8 @@ export type DefinedSystemParts = Readonly<{
   workload: string;
   /** Overrides the image of the definition; null: no override. */
   image: string | null;
+  /** The value of `--set version`, if the nodes run its unpacked programs (default: they do not). */
+  unpackedVersion?: string | undefined;
   /** The declared quorums with which the nodes start (default: none). */
   quorums?: QuorumSystem | null;
 }>;
@@ -211,13 +213,14 @@ function containerSetup(
 }
 
 function processSetup(
-  { name, definition, nodes }: DefinedSystemParts,
+  { name, definition, nodes, unpackedVersion: version }: DefinedSystemParts,
   secrets: Secrets,
   chosenOf: (node: string) => Settings,
 ): ProcessSetup {
-  const { process, environment } = definition;
+  const { process, environment, versions } = definition;
   const called = caller(name, secrets);
   return {
+    ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
     portNames: Object.keys(definition.ports ?? {}),
     command: ({ node, listen, peers, dataDirectory, isFirst, namedPorts = {}, advertised = {} }) => {
       const at: LocalNode = {

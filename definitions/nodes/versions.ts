@@ -37,7 +37,7 @@ export function hasDefaultVersion({ versions, settings: { version = '' } = {} }:
 export function refuseVersion(
   { versions, compose, containers }: SystemDefinition,
   { version }: Settings,
-  { image, form }: Readonly<{ image?: string | undefined; form: NodeForm }>,
+  { image, form, isVirtual }: Readonly<{ image?: string | undefined; form: NodeForm; isVirtual: boolean }>,
 ): void {
   if (versions === undefined || version === undefined) return;
   if (!versionNumber.test(version))
@@ -45,7 +45,8 @@ export function refuseVersion(
   if (image !== undefined) throw new UsageError('--set version and --image cannot be combined; remove one of them.');
   if ((compose ?? containers) !== undefined)
     throw new UsageError('--set version does not work for nodes that are defined elsewhere.');
-  if (form !== 'image') throw new UsageError('--set version selects an image; use --environment docker.');
+  if (form !== 'image' && !isVirtual)
+    throw new UsageError('--set version does not work on processes; use --environment docker or sim.');
 }
 
 /** The image for the settings of a run. `asked`: the value of `--image`. Null: the definition has none. */

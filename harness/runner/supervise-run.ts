@@ -2,9 +2,11 @@ import { homedir } from 'node:os';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
+import type { System } from '#interfaces';
 import { type Gap, places, type SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
 import { paddedPath, passedVariables, runSupervisor } from '../environments/supervised/index.ts';
+import type { UnpackedVersion } from '../environments/supervised/unpacked-version.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -37,7 +39,8 @@ export async function superviseRun(
   untilMs: number | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
-  const variables = passedVariables();
+  const unpacked = await unpack(system, AbortSignal.any([stop, abandon]));
+  const variables = passedVariables(unpacked?.programs);
   const PATH = paddedPath(variables['PATH'] ?? ''); // client programs inherit it
   // One thread and one seed for Math.random, so that the clients repeat too.
   const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
@@ -79,8 +82,25 @@ export async function superviseRun(
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
-  writeJson(files.simulation, await simulationRecord(end, variables));
+  const record = await simulationRecord(end, variables);
+  // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
+  const isUnused =
+    unpacked !== null && !Object.keys(record.files).some((path) => path.startsWith(`${unpacked.folder}/`));
+  if (isUnused && untilMs === null) {
+    throw new UsageError(
+      `--set version: ${system.name} ran no program of ${unpacked.folder}. Its command has to find one on the PATH; or use --environment docker.`,
+    );
+  }
+  writeJson(files.simulation, record);
   return end;
+}
+
+/** The version that the nodes run; null: the programs of this machine. */
+async function unpack({ name, process: setup }: System, signal: AbortSignal): Promise<UnpackedVersion | null> {
+  if (setup?.version === undefined) return null;
+  const { unpackedVersion } = await import('../environments/supervised/unpacked-version.ts'); // few runs need it
+  const announce = (line: string): void => void process.stderr.write(`${line}\n`);
+  return unpackedVersion({ system: name, source: setup.version, announce, signal });
 }
 
 /** Adds the possible causes of a failure: the notable gaps, and all those of the nodes that its sentence names. */

@@ -9,10 +9,13 @@ const passed = 'PATH LD_LIBRARY_PATH JAVA_HOME CLASSPATH PYTHONPATH PYTHONHOME N
 /** A longer variable moves the memory of a program, and with it the moments at which it collects garbage. */
 const pathBytes = 2048;
 
-/** The variables of this process that every simulated node gets. PATH has no links, because a simulation has its own /run. */
-export function passedVariables(): Variables {
+/**
+ * The variables of this process that every simulated node gets. PATH begins with the folders `first`. It has no links, because a simulation
+ * has its own /run.
+ */
+export function passedVariables(first: readonly string[] = []): Variables {
   const packages = packagesFolder();
-  const folders = (process.env['PATH'] ?? '').split(':').flatMap((folder) => {
+  const folders = [...first, ...(process.env['PATH'] ?? '').split(':')].flatMap((folder) => {
     try {
       const real = realpathSync(folder);
       return packages !== null && real.startsWith(`${packages}/`)

@@ -4,11 +4,12 @@ import { join, relative } from 'node:path';
 import { execa } from 'execa';
 import type { ContextFile } from '../build-image.ts';
 import { failureLines } from '../failure-lines.ts';
-import { type VersionBuild, versionFile } from './version-build.ts';
+import { type Installed, type VersionBuild, type VersionRequest, versionFile } from './version-build.ts';
 import { nearestVersions, newestMatch } from './version-numbers.ts';
 
 /** Programs such as PostgreSQL have this path built in, so micromamba rewrites them for it. */
 const prefix = '/opt/conda';
+const baseGlibc = '2.36';
 const timeoutMinutes = 30;
 /** Files that only a compiler or a reader needs. */
 const unused = /^(include|man|share\/(doc|man|info))\/|\.a$/;
@@ -20,25 +21,17 @@ const noMicromamba =
  * otherwise why conda-forge cannot provide the version.
  */
 export async function condaBuild(request: VersionBuild): Promise<string | null> {
-  const { packages, version, base, build } = request;
-  const [main = '', ...others] = packages;
-  const found = await micromamba(['search', '--json', main], request);
-  if ('problem' in found) return found.problem;
-  const offered = versionsIn(found.output);
-  const exact = newestMatch(version, offered);
-  if (offered.length === 0) return `conda-forge has no package ${main} for this processor`;
-  if (exact === null) return `the nearest on conda-forge: ${nearestVersions(version, offered).join(', ')}`;
+  const { packages, base, build } = request;
   const folder = await mkdtemp(join(tmpdir(), 'ballotproof-conda-'));
   try {
     const installed = join(folder, 'conda');
-    const place = ['--prefix', installed, '--relocate-prefix', prefix];
-    const created = await micromamba(['create', '--yes', '--quiet', ...place, `${main}==${exact}`, ...others], request);
+    const created = await condaInstall(request, { installed, prefix, glibc: baseGlibc });
     if ('problem' in created) return created.problem;
     const dockerfile = [
       `FROM ${base}`,
       `COPY conda ${prefix}`,
       `ENV PATH=${prefix}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
-      `RUN echo '${main} ${exact} from conda-forge' >${versionFile}\n`,
+      `RUN echo '${packages[0]} ${created.exact} from conda-forge' >${versionFile}\n`,
     ].join('\n');
     const failure = await build(contextFiles(dockerfile, installed));
     return failure === null ? null : `the build with conda-forge's package failed: ${failure.error}`;
@@ -47,16 +40,39 @@ export async function condaBuild(request: VersionBuild): Promise<string | null> 
   }
 }
 
+/** Installs a version into the new folder `installed`, for use at the path `prefix`. `glibc`: its version there (default: as here). */
+export async function condaInstall(
+  request: VersionRequest,
+  { installed, prefix: used, glibc }: Readonly<{ installed: string; prefix: string; glibc?: string }>,
+): Promise<Installed> {
+  const { packages, version } = request;
+  const [main = '', ...others] = packages;
+  const found = await micromamba(['search', '--json', main], request, glibc);
+  if ('problem' in found) return found;
+  const offered = versionsIn(found.output);
+  const exact = newestMatch(version, offered);
+  if (offered.length === 0) return { problem: `conda-forge has no package ${main} for this processor` };
+  if (exact === null) return { problem: `the nearest on conda-forge: ${nearestVersions(version, offered).join(', ')}` };
+  const place = ['--prefix', installed, '--relocate-prefix', used];
+  const created = await micromamba(
+    ['create', '--yes', '--quiet', ...place, `${main}==${exact}`, ...others],
+    request,
+    glibc,
+  );
+  return 'problem' in created ? created : { exact };
+}
+
 /** Runs micromamba for the image's platform, which may differ from this machine's. */
 async function micromamba(
   args: readonly string[],
-  { architecture, signal }: VersionBuild,
+  { architecture, signal }: VersionRequest,
+  glibc: string | undefined,
 ): Promise<Readonly<{ output: string }> | Readonly<{ problem: string }>> {
   const platform = { x64: 'linux-64', arm64: 'linux-aarch64' }[architecture] ?? `linux-${architecture}`;
   const source = ['--override-channels', '--channel', 'conda-forge', '--platform', platform];
   const ended = await execa('micromamba', [...args, ...source], {
     cancelSignal: signal,
-    env: { CONDA_OVERRIDE_GLIBC: '2.36' }, // that of the base image
+    env: glibc === undefined ? {} : { CONDA_OVERRIDE_GLIBC: glibc },
     stdin: 'ignore',
     timeout: timeoutMinutes * 60_000,
     reject: false,

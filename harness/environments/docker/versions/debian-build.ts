@@ -1,7 +1,7 @@
 import { type VersionBuild, versionFile } from './version-build.ts';
 
 /** The release of the base image comes first. */
-const suites = ['bookworm', 'trixie', 'sid'];
+export const debianSuites: readonly string[] = ['bookworm', 'trixie', 'sid'];
 /** Starts the line in which the script says what each release has. */
 const offerMark = 'offered:';
 
@@ -27,8 +27,8 @@ export async function debianBuild({ packages, version, base, build }: VersionBui
   const [main = '', ...others] = packages;
   const install = ['apt-get install -y --no-install-recommends', `${main}=$full`, ...others].join(' ');
   const script = [
-    `for suite in ${suites.join(' ')}; do`,
-    `[ $suite = ${suites[0]} ] || echo "deb http://deb.debian.org/debian $suite main" >/etc/apt/sources.list.d/later.list;`,
+    `for suite in ${debianSuites.join(' ')}; do`,
+    `[ $suite = ${debianSuites[0]} ] || echo "deb http://deb.debian.org/debian $suite main" >/etc/apt/sources.list.d/later.list;`,
     'if ! apt-get update -qq --error-on=any -o Acquire::Languages=none >/tmp/apt 2>&1; then',
     `told="$told, $suite cannot be read ($(grep -m 1 ^E: /tmp/apt | sed 's/^E: //; s/[.] .*//' | cut -c -200))"; continue; fi;`,
     `full=$(apt-cache madison ${main} | grep -m 1 " $suite" | cut -d '|' -f 2 | tr -d ' ');`,

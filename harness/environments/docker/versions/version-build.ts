@@ -4,13 +4,21 @@ import type { BuildComplaint, ContextFile } from '../build-image.ts';
 export const versionFile = '/etc/ballotproof-version';
 
 /** A request to one source of packages. The first of `packages` must have `version`. */
-export type VersionBuild = Readonly<{
+export type VersionRequest = Readonly<{
   packages: readonly string[];
   version: string;
-  /** The image to build on. */
-  base: string;
   architecture: string;
   signal: AbortSignal;
-  /** Builds the image. Null: it succeeded. */
-  build: (files: Iterable<ContextFile> | AsyncIterable<ContextFile>) => Promise<BuildComplaint | null>;
 }>;
+
+/** The version that a source has installed, or why it cannot. */
+export type Installed = Readonly<{ exact: string }> | Readonly<{ problem: string }>;
+
+/** A request for an image. */
+export type VersionBuild = VersionRequest &
+  Readonly<{
+    /** The image to build on. */
+    base: string;
+    /** Builds the image. Null: it succeeded. */
+    build: (files: Iterable<ContextFile> | AsyncIterable<ContextFile>) => Promise<BuildComplaint | null>;
+  }>;
