@@ -69,6 +69,7 @@ export type EndReason =
 export type ControllerEvent =
   | Readonly<{ kind: 'exited'; node: string; exit: Exit }>
   | Readonly<{ kind: 'stop' }>
+  | Readonly<{ kind: 'hit'; node: string }>
   | NodeEvent;
 
 /** What a program got when it read its clocks, compared with the true time. `reader` null: the clocks are right. */
@@ -118,6 +119,8 @@ export interface Control {
   arm(node: string, rules: readonly CallRule[]): void;
   disarm(node: string): void;
   hits(node: string): readonly RuleHits[];
+  /** Asks for one event `hit`, when the first rule has a hit or the rules are disarmed. */
+  announceHit(node: string): void;
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
   /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */

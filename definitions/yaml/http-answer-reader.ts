@@ -96,8 +96,13 @@ export class HttpAnswerReader {
       case 'chunk-end':
         if (line !== '') throw malformed('a chunk is longer than its size');
         return 'size';
-      default:
+      case 'trailer':
         return line === '' ? 'done' : 'trailer';
+      case 'body':
+      case 'rest':
+      case 'chunk':
+      case 'done':
+        return this.#stage; // these have no lines
     }
   }
 

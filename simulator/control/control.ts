@@ -121,6 +121,7 @@ function controlOf(world: World): Control {
     arm: (node, rules) => world.named(node).rules.arm(rules),
     disarm: (node) => world.named(node).rules.disarm(),
     hits: (node) => world.named(node).rules.hits,
+    announceHit: (node) => world.named(node).rules.announceHit(),
     losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
     watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
     wasRead: (node, byte) => world.named(node).reads.wasRead(byte),

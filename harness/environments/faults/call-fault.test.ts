@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SystemClock } from '#foundation';
-import type { CallRule, SystemCall } from '#interfaces';
+import type { CallRule, NodeCalls, SystemCall } from '#interfaces';
 import { CallFault } from './call-fault.ts';
 import type { FaultyNode } from './faulty-node.ts';
 
@@ -9,7 +9,11 @@ const rule: CallRule = { call: 'sync', files: null, nth: 2, delayMs: 0, outcome:
 const first: SystemCall = { kinds: ['sync'], name: 'fsync', path: 'data/a\nb', isLog: false };
 
 /** Begins a crash of a node that the test controls. */
-async function crashing(state: { isHit: boolean; canDie: boolean }, ending: 'kill' | 'power' = 'kill') {
+async function crashing(
+  state: { isHit: boolean; canDie: boolean },
+  ending: 'kill' | 'power' = 'kill',
+  calls: Partial<NodeCalls> = {},
+) {
   const steps: string[] = [];
   let isAlive = true;
   const node: FaultyNode = {
@@ -18,6 +22,7 @@ async function crashing(state: { isHit: boolean; canDie: boolean }, ending: 'kil
       arm: async () => undefined,
       disarm: async () => undefined,
       hits: async () => [state.isHit ? { count: 1, first } : { count: 0, first: null }],
+      ...calls,
     },
     life: async () => (isAlive ? { key: '1', process: 'pid 7', state: 'S' } : null),
     kill: async () => {
@@ -51,6 +56,21 @@ test('a crash is not effective if the node survives, or if its disk loses nothin
   expect(await survivor.fault.probe(never)).toMatchObject({ effective: false });
   const withoutDisk = await crashing({ isHit: true, canDie: true }, 'power');
   expect(await withoutDisk.fault.probe(never)).toMatchObject({ effective: false });
+});
+
+test('a node that announces its hit is asked only before and after it', async () => {
+  const [state, hit] = [{ isHit: false, canDie: true }, Promise.withResolvers<void>()];
+  let looks = 0;
+  const hits: NodeCalls['hits'] = async () => {
+    looks += 1;
+    return [{ count: Number(state.isHit), first }];
+  };
+  const { steps } = await crashing(state, 'kill', { hits, untilHit: () => hit.promise });
+  await new SystemClock().sleep(50); // timers keep their order, so a look would have come first
+  state.isHit = true;
+  hit.resolve();
+  await expect.poll(() => steps).toEqual(['kill']);
+  expect(looks).toBe(2);
 });
 
 test('without a hit, the window is idle and the node is left alone', async () => {

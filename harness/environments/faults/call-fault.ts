@@ -88,9 +88,12 @@ export class CallFault implements PreparedFault {
 
   async #endAtHit(signal: AbortSignal): Promise<void> {
     const { clock, fault } = this.#parts;
+    const startNs = clock.nowNs();
     while (!(await this.#isHit())) {
-      if (this.#isHealing) return;
-      await clock.sleep(lookEveryMs);
+      if (this.#isHealing || this.#victims.length === 0) return;
+      // Looks are skipped until there is news. The pause after a hit stays, so that the last packets of a node can arrive or not.
+      await Promise.race(this.#victims.map(async ({ calls }) => calls.untilHit?.()));
+      await clock.sleep(lookEveryMs - (Math.round((clock.nowNs() - startNs) / 1e6) % lookEveryMs));
     }
     if (this.#isError) await clock.sleep(afterErrorMs);
     const parts = { ...this.#parts, nodes: this.#victims.map(({ node }) => node), mayHaveExited: this.#isError };

@@ -9,12 +9,15 @@ export class ControllerEvents {
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
+  /** For each node, the wait for the hit of a rule. */
+  readonly #hits = new Map<string, PromiseWithResolvers<void>>();
 
   constructor() {
     createInterface({ input: process.stdin }).on('line', (line) => {
       const event = JSON.parse(line) as ControllerEvent;
       if (event.kind === 'stop') this.#stop.abort();
       else if (event.kind === 'exited') this.#running.get(event.node)?.shift()?.(event.exit);
+      else if (event.kind === 'hit') this.#takeHit(event.node);
       else this.listeners.emit(event);
     });
   }
@@ -27,5 +30,18 @@ export class ControllerEvents {
   /** Call it once for each start. */
   exitOf(node: string): Promise<Exit> {
     return new Promise((resolve) => this.#running.set(node, [...(this.#running.get(node) ?? []), resolve]));
+  }
+
+  /** Resolves when the first rule of the node has a hit, or its rules are disarmed. */
+  hitOf(node: string): Promise<void> {
+    const hit = this.#hits.get(node) ?? Promise.withResolvers<void>();
+    this.#hits.set(node, hit);
+    ask('announceHit', node);
+    return hit.promise;
+  }
+
+  #takeHit(node: string): void {
+    this.#hits.get(node)?.resolve();
+    this.#hits.delete(node);
   }
 }

@@ -55,7 +55,7 @@ export class SupervisedDriver implements NodeDriver {
     this.clocks = new NodeClocks({ node, interposition: null, directory: this.files.directory });
     this.serverClocks = supervisedClocks(node);
     this.disk = supervisedDisk(node);
-    this.calls = supervisedCalls(node);
+    this.calls = supervisedCalls(node, parts.events);
   }
 
   async start(): Promise<Started> {

@@ -7,6 +7,7 @@ import type { ServerClocks } from '../clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../disk/index.ts';
 import type { CuttableLinks } from '../links/cuttable-links.ts';
 import type { PacketLinks, TroubledLinks } from '../links/link-fault.ts';
+import type { ControllerEvents } from './controller-events.ts';
 
 export function supervisedLinks(): CuttableLinks {
   const cuts = new Map<object, readonly Link[]>();
@@ -85,10 +86,11 @@ export function supervisedDisk(node: string): FaultyDisk {
   };
 }
 
-export function supervisedCalls(node: string): NodeCalls {
+export function supervisedCalls(node: string, events: ControllerEvents): NodeCalls {
   return {
     arm: async (rules) => ask('arm', node, rules),
     disarm: async () => ask('disarm', node),
     hits: async () => ask('hits', node),
+    untilHit: () => events.hitOf(node),
   };
 }
