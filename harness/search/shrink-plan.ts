@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type RunResults, writeReport } from '../report/write-report.ts';
-import { readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
 import { operationCount, planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
@@ -55,7 +55,7 @@ export async function shrinkPlan(
   const command = `npx ballotproof replay ${shellQuoted(link)}`;
   const sizeOf = (plan: RunPlan): string => {
     const directory = trials.failureOf(plan)?.directory ?? run.files.directory;
-    return sizeText(plan, run.isSupervised ? operationCount(runFiles(directory)) : null);
+    return sizeText(plan, runFiles(directory), run.isSupervised);
   };
   const keep = (plan: RunPlan): void => {
     pointTo(trials.failureOf(plan)?.directory ?? null, link);
@@ -71,7 +71,8 @@ export async function shrinkPlan(
     : await shrinkCase(first, { search, trials, leftMs, keep });
   const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
   pointTo(directory, link);
-  const faults = directory === null ? [] : await keptFaults(one, trials, Math.min(controlsMax, search.tries));
+  const faults =
+    directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
@@ -95,15 +96,25 @@ export async function shrinkPlan(
   return result;
 }
 
-async function keptFaults(plan: RunPlan, trials: Trials<RunPlan>, controls: number): Promise<readonly KeptFault[]> {
+async function keptFaults(
+  plan: RunPlan,
+  failed: RunFiles,
+  trials: Trials<RunPlan>,
+  controls: number,
+): Promise<readonly KeptFault[]> {
   const faults: KeptFault[] = [];
-  for (const [place, step] of plan.schedule.entries()) {
-    const text = faultText(step.plan);
+  for (const [place, text] of faultTexts(plan, failed).entries()) {
     const isEnough = ({ tries, same }: Tally): boolean => same > 0 || tries >= controls;
     const without = await trials.repeat(withoutWindow(plan, place), `is it needed? Without ${text}`, isEnough);
     faults.push({ window: place + 1, text, isNeeded: without.same === 0 && without.valid > 0, without });
   }
   return faults;
+}
+
+/** A dense plan has more faults than its run, and does not name their true nodes. */
+function faultTexts({ schedule, when }: RunPlan, files: RunFiles): readonly string[] {
+  if (when === undefined) return schedule.map(({ plan }) => faultText(plan));
+  return (readJson(files.results) as RunResults).facts.windows.map(({ text, targets }) => `${text} (${targets})`);
 }
 
 /** The link is relative, so that the store can be moved. */
@@ -114,15 +125,15 @@ function pointTo(directory: string | null, link: string): void {
   renameSync(`${link}.${process.pid}`, link);
 }
 
-/** `operations`: those of its history; null: they differ from run to run. */
-function sizeText(plan: RunPlan, operations: number | null): string {
-  const { schedule, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+/** `isExact`: each run of the plan has the operations of `files`. */
+function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
+  const faults = faultTexts(plan, files).length;
+  const { when, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
   const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
-    counted(schedule.length, 'fault window'),
-    `${timeLimitMs / 1000} s`,
+    ...(when === undefined ? [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`] : [counted(faults, 'fault')]),
     ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
-    ...(operations === null ? [] : [counted(operations, 'operation')]),
+    ...(isExact ? [counted(operationCount(files), 'operation')] : []),
     counted(nodes.length, 'node'),
   ].join(', ');
 }
