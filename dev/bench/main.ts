@@ -20,7 +20,7 @@ import { benchmarkRun, parseRunBenchOptions, runHeading, runLine } from './run-b
 import { measureStarts, startReport } from './start-benchmark.ts';
 
 // `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/contributing/benchmarks.md has their results.
-// Exit status: 0, 1 the measured cost is too high, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
+// Exit status: 0, 1 a cost is too high or an alarm is false, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(255));
 
@@ -42,6 +42,10 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args[0] === 'supervisor' && !args.includes('--help')) {
     const { benchmarkSupervisor } = await import('./supervisor-benchmark.ts');
     return (await benchmarkSupervisor(args.slice(1), console.log)) ? 0 : 1;
+  }
+  if (args[0] === 'bugs' && !args.includes('--help')) {
+    const { benchmarkBugs } = await import('./bugs/bugs-benchmark.ts');
+    return (await benchmarkBugs(args.slice(1), console.log)) ? 0 : 1;
   }
   // use the same young generation size as the threads of a hunt
   if (args[0] === 'sim')

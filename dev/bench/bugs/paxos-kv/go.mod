@@ -1,0 +1,3 @@
+module paxos-kv
+
+go 1.21
