@@ -35,18 +35,20 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
     const quorum = [top, ...rng.shuffled(nodes.slice(1))].slice(0, majoritySize(nodes.length));
     const witness = dealer.chance(1 / 4) ? top : rng.pick(quorum.slice(1));
     const hit = dealer.has('crash') && dealer.chance(5 / 6) ? [crashOf(dealer, witness)] : [];
+    // After a pause or the end of their sender, old messages still arrive, and would make a second witness.
+    const removal = dealer.has('cut') && dealer.chance(3 / 4) ? 'cut' : 'removal';
     const gapMs = dealer.ms(1 / 4, 1);
-    const lastGapMs = hit.length === 0 ? dealer.ms(1, 3) : dealer.ms(1 / 20, 1 / 2);
+    const lastGapMs = hit.length === 0 ? dealer.ms(1, 3) : dealer.ms(1 / 8, 1 / 2);
     return [
       {
-        plan: dealer.fault('removal', without(nodes, quorum)),
+        plan: dealer.fault(removal, without(nodes, quorum)),
         aim: 'leader',
         healAfterMs: dealer.ms(16),
         untilStep: hit.length + 1,
       },
       ...hit.map((move): Move => ({ ...move, aim: 'same', gapMs, healAfterMs: dealer.ms(1), untilStep: 1 })),
       {
-        plan: dealer.fault('removal', without(quorum, [witness])),
+        plan: dealer.fault(removal, without(quorum, [witness])),
         aim: 'same',
         gapMs: lastGapMs,
         ...untilServed(dealer),
