@@ -37,6 +37,7 @@ async function exitsAfter(
     driver: { node: 'n1', files: { directory, log }, start, saveLog: async () => undefined },
     system: { isReady: async () => startsAgain || lives.length > 0 },
     onReady: () => undefined,
+    onEvent: () => undefined,
     onUnexpectedExit: (end: unknown) => exits.push(end),
   } as unknown as NodeParts);
   await node.start(1000, never);

@@ -29,7 +29,7 @@ test('a fault on the leader hits only its links: one, or up to all', () => {
 });
 
 test('some dense episodes hold one link of the leader until it has been replaced', () => {
-  const steps = [1, 2, 3].flatMap((seed) => schedule('connection,pause', parseWhen('any', {}), seed));
+  const steps = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => schedule('connection,pause', parseWhen('any', {}), seed));
   const holds = steps.flatMap((step, at) =>
     step.untilStep !== undefined && linksOf(step).length > 0 ? [{ step, release: steps[at + step.untilStep] }] : [],
   );
