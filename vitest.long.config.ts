@@ -33,6 +33,9 @@ const waiting = [
   'harness/judge/{defined-systems,sabotaged-processes}',
 ].map((name) => `${name}.long.test.ts`);
 
+/** Files like those of the projects `process` and `docker` that are too slow for `npm test`. They run as there, four at a time. */
+const clusters = ['**/*.{process,docker}.long.test.ts'];
+
 /** Tests that take minutes: `npm run test:long`. The groups run one after the other. */
 const config: ViteUserConfig = {
   test: {
@@ -40,14 +43,15 @@ const config: ViteUserConfig = {
     projects: [
       { extends: true, test: { name: 'computing', include: computing, maxWorkers: availableParallelism() } },
       { extends: true, test: { name: 'waiting', include: waiting, maxWorkers: 2, sequence: { groupOrder: 1 } } },
+      { extends: true, test: { name: 'clusters', include: clusters, maxWorkers: 4, sequence: { groupOrder: 2 } } },
       {
         extends: true,
         test: {
           name: 'alone',
           include: ['**/*.long.test.ts'],
-          exclude: [...computing, ...waiting],
+          exclude: [...computing, ...waiting, ...clusters],
           maxWorkers: 1,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
         },
       },
     ],
