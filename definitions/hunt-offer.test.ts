@@ -45,6 +45,13 @@ test('nodes without data are never killed, and no setting is drawn unless it is 
   expect([workloads, set]).toEqual([['bank', 'register'], ['{}']]);
 });
 
+test('a definition that excludes kills gets no stops either, unless it offers them', () => {
+  const kindsWith = (hunt: NonNullable<SystemDefinition['hunt']>) => drawn({ data: ['/data'], hunt }).kinds;
+  expect(kindsWith({})).toContain('stop');
+  expect(kindsWith({ without: ['kill'] })).not.toContain('stop');
+  expect(kindsWith({ without: ['kill'], faults: ['stop'] })).toContain('stop');
+});
+
 test('clocks are changed only if the definition offers it, and never their rate', () => {
   const { plans, kinds } = drawn({ hunt: { faults: ['clock'] } });
   expect(kinds).toContain('clock');

@@ -1,9 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { shellQuoted } from '#foundation';
 import { readPlan, runFiles } from '#harness/run';
 import { isSupervisorAbsent } from '../../harness/environments/supervised/testing/simulate.ts';
+import type { HuntedSystem } from '../../harness/search/hunt-report.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -38,4 +40,22 @@ test('a hunt without options finds a stale read in a dense run, which repeats', 
   const replay = await call('replay', join(store, 'latest'));
   expect(replay.stdout).toMatch(/^INVALID: the same run: /);
   expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');
+});
+
+test('a hunt keeps three nodes if five do not start', async ({ skip }) => {
+  skip(isSupervisorAbsent, 'this machine cannot simulate programs');
+  const { store, call } = inNewStore();
+  const file = join(store, 'three.yaml');
+  const command = `test {number} -le 3 && exec python3 ${shellQuoted(join(examples, 'my-kv/server.py'))} {node} {port} {nodes} {data}`;
+  const lines = [
+    `process: ${JSON.stringify(command)}`,
+    'register: { read: "GET /kv/{key}", write: "PUT /kv/{key} {value}" }',
+  ];
+  writeFileSync(file, lines.join('\n'));
+  const options =
+    '--environment sim --when any --nemesis partition --nemesis-interval 0.1 --rate 10 --seed 1 --seeds 2 --workers 1 --json';
+  const { stdout, stderr } = await call('hunt', '--system', file, ...options.split(' '));
+  expect(stderr).toContain('5 nodes do not start, so the hunt keeps 3: three: n4 exited with status 1');
+  const { unknown } = JSON.parse(stdout) as HuntedSystem;
+  expect(JSON.stringify(unknown)).not.toContain('n4');
 });

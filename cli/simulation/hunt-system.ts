@@ -37,6 +37,7 @@ const helps: Readonly<Record<string, string>> = {
   workload: 'workload of every run (default: drawn from those that the system has)',
   set: 'a setting of every run; can be given several times (default: drawn if the definition offers it)',
   nemesis: 'faults of every run, as for "run" (default: drawn from those that the system has to survive)',
+  when: 'make every run dense, with faults at these events, as for "run" (default: most simulated runs are dense)',
   environment: 'docker, process or sim (default: as for "run")',
 };
 

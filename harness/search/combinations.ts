@@ -27,6 +27,13 @@ export type Combination = Readonly<{
 
 type DrawnKinds = Readonly<{ turn?: number; wishes?: readonly ((kind: SurvivedFault) => boolean)[] }>;
 
+/** A system that cannot survive the first fault may not survive the second either. `hunt.faults` can still offer it. */
+const excludedWith: ReadonlyMap<string, string> = new Map([
+  ['kill', 'stop'],
+  ['pause', 'stall'],
+  ['link', 'connection'],
+]);
+
 /** Lengths of a fault window. Some systems need ten seconds to replace a leader. */
 const intervalsS = [8, 10, 10, 14, 24];
 /** A run has as many windows as fit into this time, up to `windowsMax`, but at least one for each fault. */
@@ -156,7 +163,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const one = { workload, set, faults: [], intervalS: 10, seed: 0 };
     const { can } = this.#system.plan(this.#request(one), 'register');
     const isPossible = (entry: string): boolean => this.refusal({ ...one, faults: [entry] }) === null;
-    const survived = survivedFaults(can, without);
+    const relatives = without.flatMap((word) => excludedWith.get(word) ?? []);
+    const survived = survivedFaults(can, [...without, ...relatives]);
     // A crash is a kill at a system call. Only `check` knows whether this machine may trace.
     const hasCrash = this.#check !== undefined && survived.some(({ whole }) => whole === 'kill');
     const crashes = hasCrash && ![...faults, ...without].some((name) => name.startsWith('crash')) ? ['crash'] : [];

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { UsageError } from '#foundation';
 import type { SystemDefinition } from '../../definitions/definition.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
-import { type Combination, Combinations, type FixedOptions } from './combinations.ts';
+import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
 
 const definition: SystemDefinition = {
@@ -17,12 +16,11 @@ const definition: SystemDefinition = {
 function plansAfter(failoversMs: readonly (number | null)[], given: FixedOptions = {}) {
   const fixed = { ...given, environment: 'sim' };
   const combinations = new Combinations(testedDefinition({ name: 'kv', source: 'kv', definition }), fixed, null);
-  const said: string[] = [];
-  const draws = new HuntDraws(combinations, { fixed, sizes: [3, 5], say: (line) => void said.push(line) });
+  const draws = new HuntDraws(combinations, { fixed, sizes: [3, 5], say: () => {} });
   draws.draw(0);
   draws.dense.learn(failoversMs);
   const plans = Array.from({ length: 12 }, (_, seed) => combinations.plan(draws.draw(seed + 1)));
-  return { draws, said, plans, dense: plans.filter(({ when }) => when !== undefined) };
+  return { plans, dense: plans.filter(({ when }) => when !== undefined) };
 }
 
 test('most runs are dense, at the pace of the system, and each has its own faults, load and size', () => {
@@ -32,17 +30,6 @@ test('most runs are dense, at the pace of the system, and each has its own fault
   expect(new Set(dense.map(({ nodes }) => nodes.length))).toEqual(new Set([3, 5]));
   for (const key of ['nemesis', 'ratePerSecond', 'opTimeoutMs'] as const)
     expect(new Set(dense.map((plan) => plan[key])).size, key).toBeGreaterThan(1);
-});
-
-test('if five nodes do not start, the hunt keeps three and says so', async () => {
-  const { draws, said } = plansAfter([200]);
-  const run = async ({ dense }: Combination): Promise<string> => {
-    if (dense?.nodes === '5') throw new UsageError('n4 ended');
-    return dense?.nodes ?? 'usual';
-  };
-  const sizes = [];
-  for (const seed of [1, 2, 3]) sizes.push(await draws.withUsableSize(draws.draw(seed), run));
-  expect([sizes.at(-1), said]).toEqual(['usual', ['5 nodes do not start, so the hunt keeps 3: n4 ended']]);
 });
 
 test('the hunt slows down if no new leader came in time', () => {

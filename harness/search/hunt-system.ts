@@ -11,7 +11,7 @@ import { HuntDraws } from './hunt-draws.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import { nothingTried, triedTogether } from './tried.ts';
-import { untried } from './untried.ts';
+import { type FinishedRun, untried } from './untried.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -55,7 +55,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes, say }) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
-  const finished: Combination[] = [];
+  const finished: FinishedRun[] = [];
   let [tried, lastNewsRun] = [nothingTried, 0];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
@@ -88,7 +88,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const outcome = `${verdict}${verdict === 'valid' ? '' : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
         if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
-        finished.push(ended.one);
+        finished.push({ ...ended.one, injected: ended.injected });
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
         tried = triedTogether(tried, ended.tried ?? nothingTried);
         if (news > 0) lastNewsRun = number;

@@ -24,10 +24,15 @@ export function triedIn(ops: readonly Op[]): Tried {
     'nodes' in fault && ['kill', 'stop', 'power', 'crash'].includes(fault.kind) ? fault.nodes : [],
   );
   return {
-    faults: totals(faults.map((fault) => [describeFault(fault).text.split(' ')[0] ?? '', 1])),
+    faults: totals(faults.map((fault) => [firstWord(fault), 1])),
     events: totals(cues.map(({ on, node }) => [on, node === null ? 0 : 1])),
     recoveries: ended.length,
   };
+}
+
+/** The first words of all faults that the run has injected, with or without an effect. */
+export function injectedIn(ops: readonly Op[]): readonly string[] {
+  return faultWindows(ops).flatMap(({ fault }) => (fault === null ? [] : [firstWord(fault)]));
 }
 
 export function triedTogether(one: Tried, other: Tried): Tried {
@@ -52,6 +57,10 @@ export function triedLines({ faults, events, recoveries }: Tried): readonly stri
     ...(came.length === 0 ? [] : [`Faults came just after a node ${came.join(', ')}.`]),
     ...(missed.length === 0 ? [] : [`While a fault waited for it, no node ever ${missed.join(', or ')}.`]),
   ];
+}
+
+function firstWord(fault: WindowFault): string {
+  return describeFault(fault).text.split(' ')[0] ?? '';
 }
 
 function totals(counts: readonly (readonly [string, number])[]): Record<string, number> {
