@@ -46,7 +46,7 @@ export function addFindings(command: Command, end: (status: number) => void): vo
     )
     .option(
       '--environment <name>',
-      'docker; or process or sim, with the programs that are installed here (default: docker)',
+      'docker, process or sim (default: the one in the command of the finding, or else docker)',
     )
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', `${jsonHelp}, one line for each finding`)

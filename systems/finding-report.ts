@@ -1,5 +1,5 @@
 import type { RunOutcome } from '#harness/judge';
-import { type PublishedBug } from './findings.ts';
+import type { PublishedBug } from './published-bug.ts';
 import type { FindingReport, Try } from './reproduce-finding.ts';
 
 /** The tries of a finding as text. */

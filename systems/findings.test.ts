@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
-import { findingArguments, findings, type PublishedBug } from './findings.ts';
+import { findingArguments, findings } from './findings.ts';
 import { knownSystems } from './known-systems.ts';
+import type { PublishedBug } from './published-bug.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', 'docs', 'track-record.md'), 'utf8');
 

@@ -2,15 +2,16 @@ import { errorLine, invariant, OperatingError, shellQuoted, UsageError, VersionU
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { verdictSentence } from '#harness/report';
 import { NotSimulated, planTests, type TestRequest, type TestRunner } from '#harness/runner';
-import { findingArguments, findingOptions, type PublishedBug } from './findings.ts';
+import { findingArguments, findingOptions } from './findings.ts';
 import { loadSystem } from './load-system.ts';
+import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, type Reproduction, reproduceFinding, type Try } from './reproduce-finding.ts';
 
 /** A finding that cannot be tried in the environment that was asked for. */
 export class FindingUnavailable extends UsageError {}
 
 /**
- * Tries a published finding and its control `count` times each. `environment` absent: Docker.
+ * Tries a published finding and its control `count` times each. `environment` absent: its own, or else Docker.
  * @throws VersionUnavailable; FindingUnavailable
  */
 export async function tryFinding(
@@ -43,10 +44,13 @@ export async function tryFinding(
 async function refuseOutsideDocker(finding: PublishedBug, environment: string): Promise<void> {
   const { system = '', set = [] } = optionsOf(finding, false);
   const refuse = (reason: string): never => {
-    throw new FindingUnavailable(`${finding.name} works only in Docker: ${reason}. Leave out --environment.`);
+    throw new FindingUnavailable(
+      `${finding.name} does not work ${traitsOf(environment).where}: ${reason}. Leave out --environment.`,
+    );
   };
   if (!(await loadSystem(system)).runsIn(environment)) refuse(`${system} does not run as local programs`);
-  if (set.some((setting) => setting.startsWith('version='))) refuse(`it needs the image of ${finding.version}`);
+  const needsVersion = set.some((setting) => setting.startsWith('version='));
+  if (needsVersion && !traitsOf(environment).isVirtual) refuse(`it needs the release ${finding.version}`);
 }
 
 async function testOf(finding: PublishedBug, isControl: boolean): Promise<PlannedTest> {

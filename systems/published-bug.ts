@@ -1,0 +1,31 @@
+/** The relevant options of `run`, by their command-line names. */
+export type FindingOptions = Readonly<Record<string, string | readonly string[]>>;
+
+/** A published finding that one command reproduces: plain data. */
+export type PublishedBug = Readonly<{
+  name: string;
+  /** The problem, in one sentence. */
+  sentence: string;
+  /** The original publication. */
+  published: Readonly<{ title: string; url: string }>;
+  /**
+   * `real bug`: a later release fixed it, and is the control; `same version`: as in the report; `same mechanism`: the same problem in
+   * another version; `documented`: the vendor's documentation admits it.
+   */
+  kind: 'real bug' | 'same version' | 'same mechanism' | 'documented';
+  /** The program and the version that shows the problem. */
+  version: string;
+  /** For a real bug, the version of the control. */
+  fixed?: string;
+  workload: string;
+  options: FindingOptions;
+  /** The options that differ in the control (the configuration that must stay valid), and why it is correct. */
+  control: FindingOptions;
+  controlSentence: string;
+}>;
+
+/** An analysis on jepsen.io. */
+export const jepsen = (title: string, page: string): PublishedBug['published'] => ({
+  title: `Jepsen: ${title}`,
+  url: `https://jepsen.io/analyses/${page}`,
+});

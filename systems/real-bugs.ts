@@ -1,0 +1,92 @@
+import { jepsen, type PublishedBug } from './published-bug.ts';
+
+/** A bug that a later release fixed. `published` is the upstream report. Both versions run with the same `options`. */
+type RealBug = Pick<PublishedBug, 'name' | 'sentence' | 'published' | 'workload' | 'options'> &
+  Readonly<{ program: string; broken: string; fixed: string }>;
+
+const pairs: readonly RealBug[] = [
+  {
+    name: 'etcd-lost-write',
+    sentence: 'A single node acknowledges a write before it is in its log, and loses it in a crash.',
+    published: { title: 'etcd #14370', url: 'https://github.com/etcd-io/etcd/issues/14370' },
+    program: 'etcd',
+    broken: '3.4.16',
+    fixed: '3.4.23',
+    workload: 'register',
+    options: {
+      system: 'etcd',
+      nodes: '1',
+      concurrency: '20',
+      nemesis: 'delay:write=wal+kill',
+      'nemesis-interval': '6',
+      'time-limit': '60',
+    },
+  },
+  {
+    name: 'postgres-serializable',
+    sentence: 'Serializable transactions each miss a row that the other one inserts (G2-item).',
+    published: jepsen('PostgreSQL 12.3', 'postgresql-12.3'),
+    program: 'PostgreSQL',
+    broken: '12.3',
+    fixed: '13.2',
+    workload: 'append',
+    options: { system: 'postgres', nemesis: 'none', rate: '1500', 'time-limit': '30' },
+  },
+  {
+    name: 'etcd-watch',
+    sentence: 'A watch goes back in time and repeats old events when its node catches up from a snapshot.',
+    published: { title: 'etcd #15271', url: 'https://github.com/etcd-io/etcd/issues/15271' },
+    program: 'etcd',
+    broken: '3.4.23',
+    fixed: '3.5.16',
+    workload: 'watch',
+    options: {
+      system: 'etcd',
+      // The isolated node needs a snapshot only if it misses over 5,000 writes.
+      set: ['snapshot-count=100'],
+      nemesis: 'partition:isolate',
+      'nemesis-interval': '100',
+      concurrency: '15n',
+      rate: '400',
+      'time-limit': '100',
+    },
+  },
+  {
+    name: 'mongodb-aborted-commits',
+    sentence: 'A transaction over two shards is reported as aborted, although it has committed (G1a).',
+    published: { title: 'SERVER-48307', url: 'https://jira.mongodb.org/browse/SERVER-48307' },
+    program: 'MongoDB',
+    broken: '4.2.6',
+    fixed: '4.2.8',
+    workload: 'append',
+    options: {
+      system: 'mongodb-sharded',
+      // Commits wait at the paused shard, while the other shard forgets that it took part in them.
+      nemesis: 'pause@shard:n2+kill@shard:n1',
+      'op-timeout': '30',
+      'time-limit': '60',
+    },
+  },
+];
+
+/** The bugs of the track record that a later release fixed. */
+export const realBugs: readonly PublishedBug[] = pairs.map(findingOf);
+
+function findingOf({
+  program,
+  broken,
+  fixed,
+  options: { system = '', set = [], ...others },
+  ...bug
+}: RealBug): PublishedBug {
+  const withVersion = (version: string): readonly string[] => [`version=${version}`, ...[set].flat()];
+  return {
+    ...bug,
+    kind: 'real bug',
+    version: `${program} ${broken}`,
+    fixed,
+    options: { system, set: withVersion(broken), ...others },
+    control: { set: withVersion(fixed) },
+    controlSentence: `${program} ${fixed} has the fix.`,
+  };
+}
