@@ -4,7 +4,7 @@ import { callBallotproof } from './testing/call-ballotproof.ts';
 test.each([
   ['', 'systems', 'mutants'],
   ['run', '--system', '--mutant'],
-  ['hunt', '--system', '--continue'],
+  ['hunt', '--system', '--seed-limit'],
   ['replay', '--tries', '--around'],
   ['shrink', '--time-limit', '--keep'],
   ['quorum', '-h,', 'change'],

@@ -27,14 +27,14 @@ export function addHunt(command: Command, end: (status: number) => void): void {
       '--time-limit <time>',
       `time limit of the hunt, in seconds or such as 10m (default: ${systemHuntLimit}; built-in node: ${huntDefaults.timeLimit}; none with --seeds)`,
     )
-    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)');
+    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
+    .option('--continue', 'hunt on after a failure');
   withSharedOptions(command)
     .option(
       '--seed-limit <time>',
       'time limit of one seed, in seconds or such as 2m; a slower seed is skipped and reported',
       huntDefaults.seedLimit,
     )
-    .option('--continue', 'continue after a failure')
     .addHelpText('after', huntHelp)
     .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) =>
       end(await (isSystemHunt(command, file) ? huntSystemCommand(options) : huntCommand(file, options))),

@@ -3,7 +3,7 @@ import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 test.each([
   ['--system etcd --mutant no-k2a', '--mutant works only for the built-in node'],
-  ['--system etcd --continue', '--continue works only for the built-in node'],
+  ['--system etcd --seed-limit 1m', '--seed-limit works only for the built-in node'],
   ['--system etcd scenario.json', 'scenario.json and --system cannot be combined'],
   ['--system etcd --set raeds=serializable', 'did you mean "reads"?'],
   ['--system rabbitmq --environment sim', 'rabbitmq cannot be simulated'],

@@ -20,6 +20,7 @@ export type SystemHuntOptions = Readonly<{
   timeLimit?: string;
   environment?: string;
   workers?: string;
+  continue?: boolean;
   store: string;
   json?: boolean;
 }>;
@@ -29,7 +30,7 @@ export const systemHuntLimit = '10m';
 const runsMax = 1_000_000_000;
 const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
-const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'store', 'json'];
+const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'continue', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
 /** The help shows these options of `run`; the others are hidden. */
@@ -109,6 +110,7 @@ function limitsOf(options: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store
   const timeLimit = given ?? (seeds === undefined ? systemHuntLimit : undefined);
   return {
     workers: askedWorkers(workers),
+    continues: options.continue === true,
     firstSeed: askedSeed(seed, Number.MAX_SAFE_INTEGER - runsMax),
     runsMax: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, runsMax),
     timeLimitMs: timeLimit === undefined ? null : durationMs('--time-limit', timeLimit, { bare: 'seconds' }),

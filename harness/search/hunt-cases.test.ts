@@ -35,6 +35,13 @@ test('without news it draws consecutive seeds, and stops at the first violation'
   expect(hunted).toMatchObject({ verdict: 'invalid', failure: { number: 4 }, counts: { valid: 3, invalid: 1 } });
 });
 
+test('if it continues, it reports the first violation and varies none', async () => {
+  const search = standIn(({ family }) => (family % 2 === 0 ? { verdict: 'invalid', reached: [`${family}`] } : {}));
+  const hunted = await huntCases(search, { firstSeed: 1, runsMax: 6, continues: true });
+  expect(search.ran).toEqual([1, 2, 3, 4, 5, 6].map((family) => ({ family, depth: 0 })));
+  expect(hunted).toMatchObject({ verdict: 'invalid', failure: { number: 2 }, counts: { valid: 3, invalid: 3 } });
+});
+
 test('it follows new situations to a violation that no drawn case has', async () => {
   const search = standIn(({ family, depth }) =>
     family === 3 ? { verdict: depth === 4 ? 'invalid' : 'valid', reached: [`depth ${depth}`] } : {},

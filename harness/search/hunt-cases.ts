@@ -16,6 +16,8 @@ export type HuntRequest<Case, Ended> = Readonly<{
   runsMax?: number;
   /** The number of runs at the same time (default: 1). The order in which they end does not change the hunt. */
   atOnce?: number;
+  /** Whether it goes on after a failure (default: false). */
+  continues?: boolean;
   onStart?: (step: HuntStep<Case>) => void;
   onEnd?: (run: HuntedRun<Case, Ended>) => void;
 }>;
@@ -29,7 +31,7 @@ export type HuntedCases<Case, Ended = HuntAttempt> = Readonly<{
 }>;
 
 /** The most variations that one run earns. */
-const variationsMax = 3;
+const variationsMax = { valid: 3, unknown: 1, invalid: 0 } as const;
 
 /**
  * Runs cases until one fails. A case that reached a new situation earns variations, and they take up to every second run. The others are
@@ -37,7 +39,7 @@ const variationsMax = 3;
  */
 export async function huntCases<Case, Ended extends HuntAttempt>(
   search: HuntSearch<Case, Ended>,
-  { firstSeed, runsMax = Number.POSITIVE_INFINITY, atOnce = 1, onStart, onEnd }: HuntRequest<Case, Ended>,
+  { firstSeed, runsMax = Number.POSITIVE_INFINITY, atOnce = 1, continues, onStart, onEnd }: HuntRequest<Case, Ended>,
 ): Promise<HuntedCases<Case, Ended>> {
   const queue = new CaseQueue(search, firstSeed);
   const reached = new Set<string>();
@@ -66,8 +68,8 @@ export async function huntCases<Case, Ended extends HuntAttempt>(
     counts[attempt.verdict] += 1;
     onEnd?.(run);
     if (attempt.verdict !== 'invalid') continue;
-    failure = run;
-    break;
+    failure ??= run;
+    if (continues !== true) break;
   }
   const open = counts.valid > 0 && counts.valid >= counts.unknown ? 'valid' : 'unknown';
   return { verdict: failure === null ? open : 'invalid', counts, failure, reached };
@@ -100,9 +102,9 @@ class CaseQueue<Case> {
     return { number: this.count, one: this.#search.draw(this.#seed - 1), parent: null };
   }
 
-  /** A run that ended `unknown` earns less, because its variations may prove as little. */
+  /** The variations of an `unknown` run may prove as little, and those of a failed one would find the same again. */
   reward(run: HuntStep<Case> & Pick<HuntedRun<Case>, 'verdict' | 'news'>): void {
-    const earned = Math.min(run.news, run.verdict === 'unknown' ? 1 : variationsMax);
+    const earned = Math.min(run.news, variationsMax[run.verdict]);
     for (let left = earned; left > 0; left--) this.#earned.push(run);
   }
 }

@@ -14,7 +14,15 @@ function reportOf(
 ): string {
   const counts = { valid: 1, unknown: 0, invalid: 0 };
   const hunted = { verdict: 'valid', counts, failure: null, reached: new Set(reached) } as const;
-  const place = { unknown: [], repeats: null, store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false };
+  const place = {
+    failures: [],
+    unknown: [],
+    repeats: null,
+    store: 'store',
+    firstSeed: 1,
+    durationMs: 1,
+    isInterrupted: false,
+  };
   const left = untried(offered, [{ faults, workload: 'register' }]);
   return huntedSystemText(huntedSystem(hunted, { ...place, tried, lastNewsRun: 1, untried: left, hasAllRuns }));
 }

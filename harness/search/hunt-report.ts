@@ -29,8 +29,8 @@ export type HuntedSystem = Readonly<{
   /** The number of the last run that reached a new situation. */
   lastNewsRun: number;
   untried: Untried;
-  /** At most one, with the commands for it. */
-  failures: readonly (ReportedRun & Readonly<{ reproduce?: string; replay: string; shrink: string }>)[];
+  /** The first run of each kind of failure, with the commands for it. `count`: the runs that failed in this way. */
+  failures: readonly (ReportedRun & Readonly<{ count: number; reproduce?: string; replay: string; shrink: string }>)[];
   /** The first runs that ended `unknown`. */
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
@@ -46,6 +46,7 @@ type Circumstances = Pick<
   Readonly<{
     /** Whether the number of runs was given, and all have ended. */
     hasAllRuns: boolean;
+    failures: readonly Readonly<{ first: HuntedPlan; count: number }>[];
     unknown: readonly HuntedPlan[];
     /** Null: the nodes were real. `name`: of the system. */
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
@@ -54,7 +55,7 @@ type Circumstances = Pick<
 
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
-  { unknown, repeats, store, hasAllRuns, ...rest }: Circumstances,
+  { failures, unknown, repeats, store, hasAllRuns, ...rest }: Circumstances,
 ): HuntedSystem {
   const { verdict, counts, failure, reached } = hunted;
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
@@ -62,8 +63,8 @@ export function huntedSystem(
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
-  const command = (name: string): string =>
-    `npx ballotproof ${name} ${shellQuoted(failure?.directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
+  const command = (name: string, { directory }: HuntedPlan): string =>
+    `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
   const isTooShort = verdict === 'valid' && !hasAllRuns && rest.untried.faults.length > 0;
   const isTooCalm = verdict === 'valid' && rest.tried.events['leader-change'] === 0 && count('leader') === 0;
@@ -74,12 +75,11 @@ export function huntedSystem(
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
   const open = doubt ?? openSentence(hunted, rest.isInterrupted);
-  const isExact = failure?.reproduce !== undefined && repeats !== null && (failure.second?.difference ?? null) === null;
-  const commands = {
-    ...(isExact && { reproduce: failure.reproduce }),
-    replay: command('replay'),
-    shrink: command('shrink'),
-  };
+  const commands = (run: HuntedPlan) => ({
+    ...(run.reproduce !== undefined && repeats !== null && !run.second?.difference && { reproduce: run.reproduce }),
+    replay: command('replay', run),
+    shrink: command('shrink', run),
+  });
   return {
     version: 1,
     verdict: doubt !== undefined && failure === null ? 'unknown' : verdict,
@@ -88,7 +88,7 @@ export function huntedSystem(
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
-    failures: failure === null ? [] : [{ ...reported(failure), ...commands }],
+    failures: failures.map(({ first, count }) => ({ ...reported(first), count, ...commands(first) })),
     unknown: unknown.map(reported),
     ...(repeats !== null && {
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
@@ -114,8 +114,9 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       `Run ${run} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
-    ...failures.flatMap(({ directory, reproduce, replay, shrink }) => [
+    ...failures.flatMap(({ run, count, sentence: what, directory, reproduce, replay, shrink }) => [
       '',
+      ...(runs.invalid === 1 ? [] : [`Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it`}: ${what}`]),
       `Files: ${directory}`,
       ...(reproduce === undefined ? [] : [`Reproduce: ${reproduce}`]),
       `Replay: ${replay}`,

@@ -6,10 +6,12 @@ import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/e
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
+import { failureKind } from './failure-kind.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import type { Attempt } from './search.ts';
 import { nothingTried, triedTogether } from './tried.ts';
 import { type FinishedRun, untried } from './untried.ts';
 
@@ -21,10 +23,14 @@ export type HuntPlace = Readonly<{
   runsMax: number | null;
   timeLimitMs: number | null;
   workers: number;
+  /** Whether the hunt goes on after a failure (default: false). */
+  continues?: boolean;
 }>;
 
 /** The first runs that ended `unknown` are kept, so that the user can see why. */
 const unknownKeptMax = 3;
+/** A hunt that continues keeps the first run of so many kinds of failure. */
+const failuresKeptMax = 20;
 /** Of this many simulations, the first runs twice. */
 const sampleEvery = 10;
 const withoutPower =
@@ -32,7 +38,7 @@ const withoutPower =
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, workers } = place;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const deadline =
@@ -55,6 +61,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes, say }) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
+  const failures = new Map<string, { first: HuntedPlan; count: number }>();
+  const isNewFailure = (ended: Attempt): boolean =>
+    ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(failureKind(ended));
   const finished: FinishedRun[] = [];
   let [tried, lastNewsRun] = [nothingTried, 0];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
@@ -65,13 +74,14 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
       run: (drawn, { number, unwanted }) => {
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           isSimulated
-            ? runs.twice(combinations.plan(one), number % sampleEvery === 1, unwanted)
+            ? runs.twice(combinations.plan(one), (ended) => number % sampleEvery === 1 || isNewFailure(ended), unwanted)
             : runs.once(combinations.plan(one), unwanted);
         return draws?.withUsableSize(drawn, run) ?? run(drawn);
       },
     },
     {
       firstSeed,
+      continues,
       atOnce: isSimulated ? workers : 1,
       ...(runsMax !== null && { runsMax }),
       onStart: ({ number, one, parent }) => {
@@ -95,8 +105,12 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         if (second !== undefined) repeats.twice += 1;
         if (differs) repeats.different += 1;
         if (differs) repeats.first ??= ended;
-        runs.settle(directory, verdict === 'invalid' || unknown.includes(ended) || repeats.first === ended);
-        if (verdict === 'invalid' && directory !== null) pointLatest(store, directory);
+        const isFinding = isNewFailure(ended);
+        if (isFinding) failures.set(failureKind(ended), { first: ended, count: 0 });
+        const known = verdict === 'invalid' ? failures.get(failureKind(ended)) : undefined;
+        if (known !== undefined) known.count += 1;
+        runs.settle(directory, isFinding || unknown.includes(ended) || repeats.first === ended);
+        if (isFinding && directory !== null) pointLatest(store, directory);
         runs.settle(second?.directory ?? null, repeats.first === ended);
       },
     },
@@ -105,6 +119,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const isInterrupted = runner.stop.aborted;
   const checked = isSimulated ? { ...repeats, name: system.name } : null;
   return huntedSystem(hunted, {
+    failures: [...failures.values()],
     unknown,
     tried,
     lastNewsRun,
