@@ -22,6 +22,8 @@ export type Combination = Readonly<{
   isBusy?: boolean;
   /** The further options of a dense run. They replace the interval and the load. */
   dense?: RunRequest & Readonly<{ nodes?: string }>;
+  /** The same for a run with windows. */
+  options?: RunRequest;
   seed: number;
 }>;
 
@@ -197,7 +199,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     const set = one.set.flatMap((setting) => ['--set', setting]);
     const timing = ['--nemesis-interval', nemesisInterval, '--time-limit', timeLimit];
     const load = rate === undefined || rate === this.#fixed.rate ? [] : ['--rate', rate];
-    const dense = Object.entries(one.dense ?? {})
+    const dense = Object.entries({ ...one.options, ...one.dense })
       .filter(([name]) => !['nemesisInterval', 'timeLimit', 'rate', ...Object.keys(this.#fixed)].includes(name))
       .flatMap(([name, value]) => [`--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, value]);
     const words = ['--workload', workload, ...set, '--nemesis', nemesis, ...timing, ...load, ...dense, '--seed', seed];
@@ -212,7 +214,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
     return larger.find((candidate) => this.refusal(candidate) === null) ?? one;
   }
 
-  #request({ workload, set, faults, intervalS, isBusy = false, dense, seed }: Combination) {
+  #request({ workload, set, faults, intervalS, isBusy = false, dense, options, seed }: Combination) {
     const fittingS = Math.min(intervalS, Math.max(intervalMinS, Math.floor(this.#runMaxS / faultsPerDraw)));
     const { nemesis = faults.join(',') || 'none', nemesisInterval = String(fittingS) } = this.#fixed;
     const intervalMs = durationMs('--nemesis-interval', nemesisInterval, { bare: 'seconds' });
@@ -232,7 +234,7 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       nemesisInterval,
       timeLimit: String((windows * Math.round(intervalMs)) / 1000),
       seed: String(seed),
-      ...(dense !== undefined && { ...dense, ...this.#given }),
+      ...((dense ?? options) !== undefined && { ...options, ...dense, ...this.#given }),
     };
   }
 

@@ -13,9 +13,17 @@ const definition: SystemDefinition = {
 };
 
 /** The plans of a hunt whose first run has seen these changes of leader. */
-function plansAfter(failoversMs: readonly (number | null)[], given: FixedOptions = {}) {
+function plansAfter(
+  failoversMs: readonly (number | null)[],
+  given: FixedOptions = {},
+  more: Partial<SystemDefinition> = {},
+) {
   const fixed = { ...given, environment: 'sim' };
-  const combinations = new Combinations(testedDefinition({ name: 'kv', source: 'kv', definition }), fixed, null);
+  const combinations = new Combinations(
+    testedDefinition({ name: 'kv', source: 'kv', definition: { ...definition, ...more } }),
+    fixed,
+    null,
+  );
   const draws = new HuntDraws(combinations, { fixed, sizes: [3, 5], say: () => {} });
   draws.draw(0);
   draws.dense.learn(failoversMs);
@@ -38,6 +46,26 @@ test('the hunt slows down if no new leader came in time', () => {
 
 test('the first run with windows has the faults that dense runs lack', () => {
   expect(plansAfter([200]).plans.find(({ when }) => when === undefined)?.nemesis).toMatch(/^starve:cpu/);
+});
+
+test('the first run with windows has every such kind, so that a short hunt tries all', () => {
+  const { plans } = plansAfter(
+    [200],
+    {},
+    { needs: 'majority', data: ['/data'], process: ({ data }) => `exec store ${data}` },
+  );
+  expect(plans.find(({ when }) => when === undefined)?.nemesis).toBe('restart,starve:cpu,quorum');
+});
+
+test.each([
+  ['5/3/3/4', [], ['contested-classic', 'contested-fast']],
+  ['5/3/3', [], ['contested-classic']],
+  ['5/3/3/4', ['quorum:contested-classic'], ['contested-fast']],
+])('with the quorums %s and without %j, the second run stages %j in either order', (quorums, without, variants) => {
+  const [second] = plansAfter([200], {}, { nodes: 5, quorums, hunt: { without } }).plans;
+  const choices = second?.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.choice : null));
+  const wanted = variants.flatMap((variant) => ['older', 'newer'].map((picker) => ({ variant, picker })));
+  expect(new Set(choices)).toEqual(new Set(wanted));
 });
 
 test('the options of the user hold in dense runs', () => {
