@@ -6,6 +6,7 @@ import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/e
 import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
+import { isDense } from './dense-draws.ts';
 import { failureKind } from './failure-kind.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
@@ -49,7 +50,10 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const isSimulated = traitsOf(environment).isVirtual;
   const combinations = await possibleCombinations(system, { ...fixed, environment }, isSimulated ? null : timeLimitMs);
   const first = combinations.draw(firstSeed);
-  const kinds = combinations.faults(first).flatMap(({ whole, variants }) => whole ?? variants);
+  const kinds = combinations
+    .faults(first)
+    .filter((kind) => fixed.when === undefined || isDense(kind, combinations.actions))
+    .flatMap(({ whole, variants }) => whole ?? variants);
   say(
     `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
   );
