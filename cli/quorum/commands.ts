@@ -156,7 +156,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .description('examine a change of the quorums, and write a page for the change request')
     .option(
       '--time-limit <time>',
-      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 10m)',
+      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 13m)',
     )
     .option('--environment <name>', environmentHelp)
     .option(

@@ -34,6 +34,7 @@ const certificate: Certificate = {
   paths: [],
   missing: [],
   contestedPicks: null,
+  denseHunt: null,
   change: null,
   nodes: '',
   changeOver: '',

@@ -16,12 +16,14 @@ const rareFraction = 0.05;
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
   const { proof, counterexample, contestedPicks } = certificate;
+  const failed = trials.find((trial) => trial.verdict === 'invalid');
   return htmlPage(
     { title: `${today} → ${candidate}`, style: pageStyle },
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
+${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}
 ${zonesSection(certificate)}
@@ -37,6 +39,7 @@ ${pathsSection(certificate)}
 <p>${nodes}</p>
 ${table([['Test', 'Result', '', 'Run'], ...trials.map(({ what, verdict: result, sentence, directory = '' }) => [what, result, sentence, directory])], 'None.')}
 ${tightEvents(certificate)}
+${huntSection(certificate)}
 ${controlsSection(certificate)}
 <h2>Not covered</h2>
 ${htmlList(notCovered)}
@@ -97,6 +100,13 @@ function pathsSection({ paths }: Certificate): Content {
   return markup`<h2>Do the nodes use these quorums?</h2>
 <p>Each path has to make progress with as many crashes as it should survive, and none with one more.</p>
 ${table([['Path', 'Result', ''], ...paths.map(({ path, outcome, sentence }) => [path, outcome, sentence])], '')}`;
+}
+
+function huntSection({ denseHunt }: Certificate): Content {
+  if (denseHunt === null) return null;
+  return markup`<h2>Dense hunt</h2>
+<p>Overlapping faults at events of the nodes, with the new quorums.</p>
+${htmlList(denseHunt.lines)}`;
 }
 
 function controlsSection({ controls, controlsIntro }: Certificate): Content {

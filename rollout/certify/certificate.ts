@@ -1,4 +1,5 @@
 import type { ContestedPicks } from '#definitions';
+import type { HuntedSystem } from '#harness/search';
 import type { QuorumExamination } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { AnswerTime } from './answer-time.ts';
@@ -35,6 +36,10 @@ export type PathResult = Readonly<{
   sentence: string;
 }>;
 
+/** What the dense hunts have tried together. `lines`: the same in sentences, of which the first two sum it up. */
+export type DenseHunt = Pick<HuntedSystem, 'runs' | 'tried'> &
+  Readonly<Record<'environments' | 'untriedFaults' | 'lines', readonly string[]>>;
+
 /** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
 export type Certificate = Readonly<{
   version: 1;
@@ -62,6 +67,8 @@ export type Certificate = Readonly<{
    * ran on a definition.
    */
   contestedPicks: Readonly<{ counts: ContestedPicks | null; sentence: string }> | null;
+  /** Each hunt is also one of the `trials`. Null: no dense run has ended, or the system is the built-in node. */
+  denseHunt: DenseHunt | null;
   /** The evidence that is missing, each with its remedy; the most basic first. */
   missing: readonly string[];
   /** The file with the delays between the user's nodes; null: they are unknown. */

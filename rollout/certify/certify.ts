@@ -105,6 +105,7 @@ export async function certify({
     comparison: comparison(today, candidate, circumstances),
     zones: report.zones,
     contestedPicks: null,
+    denseHunt: null,
     ...tests,
     delaysFrom: options.latency ?? null,
     environment,
@@ -126,10 +127,11 @@ export async function certify({
 
 /** The answer with its reason and the path of the page, as text. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, contestedPicks, trials } = certificate;
+  const { counterexample, contestedPicks, denseHunt, trials } = certificate;
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
   const evidence = [
     ...(contestedPicks === null ? [] : [contestedPicks.sentence]),
+    ...(denseHunt?.lines.slice(0, 2) ?? []),
     ...counterexample.map((line) => `  ${line}`),
     ...(failed?.directory === undefined ? [] : [`Run: ${failed.directory}`, `Reproduce: ${failed.command}`]),
   ];

@@ -9,6 +9,7 @@ import { measureNodes } from '../measure/measure-nodes.ts';
 import { namesInWords, outcomeOf, pathWords } from '../measure/measure-results.ts';
 import type { PathResult } from './certificate.ts';
 import { commandText } from './command-text.ts';
+import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import type { FaultTest } from './fault-tests.ts';
 import { type RunOutcome, runOutcome } from './run-outcome.ts';
@@ -27,6 +28,7 @@ const simulatedRates = { usual: '20', underLoad: '100' } as const;
 export class DefinitionRuns {
   /** Whether a run had power failures. */
   hasFailedPower = false;
+  readonly hunts: DenseHunts;
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
   readonly #environment: Environment;
@@ -43,6 +45,7 @@ export class DefinitionRuns {
   }
 
   private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {
+    this.hunts = new DenseHunts(target, request);
     this.#target = target;
     this.#request = request;
     this.#environment = environment;
@@ -52,8 +55,9 @@ export class DefinitionRuns {
     return traitsOf(this.#environment.name).isVirtual;
   }
 
-  /** Runs a test in its own process, on a neighbour or on the candidate. Null: there is no time for it. */
+  /** Runs a test on a neighbour or on the candidate. Null: there is no time for it. */
   async run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null> {
+    if (test.isHunt === true) return this.hunts.run(this.#leftMs() - aroundRunMs / 2);
     const { candidate, store, signal, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
     if (this.#leftMs() < seconds * 1000 + aroundRunMs) return null;

@@ -15,7 +15,7 @@ import { type Control } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, missingEvidence } from './evidence.ts';
-import { changeTest, type FaultTest, faultTests } from './fault-tests.ts';
+import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { planOf, type RunTarget } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
@@ -46,7 +46,7 @@ export async function definitionTests(
     passedText,
     changeMethod: definition.changeQuorums ?? 'unknown',
     obstacle: obstacleOf(definition, options),
-    defaultTimeLimit: '10m',
+    defaultTimeLimit: '13m',
     drawn: { seed: String(firstSeed) },
     defaultEnvironment: async () => {
       invariant(system !== null, 'only definitions with quorums need an environment');
@@ -95,7 +95,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const rules = { hasClaims, picks: wantedPicks(candidate) };
   const evidence = await gatherEvidence({
     ...rules,
-    tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : [])],
+    tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : []), denseHuntTest],
     lanes: runs.isSimulated ? availableParallelism() : 1,
     neighbours: unsafeNeighbours(candidate),
     usesAllTime: request.hasTimeLimit,
@@ -106,6 +106,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
+    denseHunt: runs.hunts.summary,
     trials: trialsOf(evidence),
     controls: evidence.controls.map(controlOf),
     measured: [],

@@ -18,9 +18,20 @@ export type FaultTest = Readonly<{
   picks?: readonly PickKind[];
   /** Whether it is repeated whenever the negative controls are (default: false). */
   isOfControls?: boolean;
+  /** Whether it is the dense hunt (default: false). */
+  isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
   startsWith?: QuorumSystem;
 }>;
+
+/** Stands for a short hunt, which draws its own faults and times. */
+export const denseHuntTest: FaultTest = {
+  what: 'dense faults',
+  faults: [],
+  windows: 0,
+  windowSeconds: 0,
+  isHunt: true,
+};
 
 /** Each idle client of a node fills one instance of a stage. */
 const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];

@@ -3,7 +3,7 @@ import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { answerOf, type PathResult } from './certificate.ts';
 import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence } from './evidence.ts';
-import { type FaultTest, faultTests } from './fault-tests.ts';
+import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import type { RunOutcome } from './run-outcome.ts';
 import { sizes } from './testing/sizes.ts';
@@ -31,6 +31,7 @@ type Nodes = Readonly<{
   hasClaims?: boolean;
   lanes?: number;
   setting?: string;
+  hunt?: Partial<RunOutcome>;
 }>;
 
 async function certified({
@@ -42,19 +43,21 @@ async function certified({
   hasClaims = false,
   lanes = 1,
   setting = '5/4/2',
+  hunt,
 }: Nodes) {
   let runs = 0;
   const tests = faultTests(sizes(setting), new Set(['persistence']), { hasClaims });
   const rules = { hasClaims, picks: wantedPicks(sizes(setting)) };
   const evidence = await gatherEvidence({
     ...rules,
-    tests,
+    tests: hunt === undefined ? tests : [...tests, denseHuntTest],
     neighbours: unsafeNeighbours(sizes(setting)),
     lanes,
     usesAllTime,
     run: async (one, neighbour) => {
       if (runs === runsMax) return null;
       runs += 1;
+      if (one.isHunt === true) return { ...valid, hasServed: false, hasLeaderChange: false, ...hunt };
       return { ...valid, ...(neighbour === null ? candidate(one) : control(neighbour, runs)) };
     },
     measure: async () => [{ path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' }],
@@ -102,6 +105,14 @@ test('a violation on the candidate ends the tests', async () => {
   const candidate = ({ faults }: FaultTest) => (faults.includes('pause@leader') ? convicted : {});
   expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 5 });
   expect(await certified({ candidate, lanes: 2 })).toMatchObject({ words: 'DO NOT', runs: 6 });
+});
+
+test.each([
+  [{}, 'NO OBJECTION FOUND', 'found nothing wrong'],
+  [convicted, 'DO NOT', 'a test failed (dense faults)'],
+  [{ verdict: 'unknown' }, 'NOT ENOUGH EVIDENCE', 'the test of dense faults proved too little'],
+] as const)('a dense hunt that ends with %j gives %s', async (hunt, words, reason) => {
+  expect(await certified({ hunt })).toMatchObject({ words, reason: expect.stringContaining(reason) });
 });
 
 const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1, olderFirst: 1, chosenFirst: 1, dissentFirst: 1 };

@@ -2,6 +2,7 @@ import { quorumsArgument } from '#definitions';
 import { invariant } from '#foundation';
 import type { PlannedTest, RunRequest, TestedSystem } from '#harness/plan';
 import { planTests } from '#harness/runner';
+import type { FixedOptions } from '#harness/search';
 import { examineQuorums, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';
 
@@ -10,23 +11,22 @@ export type RunTarget = Pick<CertifyOptions, 'set' | 'image' | 'environment'> &
   Readonly<{ system: string; tested: TestedSystem; workload: string; firstSeed: number }>;
 
 /** Plans a run with these quorums, safe or not. Starts nothing. @throws UsageError */
-export function planOf(
-  { tested, workload, set, image, environment }: RunTarget,
-  quorums: QuorumSystem,
-  more: RunRequest,
-): PlannedTest {
-  const request = {
-    ...more,
+export function planOf(target: RunTarget, quorums: QuorumSystem, more: RunRequest): PlannedTest {
+  const [test] = planTests(target.tested, { ...more, ...requestOf(target, quorums) });
+  invariant(test !== undefined, 'one run is planned');
+  return test;
+}
+
+/** The options of every run with these quorums. */
+export function requestOf({ workload, set, image, environment }: RunTarget, quorums: QuorumSystem): FixedOptions {
+  return {
     workload,
     quorums: quorumsArgument(quorums),
-    unsafeQuorums: !isSafe(quorums),
+    ...(!isSafe(quorums) && { unsafeQuorums: true }),
     ...(set !== undefined && { set }),
     ...(image !== undefined && { image }),
     ...(environment !== undefined && { environment }),
   };
-  const [test] = planTests(tested, request);
-  invariant(test !== undefined, 'one run is planned');
-  return test;
 }
 
 /** The command line of the same run, without its faults. */

@@ -41,4 +41,4 @@ export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
-  Partial<Pick<Certificate, 'contestedPicks'>>;
+  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt'>>;

@@ -34,6 +34,13 @@ export const wrongRules: Readonly<Record<PaxosExample, Readonly<Record<string, P
   },
 };
 
+/** At SIGTERM, a node of either example writes a record that it cannot read. Of the tests of `quorum certify`, only the hunt stops nodes cleanly. */
+export const unreadableAfterStop: Patch = [
+  'replica = Replica()\n',
+  `replica = Replica()
+loop.add_signal_handler(15, lambda: (replica.journal.write(b'{"stopped": true}\\n'), replica.journal.flush(), os._exit(0)))\n`,
+];
+
 /** Copies an example to `folder`, and returns the path of its definition. */
 export function patchedExample(name: PaxosExample, folder: string, patch?: Patch): string {
   for (const file of [name, `${name}.yaml`]) cpSync(join(examples, file), join(folder, file), { recursive: true });

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { denseHuntOf, doubtAbout } from './dense-hunts.ts';
+
+const enough = {
+  runs: { valid: 3, unknown: 0, invalid: 0 },
+  tried: { faults: { partition: 7, kill: 3 }, events: { 'leader-change': 2 }, recoveries: 3 },
+  untried: { faults: ['stop', 'stall'], workloads: [] },
+  unknown: [],
+};
+const stuck = { run: 2, seed: 2, sentence: 'n1 is stuck.', fingerprint: null, directory: 'store/tries/2' };
+
+test.each([
+  [{}, null],
+  [{ runs: { valid: 1, unknown: 0, invalid: 0 } }, 'no run of full length ended in time.'],
+  [
+    { runs: { valid: 1, unknown: 2, invalid: 0 }, unknown: [stuck] },
+    '2 runs ended unknown, first store/tries/2: n1 is stuck.',
+  ],
+  [{ tried: { ...enough.tried, faults: { partition: 9 } } }, 'only 9 faults took effect.'],
+  [{ tried: { ...enough.tried, events: {} } }, 'the leader never changed.'],
+])('the doubt about a hunt with %j is %j', (change, doubt) => {
+  expect(doubtAbout({ ...enough, ...change })).toBe(doubt);
+});
+
+test('hunts are summed up, and a fault is untried only if none has tried it', () => {
+  const other = { ...enough, untried: { faults: ['stall', 'link'], workloads: [] }, environment: 'process' };
+  expect(denseHuntOf([{ ...enough, environment: 'sim' }, other])?.lines).toEqual([
+    'The dense hunt made 6 runs in the simulator and as processes: 6 valid.',
+    'Tried: 20 faults (14 partition, 6 kill); nodes recovered 6 times.',
+    expect.stringContaining('(4)'),
+    'Faults never tried: stall.',
+  ]);
+});
+
+test('a hunt without a finished run is left out', () => {
+  expect(denseHuntOf([{ ...enough, runs: { valid: 0, unknown: 0, invalid: 0 }, environment: 'sim' }])).toBeNull();
+});

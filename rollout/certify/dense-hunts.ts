@@ -1,0 +1,125 @@
+import { counted, errorLine, OperatingError, UsageError } from '#foundation';
+import { environmentNames, traitsOf } from '#harness/plan';
+import type { RunResults } from '#harness/report';
+import { readJson, runFiles } from '#harness/run';
+import { runAndReport, type TestRunner } from '#harness/runner';
+import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
+import type { DenseHunt } from './certificate.ts';
+import { commandText } from './command-text.ts';
+import { type RunOutcome, runOutcome } from './run-outcome.ts';
+import { type RunTarget, requestOf, runArguments } from './run-target.ts';
+import type { TestsRequest } from './test-source.ts';
+
+/** The first run is short, and only learns the pace. One worker, because with more the others would begin before that. */
+const runsPerHunt = 3;
+/** A hunt may take this time, or this share of the whole time limit if that is more. Slow systems need the latter. */
+const timeMax = { ms: 180_000, share: 1 / 5 } as const;
+const timeMinMs = 30_000;
+/** A few episodes. */
+const faultsMin = 10;
+
+type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'>;
+
+/**
+ * The dense hunts of a certification. They use the simulator if the system runs there, also beside tests on real nodes. After a hunt that
+ * proved too little there, they use the environment of the other tests.
+ */
+export class DenseHunts {
+  readonly #target: RunTarget;
+  readonly #request: TestsRequest;
+  readonly #ended: (Hunted & Readonly<{ environment: string }>)[] = [];
+  #environment: string;
+  #count = 0;
+
+  constructor(target: RunTarget, request: TestsRequest) {
+    this.#target = target;
+    this.#request = request;
+    // The simulator would not run the programs of an image.
+    const isSimulator = (name: string): boolean =>
+      traitsOf(name).isVirtual && target.tested.runsIn(name) && target.image === undefined;
+    this.#environment = environmentNames.find(isSimulator) ?? request.environment;
+  }
+
+  /** Null: no run has ended. */
+  get summary(): DenseHunt | null {
+    return denseHuntOf(this.#ended);
+  }
+
+  /** Hunts with the next seeds, for at most `leftMs`. Null: there is no time for it. */
+  async run(leftMs: number): Promise<RunOutcome | null> {
+    if (leftMs < timeMinMs) return null;
+    const { candidate, store, signal, say } = this.#request;
+    const environment = this.#environment;
+    const target = { ...this.#target, environment };
+    const firstSeed = target.firstSeed + runsPerHunt * this.#count++;
+    const timeLimitMs = Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * timeMax.share));
+    const [, , ...options] = runArguments(target, candidate);
+    const seeds = ['--seed', String(firstSeed), '--seeds', String(runsPerHunt)];
+    const workers = traitsOf(environment).isVirtual ? ['--workers', '1'] : [];
+    const command = commandText([
+      'hunt',
+      ...options,
+      '--workload',
+      target.workload,
+      '--when',
+      'any',
+      ...seeds,
+      ...workers,
+    ]);
+    const runner: TestRunner = {
+      stop: signal,
+      say: (line) => say(`dense hunt: ${line.trim()}`),
+      run: (test, more) => runAndReport(test, { store, stop: signal, abandon: signal, observe: () => {}, ...more }),
+    };
+    let doubt: string | null;
+    try {
+      const place = { runner, store, firstSeed, runsMax: runsPerHunt, timeLimitMs, workers: 1 };
+      const hunted = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
+      this.#ended.push({ ...hunted, environment });
+      const directory = hunted.failures[0]?.directory ?? null;
+      if (directory !== null) {
+        const results = readJson(runFiles(directory).results) as RunResults;
+        return runOutcome({ kind: 'run', results }, results.reproduce, []);
+      }
+      doubt = doubtAbout(hunted);
+    } catch (error) {
+      if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
+      doubt = errorLine(error);
+    }
+    if (doubt !== null) this.#environment = this.#request.environment;
+    const verdict = doubt === null ? 'valid' : 'unknown';
+    const sentence = `${traitsOf(environment).where}, ${doubt ?? 'no run had a violation.'}`;
+    // The other tests have to show that the nodes serve clients and change their leader, because these may have been simulated.
+    return { command, verdict, sentence, hasServed: false, hasLeaderChange: false, conflict: null, twoChosen: null };
+  }
+}
+
+/** Why a hunt without a violation proves too little; null: it is enough. Pure. */
+export function doubtAbout({ runs, tried, unknown: [first] }: Hunted & Pick<HuntedSystem, 'unknown'>): string | null {
+  if (runs.valid < 2 && first !== undefined)
+    return `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
+  if (runs.valid < 2) return 'no run of full length ended in time.';
+  const faults = Object.values(tried.faults).reduce((sum, count) => sum + count, 0);
+  if (faults < faultsMin) return `only ${counted(faults, 'fault')} took effect.`;
+  return (tried.events['leader-change'] ?? 0) === 0 ? 'the leader never changed.' : null;
+}
+
+/** What these hunts have tried together; null: no run has ended. Pure. */
+export function denseHuntOf(all: readonly (Hunted & Readonly<{ environment: string }>)[]): DenseHunt | null {
+  const hunts = all.filter(({ runs }) => runs.valid + runs.unknown + runs.invalid > 0);
+  const [first] = hunts;
+  if (first === undefined) return null;
+  const total = (verdict: keyof Hunted['runs']): number => hunts.reduce((sum, { runs }) => sum + runs[verdict], 0);
+  const runs = { valid: total('valid'), unknown: total('unknown'), invalid: total('invalid') };
+  const environments = [...new Set(hunts.map(({ environment }) => environment))];
+  const tried = hunts.map((hunt) => hunt.tried).reduce(triedTogether, nothingTried);
+  const untriedFaults = first.untried.faults.filter((kind) => hunts.every((one) => one.untried.faults.includes(kind)));
+  const where = environments.map((name) => traitsOf(name).where).join(' and ');
+  const verdicts = Object.entries(runs).flatMap(([verdict, count]) => (count === 0 ? [] : `${count} ${verdict}`));
+  const lines = [
+    `The dense hunt made ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} ${where}: ${verdicts.join(', ')}.`,
+    ...triedLines(tried),
+    ...(untriedFaults.length === 0 ? [] : [`Faults never tried: ${untriedFaults.join(', ')}.`]),
+  ];
+  return { environments, runs, tried, untriedFaults, lines };
+}
