@@ -43,7 +43,8 @@ export function planFaults(
     if (clock === 'rate') requireCapabilities(system, ['clock-rate'], '--nemesis clock:rate');
     const schedule = planSchedule({
       nodes,
-      quorums,
+      // Without known quorums these only say when the system makes progress, and dense faults assume majorities.
+      quorums: events === null || can.has('known-quorums') ? quorums : null,
       changeable: changeableQuorums,
       rollingTarget: system.rollingTarget ?? null,
       traits: { ...(!can.has('rounds') && { hidesRounds: true }), ...(!can.has('persistence') && { losesData: true }) },

@@ -1,5 +1,5 @@
 import type { SinglePlan } from '../fault-plan.ts';
-import { majoritySize, without } from '../grudge.ts';
+import { without } from '../grudge.ts';
 import type { FaultStep } from '../schedule.ts';
 import type { Cue } from './cue.ts';
 import type { Dealer } from './dealer.ts';
@@ -28,11 +28,12 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
     });
   },
 
-  /** An exact majority takes writes. One of its members crashes, and is then the only witness for all the other nodes. */
+  /** An exact quorum takes writes. One of its members crashes, and is then the only witness for all the other nodes. */
   witness: (dealer, top) => {
     const { nodes, rng } = dealer;
     if (!dealer.has('removal') || nodes.length < 3) return null;
-    const quorum = [top, ...rng.shuffled(nodes.slice(1))].slice(0, majoritySize(nodes.length));
+    const quorum = dealer.writeQuorum([top, ...rng.shuffled(nodes.slice(1))]);
+    if (quorum.length === nodes.length) return null;
     const witness = dealer.chance(1 / 4) ? top : rng.pick(quorum.slice(1));
     const hit = dealer.has('crash') && dealer.chance(5 / 6) ? [crashOf(dealer, witness)] : [];
     // After a pause or the end of their sender, old messages still arrive, and would make a second witness.

@@ -1,15 +1,26 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
+import { cardinalityFamily } from '#quorums';
 import { plannedWords } from '../fault-plan.ts';
 import { parseFaultSpecs } from '../fault-spec.ts';
 import { type FaultStep, planSchedule } from '../schedule.ts';
 import { parseWhen } from './cue.ts';
 
-function planned(nemesis: string, when: string, { count = 3, seed = 1 } = {}): readonly FaultStep[] {
+function planned(nemesis: string, when: string, { count = 3, seed = 1, classic = 0 } = {}): readonly FaultStep[] {
   const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const specs = parseFaultSpecs(nemesis, nodes);
+  const quorums =
+    classic === 0 ? null : cardinalityFamily({ nodes: count, phase1: count + 1 - classic, classic, fast: null });
   const timing = { timeLimitMs: 60_000, intervalMs: 1000 };
-  return planSchedule({ specs, nodes, when: parseWhen(when, {}), clockMode: 'wall', ...timing, rng: seededRng(seed) });
+  return planSchedule({
+    specs,
+    nodes,
+    quorums,
+    when: parseWhen(when, {}),
+    clockMode: 'wall',
+    ...timing,
+    rng: seededRng(seed),
+  });
 }
 
 const victimsOf = ({ plan }: FaultStep): readonly string[] =>
@@ -52,6 +63,14 @@ test.each([3, 5])(
     }
   },
 );
+
+test('the witness belongs to a classic quorum, if the quorums are known', () => {
+  const steps = [1, 2, 3].flatMap((seed) => planned('pause,crash', 'any', { count: 5, seed, classic: 2 }));
+  expect(new Set(steps.filter(({ untilStep }) => untilStep === 2).map((step) => victimsOf(step).length))).toEqual(
+    new Set([3]),
+  );
+  expect(planned('pause,crash', 'any', { count: 5, classic: 3 })).toEqual(planned('pause,crash', 'any', { count: 5 }));
+});
 
 test('a single node gets dense faults too', () => {
   expect(planned('kill,pause,crash', 'any', { count: 1 }).length).toBeGreaterThan(20);
