@@ -1,5 +1,11 @@
 import { expect } from 'vitest';
-import { type Patch, type PaxosExample, patchedExample, wrongRules } from '../../cli/quorum/testing/broken-examples.ts';
+import {
+  type Patch,
+  type PaxosExample,
+  patchedExample,
+  unreadableAfterStop,
+  wrongRules,
+} from '../../cli/quorum/testing/broken-examples.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof } from './testing/ballotproof.ts';
 import type { ProgramResult, Shell } from './testing/shell.ts';
@@ -46,6 +52,12 @@ for (const [example, setting] of [
     });
   }
 }
+
+test('the dense hunt convicts nodes that do not start after a clean stop', async ({ shell }) => {
+  const words = '5/4/2 --environment sim --seed 1';
+  const { status, stdout } = await certifyExample(shell, 'flexible-paxos', words, unreadableAfterStop);
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: a test failed \(dense faults\)/)]);
+});
 
 test('a rolling restart between quorums that need not intersect is ruled out', async ({ shell }) => {
   const { status, stdout } = await certify(shell, '5/3/3');

@@ -38,7 +38,8 @@ export const wrongRules: Readonly<Record<PaxosExample, Readonly<Record<string, P
 export const unreadableAfterStop: Patch = [
   'replica = Replica()\n',
   `replica = Replica()
-loop.add_signal_handler(15, lambda: (replica.journal.write(b'{"stopped": true}\\n'), replica.journal.flush(), os._exit(0)))\n`,
+import signal
+signal.signal(signal.SIGTERM, lambda *_: (os.write(replica.journal.fileno(), b'{"stopped": true}\\n'), os._exit(0)))\n`,
 ];
 
 /** Copies an example to `folder`, and returns the path of its definition. */
