@@ -28,7 +28,7 @@ const simulatedRates = { usual: '20', underLoad: '100' } as const;
 export class DefinitionRuns {
   /** Whether a run had power failures. */
   hasFailedPower = false;
-  readonly hunts: DenseHunts;
+  readonly #hunts: DenseHunts;
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
   readonly #environment: Environment;
@@ -45,7 +45,7 @@ export class DefinitionRuns {
   }
 
   private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {
-    this.hunts = new DenseHunts(target, request);
+    this.#hunts = new DenseHunts(target, request);
     this.#target = target;
     this.#request = request;
     this.#environment = environment;
@@ -55,9 +55,15 @@ export class DefinitionRuns {
     return traitsOf(this.#environment.name).isVirtual;
   }
 
+  /** The dense hunts, of which the first may begin now. */
+  beginHunts(): DenseHunts {
+    this.#hunts.beginBeside(this.#leftMs() - aroundRunMs / 2);
+    return this.#hunts;
+  }
+
   /** Runs a test on a neighbour or on the candidate. Null: there is no time for it. */
   async run(test: FaultTest, neighbour: Neighbour | null): Promise<RunOutcome | null> {
-    if (test.isHunt === true) return this.hunts.run(this.#leftMs() - aroundRunMs / 2);
+    if (test.isHunt === true) return this.#hunts.run(this.#leftMs() - aroundRunMs / 2);
     const { candidate, store, signal, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
     if (this.#leftMs() < seconds * 1000 + aroundRunMs) return null;

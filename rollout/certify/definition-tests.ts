@@ -93,6 +93,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const tests: FaultTest[] = [];
   for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
   const rules = { hasClaims, picks: wantedPicks(candidate) };
+  await using hunts = runs.beginHunts();
   const evidence = await gatherEvidence({
     ...rules,
     tests: [...tests, ...(testsChange ? [changeTest(today, candidate)] : []), denseHuntTest],
@@ -106,7 +107,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
-    denseHunt: runs.hunts.summary,
+    denseHunt: hunts.summary,
     trials: trialsOf(evidence),
     controls: evidence.controls.map(controlOf),
     measured: [],

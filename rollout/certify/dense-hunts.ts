@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
 import { environmentNames, traitsOf } from '#harness/plan';
 import type { RunResults } from '#harness/report';
@@ -12,24 +13,31 @@ import type { TestsRequest } from './test-source.ts';
 
 /** The first run is short, and only learns the pace. One worker, because with more the others would begin before that. */
 const runsPerHunt = 3;
-/** A hunt may take this time, or this share of the whole time limit if that is more. Slow systems need the latter. */
-const timeMax = { ms: 180_000, share: 1 / 5 } as const;
+/** Tests on real nodes wait most of the time, so a hunt beside them can be longer. */
+const runsBesideRealNodes = 6;
+/** A hunt may take this time, or a share of the whole time limit if that is more. Slow systems need the latter. */
+const timeMax = { ms: 180_000, share: 1 / 5, shareBeside: 1 / 2 } as const;
 const timeMinMs = 30_000;
 /** A few episodes. */
 const faultsMin = 10;
 
-type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'>;
+type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'> & Readonly<{ environment: string }>;
+/** `hunted` null: the hunt could not run. */
+type Ended = Readonly<{ hunted: Hunted | null; outcome: RunOutcome }>;
 
 /**
  * The dense hunts of a certification. They use the simulator if the system runs there, also beside tests on real nodes. After a hunt that
  * proved too little there, they use the environment of the other tests.
  */
-export class DenseHunts {
+export class DenseHunts implements AsyncDisposable {
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
-  readonly #ended: (Hunted & Readonly<{ environment: string }>)[] = [];
+  readonly #ended: Hunted[] = [];
+  readonly #unwanted = new AbortController();
+  /** The hunt that has begun before its turn. */
+  #beside: Promise<Ended> | null = null;
   #environment: string;
-  #count = 0;
+  #seedsUsed = 0;
 
   constructor(target: RunTarget, request: TestsRequest) {
     this.#target = target;
@@ -45,16 +53,44 @@ export class DenseHunts {
     return denseHuntOf(this.#ended);
   }
 
+  /** Begins the first hunt now, if it is simulated and the other tests keep a core. `run` takes its result. */
+  beginBeside(leftMs: number): void {
+    if (!traitsOf(this.#environment).isVirtual || availableParallelism() < 2) return;
+    const runs = traitsOf(this.#request.environment).isVirtual ? runsPerHunt : runsBesideRealNodes;
+    this.#beside = this.#hunt(runs, leftMs, timeMax.shareBeside);
+    this.#beside?.catch(() => {}); // it is awaited later
+  }
+
   /** Hunts with the next seeds, for at most `leftMs`. Null: there is no time for it. */
   async run(leftMs: number): Promise<RunOutcome | null> {
+    const ended = await (this.#beside ?? this.#hunt(runsPerHunt, leftMs, timeMax.share));
+    this.#beside = null;
+    if (ended === null) return null;
+    if (ended.hunted !== null) this.#ended.push(ended.hunted);
+    if (ended.outcome.verdict === 'unknown') this.#environment = this.#request.environment;
+    return ended.outcome;
+  }
+
+  /** Ends a hunt whose turn never came. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#unwanted.abort();
+    await this.#beside;
+  }
+
+  #hunt(runs: number, leftMs: number, share: number): Promise<Ended> | null {
     if (leftMs < timeMinMs) return null;
-    const { candidate, store, signal, say } = this.#request;
+    return this.#huntFor(runs, Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * share)));
+  }
+
+  async #huntFor(runsMax: number, timeLimitMs: number): Promise<Ended> {
+    const { candidate, store, say } = this.#request;
+    const stop = AbortSignal.any([this.#request.signal, this.#unwanted.signal]);
     const environment = this.#environment;
     const target = { ...this.#target, environment };
-    const firstSeed = target.firstSeed + runsPerHunt * this.#count++;
-    const timeLimitMs = Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * timeMax.share));
+    const firstSeed = target.firstSeed + this.#seedsUsed;
+    this.#seedsUsed += runsMax;
     const [, , ...options] = runArguments(target, candidate);
-    const seeds = ['--seed', String(firstSeed), '--seeds', String(runsPerHunt)];
+    const seeds = ['--seed', String(firstSeed), '--seeds', String(runsMax)];
     const workers = traitsOf(environment).isVirtual ? ['--workers', '1'] : [];
     const command = commandText([
       'hunt',
@@ -67,35 +103,48 @@ export class DenseHunts {
       ...workers,
     ]);
     const runner: TestRunner = {
-      stop: signal,
+      stop,
       say: (line) => say(`dense hunt: ${line.trim()}`),
-      run: (test, more) => runAndReport(test, { store, stop: signal, abandon: signal, observe: () => {}, ...more }),
+      run: (test, { abandon = stop, ...more } = {}) =>
+        runAndReport(test, {
+          store,
+          stop,
+          abandon: AbortSignal.any([abandon, this.#unwanted.signal]),
+          observe: () => {},
+          ...more,
+        }),
     };
-    let doubt: string | null;
+    // The other tests have to show that the nodes serve clients and change their leader, because these may have been simulated.
+    const withoutViolation = (doubt: string | null): RunOutcome => ({
+      command,
+      verdict: doubt === null ? 'valid' : 'unknown',
+      sentence: `${traitsOf(environment).where}, ${doubt ?? 'no run had a violation.'}`,
+      hasServed: false,
+      hasLeaderChange: false,
+      conflict: null,
+      twoChosen: null,
+    });
     try {
-      const place = { runner, store, firstSeed, runsMax: runsPerHunt, timeLimitMs, workers: 1 };
-      const hunted = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
-      this.#ended.push({ ...hunted, environment });
-      const directory = hunted.failures[0]?.directory ?? null;
-      if (directory !== null) {
-        const results = readJson(runFiles(directory).results) as RunResults;
-        return runOutcome({ kind: 'run', results }, results.reproduce, []);
-      }
-      doubt = doubtAbout(hunted);
+      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1 };
+      const report = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
+      const hunted = { ...report, environment };
+      const directory = report.failures[0]?.directory ?? null;
+      if (directory === null) return { hunted, outcome: withoutViolation(doubtAbout(report)) };
+      const results = readJson(runFiles(directory).results) as RunResults;
+      return { hunted, outcome: runOutcome({ kind: 'run', results }, results.reproduce, []) };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
-      doubt = errorLine(error);
+      return { hunted: null, outcome: withoutViolation(errorLine(error)) };
     }
-    if (doubt !== null) this.#environment = this.#request.environment;
-    const verdict = doubt === null ? 'valid' : 'unknown';
-    const sentence = `${traitsOf(environment).where}, ${doubt ?? 'no run had a violation.'}`;
-    // The other tests have to show that the nodes serve clients and change their leader, because these may have been simulated.
-    return { command, verdict, sentence, hasServed: false, hasLeaderChange: false, conflict: null, twoChosen: null };
   }
 }
 
 /** Why a hunt without a violation proves too little; null: it is enough. Pure. */
-export function doubtAbout({ runs, tried, unknown: [first] }: Hunted & Pick<HuntedSystem, 'unknown'>): string | null {
+export function doubtAbout({
+  runs,
+  tried,
+  unknown: [first],
+}: Pick<HuntedSystem, 'runs' | 'tried' | 'unknown'>): string | null {
   if (runs.valid < 2 && first !== undefined)
     return `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
   if (runs.valid < 2) return 'no run of full length ended in time.';
@@ -105,7 +154,7 @@ export function doubtAbout({ runs, tried, unknown: [first] }: Hunted & Pick<Hunt
 }
 
 /** What these hunts have tried together; null: no run has ended. Pure. */
-export function denseHuntOf(all: readonly (Hunted & Readonly<{ environment: string }>)[]): DenseHunt | null {
+export function denseHuntOf(all: readonly Hunted[]): DenseHunt | null {
   const hunts = all.filter(({ runs }) => runs.valid + runs.unknown + runs.invalid > 0);
   const [first] = hunts;
   if (first === undefined) return null;
