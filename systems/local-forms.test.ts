@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { planTests } from '#harness/runner';
 import type { LocalNode } from '#interfaces';
 import type { Settings } from '../definitions/definition.ts';
@@ -98,6 +98,13 @@ test.each([
   expect((await start('zookeeper', { jars: data }, first))[1]).toContain(`-cp\n${data}/*\n`);
   expect(written('zookeeper/myid')).toBe('2\n');
   expect(written('zoo.cfg')).toContain(`server.1=127.0.0.1:100:101\nserver.2=${own}\nserver.3=127.0.0.1:300:301\n`);
+});
+
+test('ZooKeeper does not start the installed jars in place of another version', async () => {
+  standIn('java');
+  vi.stubEnv('BALLOTPROOF_UNPACKED', data);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await start('zookeeper', { version: '3.9' })).toEqual([127, expect.stringContaining('version has no jars')]);
 });
 
 test('NATS advertises its route, and has the setting sync', async () => {

@@ -40,7 +40,10 @@ export async function superviseRun(
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const unpacked = await unpack(system, AbortSignal.any([stop, abandon]));
-  const variables = passedVariables(unpacked?.programs);
+  const variables: Readonly<Record<string, string>> = {
+    ...passedVariables(unpacked?.programs),
+    ...(unpacked !== null && { BALLOTPROOF_UNPACKED: unpacked.folder }),
+  };
   const PATH = paddedPath(variables['PATH'] ?? ''); // client programs inherit it
   // One thread and one seed for Math.random, so that the clients repeat too.
   const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
@@ -88,7 +91,7 @@ export async function superviseRun(
     unpacked !== null && !Object.keys(record.files).some((path) => path.startsWith(`${unpacked.folder}/`));
   if (isUnused && untilMs === null) {
     throw new UsageError(
-      `--set version: ${system.name} ran no program of ${unpacked.folder}. Its command has to find one on the PATH; or use --environment docker.`,
+      `--set version: ${system.name} ran no program of ${unpacked.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
     );
   }
   writeJson(files.simulation, record);

@@ -13,7 +13,7 @@ const javaOptions = [
 
 /** The shell command that runs a server as a local process. */
 export function zookeeperProcess(at: LocalNode, settings: Settings): string {
-  const { jars = '' } = settings;
+  const { jars = '', version = '' } = settings;
   const server = (node: string): string =>
     node === at.name
       ? `${ownHost(at)}:${listeningPort(at, 'quorum')}:${listeningPort(at, 'election')}`
@@ -26,7 +26,7 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     `clientPort=${at.port}`,
     ...at.all.map((node, index) => `server.${index + 1}=${server(node)}`),
   ];
-  const { check, classPath } = jars === '' ? fromDebian() : fromFolder(resolve(jars));
+  const { check, classPath } = jars === '' ? fromDebian(version !== '') : fromFolder(resolve(jars));
   return [
     check,
     requireProgram('java', 'the Debian package default-jre-headless'),
@@ -35,7 +35,7 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     `echo ${at.index + 1} >zookeeper/myid`,
     `echo ${at.address} localhost >hosts`,
     writeLines('zoo.cfg', configuration),
-    `exec java ${javaOptions} -cp ${scriptQuoted(classPath)} ${mainClass} ./zoo.cfg`,
+    `exec java ${javaOptions} -cp ${classPath} ${mainClass} ./zoo.cfg`,
   ].join('\n');
 }
 
@@ -49,20 +49,26 @@ function ownHost(at: LocalNode): string {
     : '0.0.0.0';
 }
 
-/** `check`: a shell line that ends the start if the jars are missing. */
+/** `check`: a shell line that ends the start if the jars are missing. `classPath`: one word of the shell. */
 type Jars = Readonly<{ check: string; classPath: string }>;
 
-/** Debian's jar names its libraries, but no logger. */
-function fromDebian(): Jars {
+/** Debian's jar names its libraries, but no logger. An unpacked version uses the installed libraries. */
+function fromDebian(isUnpacked: boolean): Jars {
   const jar = `${debianJars}/zookeeper.jar`;
   const problem = `${jar} is missing; install the Debian package zookeeper, name a folder with --set jars=FOLDER`;
-  return { check: `[ -f ${jar} ] || ${giveUp(problem)}`, classPath: `${debianJars}/slf4j-simple.jar:${jar}` };
+  const [check, logger] = [`[ -f ${jar} ] || ${giveUp(problem)}`, `${debianJars}/slf4j-simple.jar`];
+  if (!isUnpacked) return { check, classPath: `${logger}:${jar}` };
+  // The main jar names the installed one with the wire format, so the unpacked one has to come before it.
+  const own = ['zookeeper-jute', 'zookeeper'].map((name) => `"$BALLOTPROOF_UNPACKED"${debianJars}/${name}.jar`);
+  const hasOwn = own.map((path) => `[ -f ${path} ]`).join(' && ');
+  const lost = giveUp('the unpacked version has no jars; remove its folder from the cache');
+  return { check: `${hasOwn} || ${lost}\n${check}`, classPath: [logger, ...own].join(':') };
 }
 
 function fromFolder(folder: string): Jars {
   const problem = `${folder} has no zookeeper*.jar; correct --set jars`;
   return {
     check: `set -- ${scriptQuoted(folder)}/zookeeper*.jar; [ -f "$1" ] || ${giveUp(problem)}`,
-    classPath: `${folder}/*`,
+    classPath: scriptQuoted(`${folder}/*`),
   };
 }

@@ -10,8 +10,8 @@ const timeoutMinutes = 30;
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
 /**
- * Unpacks packages into `folder`, from the oldest release of Debian that has the version. Their dependencies are left out. It needs no root,
- * and does not touch the package lists of this machine.
+ * Unpacks packages into `folder`, from the oldest release of Debian that has the version. Of their dependencies it takes only those that have to be
+ * of an exact version: they are parts of the same program. It needs no root, and does not touch the package lists of this machine.
  */
 export async function debianUnpack({ packages, version, signal }: VersionRequest, folder: string): Promise<Installed> {
   const [main = ''] = packages;
@@ -25,6 +25,17 @@ export async function debianUnpack({ packages, version, signal }: VersionRequest
     throw new Error(failureLines(ended.stderr).at(-1) ?? ended.shortMessage);
   };
   const apt = (...args: readonly string[]): Promise<string> => run('apt-get', '-qq', '-c', 'apt.conf', ...args);
+  const unpackAll = async (): Promise<void> => {
+    const wanted = new Set(packages); // the loop also visits what it adds
+    for (const name of wanted) {
+      await apt('download', name);
+      for (const file of (await readdir(own)).filter((one) => one.endsWith('.deb'))) {
+        await run('dpkg-deb', '-x', file, folder);
+        for (const part of exactDependencies(await run('dpkg-deb', '-f', file, 'Depends'))) wanted.add(part);
+        await rm(join(own, file));
+      }
+    }
+  };
   const told: string[] = [];
   for (const suite of debianSuites) {
     try {
@@ -36,8 +47,7 @@ export async function debianUnpack({ packages, version, signal }: VersionRequest
         told.push(`${suite} has ${exact}`);
         continue;
       }
-      await apt('download', ...packages);
-      for (const file of await readdir(own)) if (file.endsWith('.deb')) await run('dpkg-deb', '-x', file, folder);
+      await unpackAll();
       return { exact };
     } catch (error) {
       signal.throwIfAborted();
@@ -47,6 +57,11 @@ export async function debianUnpack({ packages, version, signal }: VersionRequest
     }
   }
   return { problem: `Debian ${told.join(', ')}` };
+}
+
+/** `depends`: a field such as `adduser, kv-tools (= 3.5-1), libc6 (>= 2.34)`. */
+function exactDependencies(depends: string): readonly string[] {
+  return Array.from(depends.matchAll(/(?:^|,)\s*([a-z\d][a-z\d+.-]+)(?::\w+)? \(= /g), ([, name = '']) => name);
 }
 
 /** The proxies of this machine apply, but not its sources and its hooks. */

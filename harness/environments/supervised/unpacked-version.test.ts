@@ -9,8 +9,10 @@ const standIns = {
   'apt-get': `
     read -r _ _ _ suite _ <sources.list
     case $suite in bookworm) version=1%3a2.1+ds-1;; trixie) version=3.5.16-4;; *) echo 'E: no route' >&2; exit 100;; esac
-    case $5 in --print-uris) echo "'http://deb.debian.org/kv.deb' kv-server_\${version}_amd64.deb 1";; kv-server) : >$suite.deb;; esac`,
-  'dpkg-deb': 'mkdir -p $3/usr/sbin && : >$3/usr/sbin/$2',
+    case $5 in --print-uris) echo "'http://deb.debian.org/kv.deb' kv-server_\${version}_amd64.deb 1";; kv-*) : >$5-$suite.deb;; esac`,
+  'dpkg-deb': `
+    [ $1 = -f ] && exec echo 'adduser, kv-tools (= 3.5.16-4), libc6 (>= 2.34)'
+    mkdir -p $3/usr/sbin && : >$3/usr/sbin/$2`,
 };
 
 let folder = '';
@@ -31,11 +33,11 @@ function unpack(version: string, announce: (line: string) => void = () => undefi
   return unpackedVersion({ system: 'kv', source, announce, signal: new AbortController().signal });
 }
 
-test('a version comes from the release of Debian that has it, and only once', async () => {
+test('a version comes from the release of Debian that has it, with its parts, and only once', async () => {
   const announce = vi.fn<(line: string) => void>();
   const [first, second] = await Promise.all([unpack('3.5', announce), unpack('3.5', announce)]);
   expect([second, await unpack('3.5', announce)]).toEqual([first, first]);
-  expect(first.programs.map((path) => readdirSync(path))).toEqual([['trixie.deb']]);
+  expect(first.programs.map((path) => readdirSync(path))).toEqual([['kv-server-trixie.deb', 'kv-tools-trixie.deb']]);
   expect(announce.mock.calls.slice(1)).toEqual([['unpacked kv-server 3.5.16 from Debian']]);
   expect([readdirSync(dirname(first.folder)).length, existsSync(join(first.folder, 'apt'))]).toEqual([1, false]);
 });
