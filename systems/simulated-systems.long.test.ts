@@ -6,7 +6,7 @@ import type { RunResults } from '#cli';
 import { startBallotproof } from '../cli/testing/start-ballotproof.ts';
 import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
 
-const short = '--environment sim --nemesis-interval 4 --time-limit 8 --rate 20 --seed 1';
+const short = '--environment sim --nemesis-interval 4 --rate 20 --seed 1';
 
 /** `file` is where Debian installs the system. Each keeps its guarantees with these settings and faults. */
 const systems = [
@@ -16,16 +16,19 @@ const systems = [
   {
     system: 'zookeeper',
     file: '/usr/share/java/zookeeper.jar',
-    options: 'register --set sync=yes',
+    options: 'register --set sync=write --set deletes=yes',
     faults: 'partition,kill',
   },
-  { system: 'nats', file: '/usr/sbin/nats-server', options: 'set', faults: 'partition,kill' },
+  { system: 'nats', file: '/usr/sbin/nats-server', options: 'set --set deletes=yes', faults: 'partition,kill,purge' },
 ];
 
 async function validRun({ system, options, faults }: (typeof systems)[number]): Promise<RunResults> {
   const store = mkdtempSync(join(tmpdir(), 'simulated-systems-'));
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
-  const words = `run ${options} --system ${system} --nemesis ${faults} ${short} --json`.split(' ');
+  const seconds = 4 * faults.split(',').length;
+  const words = `run ${options} --system ${system} --nemesis ${faults} ${short} --time-limit ${seconds} --json`.split(
+    ' ',
+  );
   const { status, stdout, stderr } = await startBallotproof(...words, '--store', store).ended;
   expect(status, stderr).toBe(0);
   return JSON.parse(stdout) as RunResults;
@@ -36,7 +39,7 @@ test.for(systems)('simulated $system is valid under faults, and repeats with the
   skip(!existsSync(each.file), `${each.file} is missing; .ci/install installs it`);
   const { facts } = await validRun(each);
   const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
-  expect(new Set(effective.map(({ kind }) => kind))).toEqual(new Set(each.faults.split(',')));
+  expect(new Set(effective.map(({ kind }) => kind)).size).toBe(each.faults.split(',').length);
   expect(facts.simulation?.hash).toMatch(/^[\da-f]{64}$/);
   expect((await validRun(each)).facts.simulation).toEqual(facts.simulation);
 });

@@ -55,7 +55,7 @@ test.for([
 );
 
 test('zookeeper-stale-reads is found, and repeats 3 times', async ({ shell }) => {
-  const { sentence } = await foundAndRepeated(shell, ['--system', 'zookeeper', '--workload', 'register'], 3);
+  const { sentence } = await foundAndRepeated(shell, ['--system', 'zookeeper', '--set', 'sync=no'], 3);
   expect(sentence).toMatch(/^(Stale read|Not linearizable)/); // the anomaly has no name if the writes overlap
 });
 

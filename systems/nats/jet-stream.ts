@@ -3,6 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NatsClient } from './nats-client.ts';
 
 const name = 'set';
+/** The subject of messages that are only stored to be deleted. */
+const scratch = 'scratch';
 const consumersMax = 40;
 /** After a restart of all nodes, the cluster may need a moment to find its streams. */
 const searchMs = 3_000;
@@ -15,6 +17,8 @@ type Answer = Readonly<{
   error?: ApiError;
   cluster?: Readonly<{ leader?: string; replicas?: readonly Peer[] }>;
   num_pending?: number;
+  purged?: number;
+  seq?: number;
   success?: boolean;
 }>;
 
@@ -30,7 +34,7 @@ export class JetStream {
     accepted(
       await this.#ask('STREAM.CREATE', {
         name,
-        subjects: [name],
+        subjects: [name, scratch],
         storage: 'file',
         retention: 'limits',
         num_replicas: replicas,
@@ -60,7 +64,20 @@ export class JetStream {
 
   /** Resolves when the stream has stored the message. */
   async publish(text: string): Promise<void> {
-    accepted(JSON.parse(await this.#client.ask(name, text)) as Answer);
+    await this.#store(name, text);
+  }
+
+  /** Stores a message that `texts` leaves out, and deletes it. That leaves a gap in the stream. */
+  async leaveGap(): Promise<void> {
+    const { seq } = await this.#store(scratch, '');
+    accepted(await this.#ask('STREAM.MSG.DELETE', { seq, no_erase: true }));
+  }
+
+  /** Stores a message that `texts` leaves out, and purges all of its kind. False: nothing was removed. */
+  async purge(): Promise<boolean> {
+    await this.#store(scratch, '');
+    const { purged = 0 } = accepted(await this.#ask('STREAM.PURGE', { filter: scratch }));
+    return purged > 0;
   }
 
   /** All messages, from the node that leads the stream. A stream that was lost has none. */
@@ -71,12 +88,22 @@ export class JetStream {
     // A consumer gets all messages at once. The cluster puts it on a random node of the stream, and removes it when it is unused.
     for (let attempt = 0; attempt < consumersMax; attempt++) {
       const inbox = `_DELIVER.${randomUUID()}`;
-      const config = { deliver_subject: inbox, deliver_policy: 'all', ack_policy: 'none', mem_storage: true };
+      const config = {
+        deliver_subject: inbox,
+        filter_subject: name,
+        deliver_policy: 'all',
+        ack_policy: 'none',
+        mem_storage: true,
+      };
       const consumer = accepted(await this.#ask('CONSUMER.CREATE', { stream_name: name, config }));
       if (consumer.num_pending === undefined) throw new Error('JetStream does not say how many messages it has');
       if (consumer.cluster?.leader === leader) return this.#client.receive(inbox, name, consumer.num_pending);
     }
     throw new Error(`none of ${consumersMax} consumers is on ${leader}, which leads the stream`);
+  }
+
+  async #store(subject: string, text: string): Promise<Answer> {
+    return accepted(JSON.parse(await this.#client.ask(subject, text)) as Answer);
   }
 
   async #search(): Promise<Answer> {

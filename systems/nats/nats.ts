@@ -7,6 +7,7 @@ import { jetStreamLine, natsProcess } from './nats-process.ts';
 
 const directory = '/data';
 const server = ['nats-server', '-c', '/etc/nats.conf'];
+const addsPerDelete = 4;
 const createAttemptsMax = 40;
 const createAgainAfterMs = 500;
 
@@ -16,8 +17,10 @@ export const nats: SystemDefinition = defineSystem({
   versions: { debian: ['nats-server'] },
   nodes: 3,
   // `always`, from version 2.10 on: a server syncs each message before it acknowledges it.
-  settings: { sync: 'default' },
-  choices: { sync: ['default', 'always'] },
+  // `deletes=yes`: clients also store other messages and delete them.
+  settings: { sync: 'default', deletes: 'no' },
+  choices: { sync: ['default', 'always'], deletes: ['yes', 'no'] },
+  hunt: { settings: { deletes: ['yes', 'no'] } },
   files: ({ name, all }, settings) => ({
     '/etc/nats.conf': [
       `server_name: ${name}`,
@@ -45,6 +48,7 @@ export const nats: SystemDefinition = defineSystem({
     }),
   leader: (at) => withStream(at, async (stream) => (await stream.leader()) === at.name),
   actions: {
+    purge: (at, _settings, { signal }) => withStream(at, (stream) => stream.purge(), signal),
     'transfer-leadership': {
       at: 'leader',
       perform: (at, _settings, { signal }) => withStream(at, (stream) => stream.stepDown(), signal),
@@ -54,13 +58,14 @@ export const nats: SystemDefinition = defineSystem({
   // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {
-    set: async (at) => {
+    set: async (at, { deletes }) => {
       const client = await NatsClient.connect(at.address, at.port);
       const stream = new JetStream(client);
       return {
         close: () => client.close(),
         perform: async (f, value) => {
           if (f === 'read') return (await stream.texts()).map(Number);
+          if (deletes === 'yes' && Number(value) % addsPerDelete === 0) await stream.leaveGap();
           await stream.publish(String(value));
           return value;
         },

@@ -3,16 +3,28 @@ import { type Answer, TcpConnection } from '#definitions';
 /** A node of the tree: its data, and the number of changes so far. */
 export type FoundNode = Readonly<{ data: Buffer; version: number }>;
 
+/** One write. Without `version`, it takes any version of the node. */
+export type Change = Readonly<
+  | { kind: 'create'; path: string; data: string }
+  | { kind: 'setData'; path: string; data: string; version?: number | undefined }
+  | { kind: 'delete'; path: string }
+>;
+
 const clientPort = 2181;
 /** The session expires after this time. It is long enough that idle clients need no heartbeats. */
 const sessionTimeoutMs = 600_000;
-const operations = { create: 1, getData: 4, setData: 5, sync: 9 } as const;
+const operations = { create: 1, delete: 2, getData: 4, setData: 5, sync: 9, multi: 14 } as const;
 const errors = { noNode: -101, badVersion: -103, nodeExists: -110 } as const;
+/** The errors with which a server refuses a change because of the state of its node. */
+const refusals: readonly number[] = Object.values(errors);
 const anyVersion = -1;
+/** In the header of a part of `multi`: an error or the end instead of an operation, and no error code. */
+const none = -1;
+const partHeaderBytes = 9;
 /** An ACL that gives everyone all permissions on a new node. */
 const openToAll = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
 
-/** The four requests that a test needs, in ZooKeeper's binary protocol. */
+/** The few requests that a test needs, in ZooKeeper's binary protocol. */
 export class ZooKeeperClient {
   readonly #connection: TcpConnection<Buffer>;
   #requests = 0;
@@ -48,15 +60,26 @@ export class ZooKeeperClient {
   }
 
   /** False: there is no such node, or it has another version. */
-  async set(path: string, data: string, version: number = anyVersion): Promise<boolean> {
-    const expected = [errors.noNode, errors.badVersion];
-    return (await this.#ask(operations.setData, [text(path), text(data), int(version)], expected)) !== null;
+  async set(path: string, data: string, version?: number): Promise<boolean> {
+    const request = fieldsOf({ kind: 'setData', path, data, version });
+    return (await this.#ask(operations.setData, request, [errors.noNode, errors.badVersion])) !== null;
   }
 
   /** False: it exists. */
   async create(path: string, data: string): Promise<boolean> {
-    const request = [text(path), text(data), openToAll, int(0)];
+    const request = fieldsOf({ kind: 'create', path, data });
     return (await this.#ask(operations.create, request, [errors.nodeExists])) !== null;
+  }
+
+  /** Makes all changes or none. False: the first one was refused, as in `set` and `create`. */
+  async multi(changes: readonly Change[]): Promise<boolean> {
+    const parts = changes.flatMap((change) => [partHeader(operations[change.kind]), ...fieldsOf(change)]);
+    const answer = await this.#ask(operations.multi, [...parts, partHeader(none)], []);
+    if (answer?.readInt32BE(0) !== none) return true;
+    // After a failure, each part is a header and an error code.
+    const codes = changes.map((_, at) => answer.readInt32BE(at * (partHeaderBytes + 4) + partHeaderBytes));
+    if (refusals.includes(codes[0] ?? 0)) return false;
+    throw new Error(`ZooKeeper returned the errors ${codes.join(', ')}`);
   }
 
   /** Waits until this client's server has caught up with the leader. */
@@ -90,6 +113,17 @@ export async function askServer(address: string, port: number = clientPort): Pro
   } finally {
     connection.close();
   }
+}
+
+function fieldsOf(change: Change): readonly Buffer[] {
+  if (change.kind === 'delete') return [text(change.path), int(anyVersion)];
+  const last = change.kind === 'create' ? [openToAll, int(0)] : [int(change.version ?? anyVersion)];
+  return [text(change.path), text(change.data), ...last];
+}
+
+function partHeader(operation: number): Buffer {
+  const isEnd = operation === none;
+  return Buffer.concat([int(operation), Buffer.of(isEnd ? 1 : 0), int(none)]);
 }
 
 /** A packet without its length; null: it is not complete yet. */

@@ -1,7 +1,8 @@
-import { DefiniteFailure, defineSystem, type SystemDefinition } from '#definitions';
+import { defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import { commonLines, mainClass, snapshotLines } from './configuration.ts';
-import { askServer, type FoundNode, ZooKeeperClient } from './zookeeper-client.ts';
+import { registerSession } from './register-session.ts';
+import { askServer } from './zookeeper-client.ts';
 import { zookeeperProcess } from './zookeeper-process.ts';
 
 const directory = '/data';
@@ -11,12 +12,14 @@ export const zookeeper: SystemDefinition = defineSystem({
   packages: ['zookeeper'],
   versions: { debian: ['zookeeper'] },
   nodes: 3,
-  // A node answers reads alone and may lag behind. `sync` makes it catch up first.
+  // A node answers reads alone and may lag behind. `sync` makes it catch up first, with the request `sync` or with a write.
+  // `deletes=yes`: each write also deletes a znode.
   // `jars`: the folder with the jars of local processes, instead of Debian's.
   // `snapshot-count`: the greatest number of transactions between two snapshots.
-  settings: { sync: 'no', jars: '', 'snapshot-count': '' },
-  choices: { sync: ['yes', 'no'], 'snapshot-count': 'number' },
-  hunt: { settings: { 'snapshot-count': ['10', '100'] } },
+  settings: { sync: 'no', jars: '', 'snapshot-count': '', deletes: 'no' },
+  choices: { sync: ['yes', 'no', 'write'], 'snapshot-count': 'number', deletes: ['yes', 'no'] },
+  // ZooKeeper promises a fresh read only after a write.
+  hunt: { settings: { sync: ['write'], 'snapshot-count': ['10', '100'], deletes: ['yes', 'no'] } },
   files: ({ all }, settings) => ({
     '/etc/zookeeper.cfg': [
       ...commonLines,
@@ -48,40 +51,5 @@ export const zookeeper: SystemDefinition = defineSystem({
   needs: 'majority',
   // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },
-  workloads: {
-    register: async ({ address, port }, { sync }) => {
-      const client = await ZooKeeperClient.connect(address, port);
-      return {
-        close: () => client.close(),
-        perform: async (f, value, key) => {
-          const path = `/${key}`;
-          if (f === 'read') {
-            if (sync === 'yes') await client.sync(path);
-            return valueOf(await client.get(path));
-          }
-          if (f === 'write') return write(client, path, JSON.stringify(value));
-          const [from, to] = value as readonly [unknown, unknown];
-          if (!(await exchange(client, path, from, JSON.stringify(to)))) throw new DefiniteFailure('another value');
-          return value;
-        },
-      };
-    },
-  },
+  workloads: { register: registerSession },
 });
-
-function valueOf(found: FoundNode | null): unknown {
-  return found === null ? null : JSON.parse(found.data.toString());
-}
-
-/** Nodes are never deleted, so an existing node can always be updated. */
-async function write(client: ZooKeeperClient, path: string, data: string): Promise<void> {
-  const isDone = (await client.set(path, data)) || (await client.create(path, data)) || (await client.set(path, data));
-  if (!isDone) throw new Error(`${path} does not exist and cannot be created`);
-}
-
-/** False: the register had another value, or another client was faster. */
-async function exchange(client: ZooKeeperClient, path: string, from: unknown, data: string): Promise<boolean> {
-  const found = await client.get(path);
-  if (valueOf(found) !== from) return false;
-  return found === null ? client.create(path, data) : client.set(path, data, found.version);
-}
