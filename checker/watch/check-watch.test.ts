@@ -28,6 +28,8 @@ test.each<[string, readonly Step[]]>([
   ['revisions that are not consecutive', [...both, watch(0, [a]), watch(2, []), watch(2, [b])]],
   ['a watch that is repeated after a lost answer', [...both, [0, 'fail', 'watch', { after: 0 }], watch(0, [a, b])]],
   ['a subscriber that starts again from an older revision', [...both, watch(0, [a, b]), watch(2, [b])]],
+  ['a notice of progress that covers no change', [...both, watch(0, [a]), watch(2, { progress: 3 }), watch(3, [b])]],
+  ['a notice of progress from a node that lags', [...both, watch(0, [a, b]), watch(4, { progress: 1 })]],
   ['a compacted change', [...both, watch(0, { compacted: 3 }), watch(3, [b])]],
   [
     'compactions at the end of a stream that has resumed after others',
@@ -57,6 +59,10 @@ test.each<[string, readonly Step[]]>([
   [
     'Missed event on n1: subscriber 0 went from revision 0 to 4, although subscriber 1 received 10 as revision 2 on n1.',
     [[8, 'info', 'publish', 10], publish(20, 4), watch(0, [b]), watch(0, [a, b], 1)],
+  ],
+  [
+    'Progress ahead of events on n1: subscriber 0 was at revision 2 and was told that it had all changes up to 4, although the publish of 20 was acknowledged as revision 4.',
+    [...both, watch(0, [a]), watch(2, { progress: 4 })],
   ],
   [
     'Two changes with one revision on n1: the publish of 20 was acknowledged as revision 2, but the publish of 10 was acknowledged as revision 2 on n1.',

@@ -15,11 +15,24 @@ export const silenceMs = 20_000;
  * nowhere come last, because every part of a history has them.
  */
 export function watchErrors(history: WatchHistory): readonly WatchError[] {
-  for (const find of [stepsBack, conflicts, failedWrites, gaps, reorderedWrites, earlyCompactions, stalls, unwritten]) {
+  const direct = [earlyProgress, stepsBack, conflicts, failedWrites, gaps];
+  for (const find of [...direct, reorderedWrites, earlyCompactions, stalls, unwritten]) {
     const errors = find(history);
     if (errors.length > 0) return errors;
   }
   return [];
+}
+
+/** A notice of progress covers a change that its subscriber has not received. One that resumes from there never gets it. */
+function earlyProgress(history: WatchHistory): readonly WatchError[] {
+  const notices = history.polls.filter(({ isProgress }) => isProgress === true);
+  const known = notices.length === 0 ? [] : knownChanges(history);
+  return notices.flatMap(({ after, reached, by }) => {
+    const due = known[firstAbove(known, after)];
+    if (due === undefined || due.revision > reached) return [];
+    const sentence = `Progress ahead of events${onNode(by)}: ${who(by)} was at revision ${after} and was told that it had all changes up to ${reached}, although ${told(due)}.`;
+    return error('early-progress', by, due.revision, sentence);
+  });
 }
 
 function stepsBack({ polls }: WatchHistory): readonly WatchError[] {
@@ -72,10 +85,7 @@ function failedWrites({ polls, attempts }: WatchHistory): readonly WatchError[] 
 
 /** A subscriber passed a change that was acknowledged, or that any subscriber received. */
 function gaps(history: WatchHistory): readonly WatchError[] {
-  const published = sightings(history).filter(({ value }) => history.attempts.has(identity(value)));
-  const known = [...new Map(published.toReversed().map((seen) => [seen.revision, seen])).values()].toSorted(
-    (one, other) => one.revision - other.revision,
-  );
+  const known = knownChanges(history);
   return history.polls.flatMap(({ after, changes, by }) => {
     let [last, next] = [after, firstAbove(known, after)];
     for (const [revision] of changes) {
@@ -153,6 +163,14 @@ function unwritten({ polls, attempts }: WatchHistory): readonly WatchError[] {
     const sentence = `Event from nowhere${onNode(seen.by)}: ${told(seen)}, although no client ${when} to publish it.`;
     return error('from-nowhere', seen.by, seen.revision, sentence);
   });
+}
+
+/** The first sighting of each revision that a publish has made, in the order of the revisions. */
+function knownChanges(history: WatchHistory): readonly Sighting[] {
+  const published = sightings(history).filter(({ value }) => history.attempts.has(identity(value)));
+  return [...new Map(published.toReversed().map((seen) => [seen.revision, seen])).values()].toSorted(
+    (one, other) => one.revision - other.revision,
+  );
 }
 
 function sightings({ acknowledged, polls }: WatchHistory): readonly Sighting[] {

@@ -37,7 +37,7 @@ export function watchHistory(operations: readonly Operation[]): WatchHistory | s
     else if (type === 'ok') {
       const poll = pollOf(input, output);
       if (poll === null)
-        return `The watch at ${invokeIndex} asked ${valueText(input)} and returned ${valueText(output)}; expected {"after":REVISION}, and a list of [REVISION,VALUE] or {"compacted":REVISION}.`;
+        return `The watch at ${invokeIndex} asked ${valueText(input)} and returned ${valueText(output)}; expected {"after":REVISION}, and a list of [REVISION,VALUE], {"compacted":REVISION} or {"progress":REVISION}.`;
       polls.push({ ...poll, by });
     }
   }

@@ -55,6 +55,14 @@ test('a compaction and the end of a stream are reported after the changes before
   expect(streams.map(({ after }) => after)).toEqual([0, 7]);
 });
 
+test('a notice of progress keeps its place among the changes, and the stream goes on', async () => {
+  const { streams, send, watch } = sessionWithStreams();
+  await watch(0);
+  await send([1, 'a'], { progress: 5 }, [6, 'b']);
+  expect([await watch(0), await watch(1), await watch(5)]).toEqual([[[1, 'a']], { progress: 5 }, [[6, 'b']]]);
+  expect(streams).toHaveLength(1);
+});
+
 test('a watch fails if there is no connection', async () => {
   const session = watchSession({ publish: async () => 1, subscribe: () => Promise.reject(new Error('refused')) });
   await expect(session.perform('watch', { after: 0 })).rejects.toThrow('refused');

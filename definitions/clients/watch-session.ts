@@ -1,7 +1,9 @@
 import type { Session } from '../definition.ts';
 
-/** A change with its revision, or the notice that the server no longer has the changes up to the revision `compacted`. */
-export type WatchEvent = readonly [revision: number, value: unknown] | Readonly<{ compacted: number }>;
+/** A change with its revision, or a notice: the changes up to the revision `compacted` are gone, or those up to `progress` have all been sent. */
+export type WatchEvent = Change | Readonly<{ compacted: number }> | Readonly<{ progress: number }>;
+
+type Change = readonly [revision: number, value: unknown];
 
 /** The two things that a client of the workload `watch` does. */
 export type WatchClient = Readonly<{
@@ -33,6 +35,10 @@ export function watchSession(client: WatchClient): Session {
   };
 }
 
+function isNotice(event: WatchEvent): event is Exclude<WatchEvent, Change> {
+  return 'compacted' in event || 'progress' in event;
+}
+
 class Stream {
   readonly #closing = new AbortController();
   readonly #connected: Promise<void>;
@@ -55,19 +61,22 @@ class Stream {
     return after === this.#after;
   }
 
-  /** The changes that have arrived, or else the notice of a compaction. @throws the error of the stream, after its last event */
+  /** The changes that have arrived, or else a notice. @throws the error of the stream, after its last event */
   async take(): Promise<unknown> {
     await this.#connected;
     if (this.#events.length === 0 && this.#end === null) await this.#arrival();
-    const notice = this.#events.findIndex((event) => 'compacted' in event);
-    if (notice === 0 || (this.#events.length === 0 && this.#end !== null)) {
+    const [first] = this.#events;
+    if (first === undefined && this.#end !== null) {
       this.#after = null;
-      if (notice === 0) return this.#events[0];
-      throw this.#end?.error;
+      throw this.#end.error;
     }
-    const changes = this.#events.splice(0, notice < 0 ? Infinity : notice);
-    const last = changes.at(-1);
-    if (last !== undefined && !('compacted' in last)) this.#after = last[0];
+    if (first !== undefined && isNotice(first)) {
+      this.#after = 'progress' in first ? Math.max(this.#after ?? 0, first.progress) : null;
+      return this.#events.shift();
+    }
+    const notice = this.#events.findIndex(isNotice);
+    const changes = this.#events.splice(0, notice < 0 ? Infinity : notice) as readonly Change[];
+    this.#after = changes.at(-1)?.[0] ?? this.#after;
     return changes;
   }
 

@@ -19,7 +19,7 @@ export const etcd: SystemDefinition = defineSystem({
   // `serializable` reads are answered by one node alone, and may be stale. `lease`: how long a lock outlives its client, in seconds.
   // `renewal=no`: clients do not renew their leases, as if they were paused.
   // `snapshot-count`: the entries between two snapshots, after which a leader drops all but the last 5,000.
-  // `deletes=yes`: the workload `watch` publishes every second value as a delete.
+  // `deletes=yes`: the workload `watch` publishes every second value as a delete. `progress=yes`: its streams ask for notices of progress.
   settings: {
     reads: 'linearizable',
     lease: '2',
@@ -27,10 +27,11 @@ export const etcd: SystemDefinition = defineSystem({
     upgrade: '',
     'snapshot-count': '100000',
     deletes: 'no',
+    progress: 'no',
   },
-  choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'] },
+  choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'], progress: ['yes', 'no'] },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
-  hunt: { without: ['lock'], settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'] } },
+  hunt: { without: ['lock'], settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'], progress: ['no', 'yes'] } },
   command: ({ name, all, hasShell }, { 'snapshot-count': snapshots }, occasion) => {
     const command = [
       `etcd --name ${name} --data-dir /var/lib/etcd/data`,

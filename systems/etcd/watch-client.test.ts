@@ -16,7 +16,12 @@ test('events are read across chunks, up to a compaction, and an incomplete line 
   const events = [2, 5].map((revision) => ({
     kv: { key: encoded('watch'), mod_revision: String(revision), value: encoded(revision * 10) },
   }));
-  const results = [{ created: true }, { events }, { canceled: true, compact_revision: '9' }];
+  const results = [
+    { created: true },
+    { events },
+    { header: { revision: '6' } },
+    { canceled: true, compact_revision: '9' },
+  ];
   const text = results.map((result) => `${JSON.stringify({ result })}\n`).join('');
   const seen: unknown[] = [];
   const read = async (part: string): Promise<void> => {
@@ -24,5 +29,5 @@ test('events are read across chunks, up to a compaction, and an incomplete line 
   };
   await read(text.slice(0, 100));
   await expect(read(text)).rejects.toThrow('the watch ended');
-  expect(seen).toEqual([[2, 20], [5, 50], { compacted: 8 }]);
+  expect(seen).toEqual([[2, 20], [5, 50], { progress: 6 }, { compacted: 8 }]);
 });

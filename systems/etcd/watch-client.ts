@@ -6,6 +6,8 @@ import { askEtcd, decoded, encoded, gatewayUrl } from './ask-etcd.ts';
 
 type Change = Readonly<{ header: Readonly<{ revision: string }>; deleted?: string }>;
 type Result = Readonly<{
+  header?: Readonly<{ revision: string }>;
+  created?: boolean;
   events?: readonly Readonly<{ type?: string; kv: Readonly<{ key: string; mod_revision: string; value: string }> }>[];
   compact_revision?: string;
   canceled?: boolean;
@@ -16,8 +18,11 @@ const key = encoded('watch');
 const deletedPrefix = 'watch/';
 const keysEnd = encoded('watch0');
 
-/** Values are written to one key, which subscribers watch. With the setting `deletes`, each odd value is the delete of a key of its own. */
-export function watchClient(at: ClusterNode, { deletes }: Settings): Session {
+/**
+ * Values are written to one key, which subscribers watch. With the setting `deletes`, each odd value is the delete of a key of its own.
+ * With `progress`, each new stream asks how far it has got.
+ */
+export function watchClient(at: ClusterNode, { deletes, progress }: Settings): Session {
   const keys = deletes === 'yes' ? { key, range_end: keysEnd } : { key };
   return watchSession({
     publish: async (value) => {
@@ -30,7 +35,8 @@ export function watchClient(at: ClusterNode, { deletes }: Settings): Session {
       // Without keep-alive, a connection that died during a fault would look like a server that sends nothing.
       asked.setSocketKeepAlive(true, 1000);
       asked.on('error', () => undefined); // the response reports errors after its start
-      asked.end(JSON.stringify({ create_request: { ...keys, start_revision: after + 1 } }));
+      asked.write(JSON.stringify({ create_request: { ...keys, start_revision: after + 1 } }));
+      asked.end(progress === 'yes' ? JSON.stringify({ progress_request: {} }) : '');
       const [response] = (await once(asked, 'response')) as [IncomingMessage];
       return watchEvents(response.setEncoding('utf8'));
     },
@@ -62,6 +68,7 @@ export async function* watchEvents(chunks: AsyncIterable<string>): AsyncIterable
       // The revision of a compaction can still be watched.
       if (result?.compact_revision !== undefined) yield { compacted: Number(result.compact_revision) - 1 };
       if (result === undefined || result.canceled === true) throw new Error(`the watch ended: ${line}`);
+      if (result.events === undefined && result.created !== true) yield { progress: Number(result.header?.revision) };
     }
   }
 }

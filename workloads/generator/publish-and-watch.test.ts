@@ -30,3 +30,20 @@ test('each node keeps one subscriber, and a further one goes from node to node',
 test('a subscriber whose node fails resumes at the next one, and tries its own again later', () => {
   expect(routes(6, 'n2')).toEqual(['n1', expect.stringMatching(/^n2 n3 n2 n3/), 'n3']);
 });
+
+test('the subscriber that goes from node to node goes back at every second move', () => {
+  const ops = drive(publishAndWatch(usualOptions.nodes), {
+    processes: 2,
+    rng: seededRng(1),
+    opTimeNs: 50e6,
+    opsMax: 400,
+    outcome: ({ f, value }) => ({ type: 'ok', value: f === 'watch' ? [[afterOf(value) + 1, 0]] : 1 }),
+  });
+  const watches = ops.filter(({ f }) => f === 'watch');
+  const arrivals = watches.filter(({ node }, place) => node !== watches[place - 1]?.node);
+  expect(arrivals.map(({ value }) => afterOf(value))).toEqual([0, 40, 40, 80, 80]);
+});
+
+function afterOf(request: unknown): number {
+  return (request as Readonly<{ after: number }>).after;
+}

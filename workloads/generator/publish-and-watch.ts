@@ -2,8 +2,12 @@ import type { Op } from '#checker';
 import type { Generator, GeneratorContext } from '#interfaces';
 import { nextSubscriber, type Subscriber, subscriberAfter, watchOf } from './subscribers.ts';
 
-/** `home`: the node that it returns to; null: it goes from node to node. `answers` and `errors` count since it came to its node. */
-type Moving = Subscriber & Readonly<{ home: string | null; answers: number; errors: number }>;
+/**
+ * `home`: the node that it returns to; null: it goes from node to node. `answers` and `errors` count since it came to its node.
+ * `checkpoint`: the revision that it goes back to at its next move; null: it resumes where it is.
+ */
+type Moving = Subscriber &
+  Readonly<{ home: string | null; answers: number; errors: number; checkpoint: number | null }>;
 
 type State = Readonly<{
   nodes: readonly string[];
@@ -23,7 +27,8 @@ const answersAway = 40;
 /**
  * Half of the processes subscribe, but at most one more than there are nodes; the others publish 1, 2, 3 and so on. If there are enough
  * subscribers, one stays at each node for as long as it answers, because some bugs need an old stream. Any other subscriber keeps
- * changing its node, which tests resuming. Never ends.
+ * changing its node, which tests resuming. Every second time it goes back, as a consumer does after a restart, so that a node has to
+ * send older changes from its store. Never ends.
  */
 export function publishAndWatch(nodes: readonly string[]): Generator {
   const unstarted: Generator = {
@@ -38,7 +43,8 @@ function firstState(nodes: readonly string[], { free }: GeneratorContext): State
   const count = Math.min(nodes.length + 1, Math.floor(free.length / 2));
   const subscribers = free.slice(0, count).map((process, place) => {
     const home = count < nodes.length ? null : (nodes[place] ?? null);
-    return { process, home, node: nodes[place % nodes.length] ?? '', after: 0, dueNs: 0, answers: 0, errors: 0 };
+    const node = nodes[place % nodes.length] ?? '';
+    return { process, home, node, after: 0, dueNs: 0, answers: 0, errors: 0, checkpoint: null };
   });
   return { nodes, subscribers, rotates: free.length - count < nodes.length, published: 0, hasWatched: false };
 }
@@ -76,6 +82,9 @@ function moved(before: Moving, event: Op, nodes: readonly string[]): Moving {
   const [answers, errors] = event.type === 'ok' ? [before.answers + 1, 0] : [before.answers, before.errors + 1];
   const next = nodes[(nodes.indexOf(node) + 1) % nodes.length] ?? node;
   if (errors >= errorsMax) return { ...subscriber, node: next, answers: 0, errors: 0 };
-  if (answers >= answersAway && node !== home) return { ...subscriber, node: home ?? next, answers: 0, errors: 0 };
-  return { ...subscriber, answers, errors };
+  if (answers < answersAway || node === home) return { ...subscriber, answers, errors };
+  const arrived = { ...subscriber, node: home ?? next, answers: 0, errors: 0 };
+  if (home !== null) return arrived;
+  const { after, checkpoint } = subscriber;
+  return checkpoint === null ? { ...arrived, checkpoint: after } : { ...arrived, after: checkpoint, checkpoint: null };
 }

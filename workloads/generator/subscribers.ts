@@ -15,7 +15,10 @@ const pollEveryNs = 50e6;
 
 /** The subscriber after a line of its process in the history. */
 export function subscriberAfter(subscriber: Subscriber, { type, value, timeNs, node }: Op): Subscriber {
-  if (type === 'invoke') return { ...subscriber, node: node ?? subscriber.node, dueNs: timeNs + pollEveryNs };
+  if (type === 'invoke') {
+    const after = pollOf(value, [])?.after ?? subscriber.after;
+    return { ...subscriber, node: node ?? subscriber.node, after, dueNs: timeNs + pollEveryNs };
+  }
   const poll = type === 'ok' ? pollOf({ after: subscriber.after }, value) : null;
   return poll === null ? subscriber : { ...subscriber, after: poll.reached };
 }
