@@ -8,13 +8,16 @@ import { NatsClient } from './nats-client.ts';
 /** A consumer: its node, its number of messages, and how many of them it delivers before the connection ends (default: all). */
 type Consumer = Readonly<{ node: string; count: number; delivered?: number }>;
 
-/** A stream that n1 leads. The server creates these consumers in turn. Their messages are 0, 1, 2 and so on. */
-async function streamWith(consumers: readonly Consumer[]): Promise<Readonly<{ stream: JetStream; asked: string[] }>> {
+/** A stream that `leader` leads. The server creates these consumers in turn. Their messages are 0, 1, 2 and so on. */
+async function streamWith(
+  consumers: readonly Consumer[],
+  leader: string | null = 'n1',
+): Promise<Readonly<{ stream: JetStream; asked: string[] }>> {
   const asked: string[] = [];
   const server = createServer((socket) => {
     const send = (subject: string, text: string): boolean =>
       socket.write(`MSG ${subject} 1 ${text.length}\r\n${text}\r\n`);
-    let consumer: Consumer = { node: 'n1', count: 0 };
+    let consumer: Consumer | undefined;
     const lines = createInterface({ input: socket }).on('error', () => undefined);
     lines.on('line', (line) => {
       const [verb, subject = '', reply = ''] = line.split(' ');
@@ -22,10 +25,13 @@ async function streamWith(consumers: readonly Consumer[]): Promise<Readonly<{ st
       if (verb === 'PUB') {
         if (subject.includes('CONSUMER')) consumer = consumers[asked.length - 1] ?? consumer;
         asked.push(subject);
-        send(reply, JSON.stringify({ cluster: { leader: consumer.node }, num_pending: consumer.count }));
+        send(
+          reply,
+          JSON.stringify({ cluster: { leader: consumer?.node ?? leader ?? undefined }, num_pending: consumer?.count }),
+        );
       }
       if (verb === 'SUB' && subject.startsWith('_DELIVER')) {
-        for (let at = 0; at < (consumer.delivered ?? consumer.count); at++) send('set', String(at));
+        for (let at = 0; at < (consumer?.delivered ?? consumer?.count ?? 0); at++) send('set', String(at));
         socket.end();
       }
     });
@@ -57,6 +63,12 @@ test('a consumer on a follower, which may lag, is not read', async () => {
   ]);
   expect(await stream.texts()).toEqual(['0', '1']);
   await expect((await streamWith([{ node: 'n2', count: 1 }])).stream.texts()).rejects.toThrow('leads the stream');
+});
+
+test('a stream without a leader gets no consumer', async () => {
+  const { stream, asked } = await streamWith([{ node: 'n1', count: 1 }], null);
+  await expect(stream.texts()).rejects.toThrow('no leader');
+  expect(asked).toHaveLength(1);
 });
 
 test('a delivery that ends early is an error, and no shorter stream', async () => {

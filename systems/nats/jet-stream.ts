@@ -84,11 +84,15 @@ export class JetStream {
   async texts(): Promise<readonly string[]> {
     const info = await this.#search();
     if (info.error?.err_code === errors.noStream) return [];
-    const leader = accepted(info).cluster?.leader;
+    const { cluster } = accepted(info);
+    const leader = cluster?.leader;
+    if (cluster !== undefined && leader === undefined) throw new Error('the stream has no leader');
     // A consumer gets all messages at once. The cluster puts it on a random node of the stream, and removes it when it is unused.
     for (let attempt = 0; attempt < consumersMax; attempt++) {
-      const inbox = `_DELIVER.${randomUUID()}`;
+      const id = randomUUID();
+      const inbox = `_DELIVER.${id}`;
       const config = {
+        name: id, // a hunt would take each name that the server invents for a new kind of log line
         deliver_subject: inbox,
         filter_subject: name,
         deliver_policy: 'all',
