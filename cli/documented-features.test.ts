@@ -16,12 +16,17 @@ import { callBallotproof } from './testing/call-ballotproof.ts';
 /** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
 type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;
 
-const programs: Partial<SystemDefinition> = { process: ({ data }) => `store ${data}`, nodes: 3 };
+const programs: Partial<SystemDefinition> = {
+  process: ({ data }, { release }) => `store ${data} ${release}`,
+  nodes: 3,
+};
 
 /** The columns of each page. */
 const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>>> = {
   'docs/features.md': {
-    '`docker`': [{ environment: 'docker', nodes: { image: 'store', nodes: 3 } }],
+    '`docker`': [
+      { environment: 'docker', nodes: { image: 'store', command: (_at, { release }) => `store ${release}`, nodes: 3 } },
+    ],
     '`process`': [{ environment: 'process', nodes: programs }],
     '`sim`': [{ environment: 'sim', nodes: programs }],
     'Compose, running containers': [
@@ -48,8 +53,15 @@ const keys: Partial<SystemDefinition> = {
   deduplicates: true,
   workloads: { register: client, set: client, bank: client },
   actions: { compact: nothing },
+  members: { remove: nothing },
+  upgrade: { release: 'new' },
   customFaults: {
-    'my-fault': { inject: nothing, heal: nothing, probe: async () => ({ isInForce: true, evidence: '' }) },
+    'my-fault': {
+      needsContainers: false,
+      inject: nothing,
+      heal: nothing,
+      probe: async () => ({ isInForce: true, evidence: '' }),
+    },
   },
 };
 

@@ -1,4 +1,4 @@
-import type { Action, ClusterNode, CustomFault, LocalNode, StartOccasion } from '#interfaces';
+import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './defined-claims.ts';
 import type { DefinitionData } from './schema/key-types.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -75,7 +75,7 @@ export type DefinitionFunctions = Readonly<{
    * a definition needs no image. Clients then reach a node at `port` of their `ClusterNode`. It takes the place of `command`, `files` and
    * `processes`.
    */
-  process?: (at: LocalNode, s: Settings, occasion: 'first' | 'restart') => string;
+  process?: (at: LocalNode, s: Settings, occasion: 'first' | StartAs) => string;
   /**
    * For systems whose nodes cannot re-form a cluster after all have died: a shell command that prints the progress of a
    * stopped node's data, as a number. The node with the highest number then starts alone, with the occasion
@@ -100,6 +100,8 @@ export type DefinitionFunctions = Readonly<{
   promises?: (s: Settings) => string;
   /** What operators do to a running node, such as a compaction, for `--nemesis NAME` and hunts. */
   actions?: Readonly<Record<string, Action>>;
+  /** How an operator changes the members, for `--nemesis remove-member`, `replace-member` and hunts. */
+  members?: Members;
   /** Custom faults, for `--nemesis NAME`. */
   customFaults?: Readonly<Record<string, CustomFault>>;
   /** @deprecated The earlier name of `customFaults`. */

@@ -4,6 +4,7 @@ export type {
   ClusterNode,
   CustomFault,
   LocalNode,
+  Members,
   NodeControl,
   Rng,
   StartOccasion,

@@ -23,6 +23,7 @@ import { definedProfile } from './defined-profile.ts';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { canRunInContainers, definedSystem, externalNodes } from './nodes/defined-system.ts';
+import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
@@ -87,7 +88,12 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
     open: (plan) => {
       const { system, nodes, workload } = plan;
       const settings = { ...defaultSettings(definition), ...system.set };
-      const unpackedVersion = traitsOf(plan.environment).isVirtual ? system.set['version'] : undefined;
+      const { isVirtual } = traitsOf(plan.environment);
+      const unpackedVersion = isVirtual ? system.set['version'] : undefined;
+      // Only a run with an upgrade fetches its version.
+      const hasUpgrade =
+        !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule));
+      const form = nodeForm(definition, plan.environment);
       return {
         plan,
         system: definedSystem({
@@ -99,6 +105,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
           image: system.image,
           unpackedVersion,
           quorums: declaredQuorums(system),
+          upgrade: hasUpgrade ? definedUpgrade(definition, settings, { form, isVirtual }) : null,
         }),
         profile: {
           ...definedProfile(plan, async () => custom, loaded.controller),
@@ -107,7 +114,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
               settings,
               image: system.image,
               isUnpacked: unpackedVersion !== undefined && definition.versions !== undefined,
-              runsImage: nodeForm(definition, plan.environment) === 'image',
+              runsImage: form === 'image',
             }),
         },
       };
@@ -117,13 +124,15 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
 
 function huntOffer(definition: SystemDefinition): HuntOffer {
   const { without = [], settings = {} } = definition.hunt ?? {};
-  // A stop may end with a kill. A custom fault may have its name.
-  const hasStop = !without.includes('kill') && !('stop' in customFaultsOf(definition));
+  // A custom fault may have the name of a later bundled one. A stop may end with a kill.
+  const hidden = ['stop', 'remove-member', 'replace-member', 'upgrade'].filter(
+    (name) => name in customFaultsOf(definition),
+  );
   return {
     ...definition.hunt,
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
-    without: [...without, 'clock', ...(hasStop ? [] : ['stop'])],
+    without: [...without, 'clock', ...hidden, ...(without.includes('kill') ? ['stop'] : [])],
   };
 }
 
@@ -136,7 +145,8 @@ export function capabilitiesOf(
   const { process, start, leader, quorums, needs } = definition;
   const { isVirtual, hasContainers } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
-  const hasData = keepsData(definition, nodeForm(definition, environment), settings);
+  const form = nodeForm(definition, environment);
+  const hasData = keepsData(definition, form, settings);
   const isOwn = isVirtual || externalNodes(definition) === null;
   const hasProcess = process !== undefined && start !== 'first-alone';
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
@@ -155,6 +165,9 @@ export function capabilitiesOf(
     disks: isOwn,
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers,
+    // Claims are checked against fixed quorums.
+    members: definition.members !== undefined && definition.claims === undefined && isOwn,
+    upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     supervision: isVirtual,
     'link-delay': isOwn,
@@ -237,6 +250,8 @@ function planned(
     ...(promises !== undefined && { consistency: promises({ ...settings, ...quorumSettings(quorums) }) }),
     actions: actionTargets(definition),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
+    portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
+    rollsBack: upgradeImage(definition, settings) !== null,
     seeksStaleReads: true,
     triesClients: true,
     ...(quorums?.kind === 'zones' && external === null && { zones: quorums.zones }),

@@ -2,7 +2,10 @@ import type { ClusterNode, NodeAddress } from './system.ts';
 
 /** What an action can use besides its node. */
 export type ActionTools = Readonly<{
-  /** Another node, for example as the next leader. Each attempt gets the next one. In a cluster of one, it is the node itself. */
+  /**
+   * Another node, for example as the next leader. Each attempt gets the next one. In a cluster of one, it is the node itself.
+   * In `members`, it is the node that leaves or joins. It has `advertised`.
+   */
   other: ClusterNode;
   /**
    * Runs a shell script beside the node: in its container, or else in the folder of the definition. Returns its output, and throws unless
@@ -23,10 +26,24 @@ export type ActionAttempt = (
 /** Something that an operator does to a running node, such as a compaction. `at: 'leader'`: only the leader can do it. */
 export type Action = ActionAttempt | Readonly<{ perform: ActionAttempt; at?: 'leader' }>;
 
+/** How an operator changes the members. A remaining member gets each attempt, which has to succeed also if the change is already made. */
+export type Members = Readonly<{
+  /** Succeeds when the cluster has decided that `other` is no member. */
+  remove: ActionAttempt;
+  /** Succeeds when `other` is a member. Absent: a new member joins by itself. */
+  add?: ActionAttempt;
+  /** The settings of a new member, for all its starts. */
+  join?: Readonly<Record<string, string>>;
+  /** Whether a new member starts before `add` (default: false). */
+  startFirst?: boolean;
+}>;
+
 /** An attempt as an environment asks for it. `number` counts from 0. `runBeside` is absent if the node has no container. */
 export type ActionRequest = Readonly<{
   name: string;
   number: number;
+  /** The node that leaves or joins, if `name` is `remove` or `add` of the members. */
+  member?: string | undefined;
   at: NodeAddress;
   runBeside?: ((script: string) => Promise<string>) | undefined;
 }>;

@@ -19,6 +19,8 @@ export type Capability =
   | 'disks'
   | 'calls'
   | 'shell'
+  | 'members'
+  | 'upgrade'
   | 'bad-links'
   | 'supervision'
   | 'link-delay'

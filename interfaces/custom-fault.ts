@@ -19,6 +19,8 @@ export type NodeControl = Readonly<{
 
 /** A custom fault from a system definition. `victims`: the nodes that the schedule has chosen. */
 export interface CustomFault {
+  /** False: it also works on processes and in the simulator, because it uses neither `run` nor `replaceImage` (default: true). */
+  readonly needsContainers?: boolean;
   /** The change that the user must make before the fault can work with these settings; null: none is needed. */
   objection?(settings: NodeControl['settings']): string | null;
   inject(control: NodeControl, victims: readonly ClusterNode[]): Promise<unknown>;

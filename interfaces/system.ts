@@ -132,11 +132,25 @@ export interface System {
   readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
+  /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. */
+  readonly members?: Readonly<{ startsFirst: boolean; assignJoin(node: string): void }>;
+  /** Absent: the run has no upgrade. */
+  readonly upgrade?: Upgrade;
   /** Custom faults from the system definition, by name. */
   readonly customFaults?: Readonly<Record<string, CustomFault>>;
   /** The settings of a defined system, without secrets. */
   readonly settings?: Readonly<Record<string, string>>;
 }
+
+/** What nodes run after an upgrade. `image` and `version`, for containers and for a simulation, are absent if they stay the same. */
+export type Upgrade = Readonly<{
+  /** For example `version=3.5`. */
+  text: string;
+  image?: ImageSource;
+  version?: VersionSource;
+  /** The nodes that get the upgrade at their next start, or have it. */
+  nodes: Set<string>;
+}>;
 
 /** The lines that a node has written, for each of its starts. The last line of each may be cut. */
 export type NodeOutput = Readonly<{
@@ -174,7 +188,7 @@ export type Command = Readonly<{ file: string; args: readonly string[]; env: Rea
 /** A start of a local process. It has to listen on `listen`, unless it prints its ports. */
 export type ProcessStart = NodeStart &
   Pick<ClusterNode, 'namedPorts' | 'advertised'> &
-  Readonly<{ isFirst: boolean; listen: Address }>;
+  Readonly<{ isFirst: boolean; listen: Address; as?: StartAs }>;
 
 /** How the nodes of a system run as processes of this machine. */
 export interface ProcessSetup {
@@ -188,10 +202,13 @@ export interface ProcessSetup {
 }
 
 /**
- * The reason for a node start: the first start (`join`: after the first node), or a restart, alone or after all nodes died.
+ * The reason for a node start: the first start (`join`: after the first node, or as a new member), or a restart, alone or after all nodes died.
  * `replacement`: the node is a new member and must start without data.
  */
 export type StartOccasion = 'first' | 'join' | 'restart' | 'after-all-died' | 'replacement';
+
+/** The occasion that a fault asks for. */
+export type StartAs = Extract<StartOccasion, 'restart' | 'join' | 'replacement'>;
 
 /** The source of a system's image. `packages`: Debian packages; `folder`: a directory with a Dockerfile. */
 export type ImageSource =

@@ -4,6 +4,7 @@ import type { Zone } from '#quorums';
 import { faultSource, kindOfWord, namedFaults, type SingleKind } from './fault-kinds.ts';
 import { FaultPlanError } from './fault-plan-error.ts';
 import type { FaultEntry } from './faults/fault-type.ts';
+import { changesMembers } from './faults/member.ts';
 import { isWord, type LinkTarget, type Target, type TargetWord, targetWords } from './target.ts';
 
 /** One fault of `--nemesis`. */
@@ -20,6 +21,8 @@ export type FaultNames = Readonly<{
   customFaults?: readonly string[];
   /** Its operator actions, each with its usual target; null: any (default: none). */
   actions?: Readonly<Record<string, 'leader' | null>>;
+  /** The variant of a kind whose entry names none (default: the schedule chooses). */
+  usualVariants?: Readonly<Partial<Record<SingleKind, string>>>;
   /** Default: none. */
   zones?: readonly Zone[];
 }>;
@@ -53,7 +56,7 @@ export function needsOf({ kind, target, ending }: SingleSpec): readonly Capabili
 /** Whether two faults can be in force, and be observed, at the same time. */
 export function canOverlap(one: SingleSpec, other: SingleSpec): boolean {
   const hits = [one, other].map(({ kind }) => faultSource(kind).hits);
-  if (hits.includes('cluster')) return false;
+  if (hits.includes('cluster') || [one, other].every(changesMembers)) return false;
   if (hits.includes('links') || hits.includes('nothing')) return true;
   const areNamed = one.target?.kind === 'node' && other.target?.kind === 'node';
   return areNamed && one.target.node !== other.target.node;
@@ -78,6 +81,8 @@ function overlapOf(text: string, parts: readonly SingleSpec[]): FaultSpec {
   for (const [place, one] of parts.entries()) {
     for (const other of parts.slice(place + 1)) {
       if (canOverlap(one, other)) continue;
+      if ([one, other].every(changesMembers))
+        throw new FaultPlanError(`"${text}": only one member changes at a time; write "," instead of "+".`);
       const reason = [one, other].some(({ kind }) => faultSource(kind).hits === 'cluster')
         ? 'quorum faults and quorum changes cannot be combined with other faults'
         : `name different nodes for them, such as ${one.name}@n1+${other.name}@n2`;
@@ -99,7 +104,8 @@ function parseFault(text: string, nodes: readonly string[], names: FaultNames): 
     throw unknownWord('kind of fault', kindWord, [...namedFaults.map(({ word }) => word), ...defined, 'none']);
   }
   const source = faultSource(kind);
-  const variants = variantWord === undefined ? null : parseVariant(variantWord, { text, kind, name: kindWord });
+  const variant = variantWord ?? names.usualVariants?.[kind];
+  const variants = variant === undefined ? null : parseVariant(variant, { text, kind, name: kindWord });
   if (files !== undefined && source.isAtCalls !== true) {
     throw new FaultPlanError(`"${text}": only delay, crash and error take =FILES.`);
   }

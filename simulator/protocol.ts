@@ -123,6 +123,8 @@ export interface Control {
   announceHit(node: string): void;
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
+  /** Removes all data of a node that is down. */
+  erase(node: string): void;
   /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */
   watchRead(node: string, path: string, at: number): number;
   wasRead(node: string, byte: number): boolean;

@@ -21,6 +21,7 @@ import { definedClaims } from '../defined-claims.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { neededQuorums } from '../quorums/needed-nodes.ts';
+import type { DefinedUpgrade } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
@@ -41,6 +42,8 @@ export type DefinedSystemParts = Readonly<{
   unpackedVersion?: string | undefined;
   /** The declared quorums with which the nodes start (default: none). */
   quorums?: QuorumSystem | null;
+  /** Default: none. */
+  upgrade?: DefinedUpgrade | null;
 }>;
 
 const readyTimeoutMs = 3_000;
@@ -48,7 +51,7 @@ const startSecondsDefault = 60;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
-  const { quorums = null } = given;
+  const { quorums = null, upgrade = null } = given;
   const parts = { ...given, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const { name, definition, nodes } = parts;
   const [firstWorkload = ''] = parts.workload.split(',');
@@ -57,7 +60,24 @@ export function definedSystem(given: DefinedSystemParts): System {
   const settings = { ...parts.settings, ...secrets };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
-  const chosenOf = (node: string): Settings => assigned.get(node) ?? parts.settings;
+  const [joined, upgraded] = [new Set<string>(), new Set<string>()];
+  const { members } = definition;
+  const chosenOf = (node: string): Settings => ({
+    ...(assigned.get(node) ?? parts.settings),
+    ...(joined.has(node) && members?.join),
+    ...(upgraded.has(node) && upgrade?.settings),
+  });
+  const assignJoin = (node: string): void => {
+    joined.add(node);
+    // A cluster of upgraded members may refuse an older one.
+    if (upgraded.size > 0) upgraded.add(node);
+  };
+  // Processes are told these addresses when they start.
+  let advertised: ClusterNode['advertised'];
+  const actingAt = (address: NodeAddress): ClusterNode => {
+    const node = at(address);
+    return { ...node, advertised: advertised ?? inContainer(node, definition.ports).advertised ?? {} };
+  };
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   const at = (address: NodeAddress): ClusterNode => {
     const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
@@ -136,14 +156,18 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(digest !== undefined && {
       digest: (address, timeoutMs) => within(askDigest(address), timeoutMs).catch(() => null),
     }),
-    act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: at }),
+    act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: actingAt }),
+    ...(members !== undefined && { members: { startsFirst: members.startFirst === true, assignJoin } }),
+    ...(upgrade !== null && { upgrade: { ...upgrade, nodes: upgraded } }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(definition.changeQuorums !== undefined && {
       assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
     }),
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets, chosenOf) }),
-    ...(definition.process !== undefined && { process: processSetup(parts, secrets, chosenOf) }),
+    ...(definition.process !== undefined && {
+      process: processSetup(parts, secrets, chosenOf, (at) => (advertised = at.advertised)),
+    }),
   };
 }
 
@@ -216,13 +240,14 @@ function processSetup(
   { name, definition, nodes, unpackedVersion: version }: DefinedSystemParts,
   secrets: Secrets,
   chosenOf: (node: string) => Settings,
+  onStart: (at: LocalNode) => void,
 ): ProcessSetup {
   const { process, environment, versions } = definition;
   const called = caller(name, secrets);
   return {
     ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
     portNames: Object.keys(definition.ports ?? {}),
-    command: ({ node, listen, peers, dataDirectory, isFirst, namedPorts = {}, advertised = {} }) => {
+    command: ({ node, listen, peers, dataDirectory, isFirst, as = 'restart', namedPorts = {}, advertised = {} }) => {
       const at: LocalNode = {
         name: node,
         index: nodes.indexOf(node),
@@ -234,10 +259,11 @@ function processSetup(
         namedPorts,
         advertised,
       };
+      onStart(at);
       const chosen = chosenOf(node);
       const inCommands = { ...chosen, ...secretMarks(secrets) };
       const script = called('process', () =>
-        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : 'restart') ?? '', secrets),
+        withSecretVariables(process?.(at, inCommands, isFirst ? 'first' : as) ?? '', secrets),
       );
       const variables = called('environment', () => environment?.({ ...chosen, ...secrets }, at));
       return { file: '/bin/sh', args: ['-c', script], env: { ...secretVariables(secrets), ...variables } };

@@ -1,8 +1,6 @@
 import { type NodeForm } from '#harness/plan';
-import type { LocalNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
-
-const data = '/data-directory-of-the-node';
+import { sampleData, sampleLaunch } from './sample-launch.ts';
 
 /**
  * Whether a node finds its state again after a kill: its definition lists `data` for containers, or gives a process its data directory.
@@ -10,14 +8,5 @@ const data = '/data-directory-of-the-node';
  */
 export function keepsData(definition: SystemDefinition, form: NodeForm, settings: Settings): boolean {
   if (form === 'image') return (definition.data ?? []).length > 0;
-  const namedPorts = definition.ports ?? {};
-  const advertised = Object.fromEntries(Object.keys(namedPorts).map((name) => [name, { n1: '127.0.0.1:1' }]));
-  const place = { address: '127.0.0.1', port: 1, peers: {}, namedPorts, advertised };
-  const at: LocalNode = { name: 'n1', index: 0, all: ['n1'], data, ...place };
-  try {
-    const launch = [definition.process?.(at, settings, 'restart'), definition.environment?.(settings, at)];
-    return JSON.stringify(launch).includes(data);
-  } catch {
-    return false; // the start of the nodes reports a function that fails
-  }
+  return sampleLaunch(definition, form, settings).includes(sampleData);
 }

@@ -4,14 +4,15 @@ import type { ImageSource } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { DefinitionData } from '../schema/key-types.ts';
 
-const versionNumber = /^\d+(\.\d+)*$/;
+/** The form of a version. */
+export const versionNumber: RegExp = /^\d+(\.\d+)*$/;
 
-/** The settings of a definition with their defaults. `versions` adds the setting `version`. */
+/** The settings of a definition with their defaults. `versions` adds the settings `version` and `upgrade`. */
 export function defaultSettings({
   versions,
   settings = {},
 }: Pick<SystemDefinition, 'versions' | 'settings'>): Settings {
-  return versions === undefined ? settings : { version: '', ...settings };
+  return versions === undefined ? settings : { version: '', upgrade: '', ...settings };
 }
 
 /** What is wrong with `versions` of a definition; null if nothing is. */

@@ -32,7 +32,7 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
   return {
     ...definition,
     ...resolvedData(definition, folder, name),
-    ...(definition.actions !== undefined && { folder: resolve(folder) }),
+    ...((definition.actions ?? definition.members) !== undefined && { folder: resolve(folder) }),
     ...(process !== undefined && {
       process: (at, settings, occasion) => inFolder(resolve(folder), process(at, settings, occasion)),
     }),

@@ -29,7 +29,7 @@ export const dataKeys: is.Shape = {
       conda: optional(packageNames, 'Packages on conda-forge.'),
       debian: optional(packageNames, 'Packages in Debian.'),
     }),
-    'Adds the setting `version`, which applies to the first package of a list.',
+    'Adds the settings `version` and `upgrade`, for the first package of a list.',
     'If `settings` has a default for it, the definition needs no other image.',
   ),
   compose: optional(either(text, items(text, 1)), 'Or the Compose files that define the nodes.'),
@@ -68,6 +68,7 @@ export const dataKeys: is.Shape = {
     byName(either(items(text, 1), word('number')), '{ sync: [always, never] }'),
     'The values that a setting may have (default: any): a list, or `number` for whole numbers from 0.',
   ),
+  upgrade: optional(byName(text, '{ binary: ./new }'), 'The settings of upgraded nodes.'),
   hunt: optional(
     fields({
       settings: optional(
@@ -152,6 +153,12 @@ export const dataKeys: is.Shape = {
     textLike(/\S/, 'a text, such as "became leader at term"'),
     'The text before the term in the log of a node that has won an election.',
   ),
+};
+
+/** The keys of `members` that are plain data. */
+export const memberData: is.Shape = {
+  join: optional(byName(text, '{ state: existing }'), 'The settings of new members.'),
+  startFirst: optional(flag, 'They start before `add`.'),
 };
 
 /** The key `file` of `claims`. */

@@ -2,6 +2,7 @@ import { suggestion } from '#foundation';
 import type { Problem } from '#harness/yaml';
 import { kindOfWord } from '#nemesis';
 import { logPatternObjection, logPatternText } from '../audit/log-pattern.ts';
+import type { Settings } from '../definition.ts';
 import { versionsObjection } from '../nodes/versions.ts';
 import type { DefinitionData } from './key-types.ts';
 
@@ -9,7 +10,14 @@ import type { DefinitionData } from './key-types.ts';
 export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
 
 type Keys = DefinitionData &
-  Readonly<{ command?: unknown; process?: unknown; localRead?: unknown; processes?: object; actions?: object }>;
+  Readonly<{
+    command?: unknown;
+    process?: unknown;
+    localRead?: unknown;
+    processes?: object;
+    actions?: object;
+    members?: Readonly<{ remove: unknown; join?: Settings }>;
+  }>;
 
 /** The keys that say where the nodes come from. */
 export const origins = ['packages', 'image', 'dockerfile', 'compose', 'containers'] as const;
@@ -81,7 +89,7 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
   }
 }
 
-function* settingRules({ settings = {}, versions, choices = {}, hunt }: Keys): Iterable<BrokenRule> {
+function* settingRules({ settings = {}, versions, choices = {}, hunt, upgrade, members }: Keys): Iterable<BrokenRule> {
   const known = Object.keys(settings);
   const remedy = (name: string): string => (known.length > 0 ? suggestion(name, known) : 'add it to "settings".');
   const refusal = (name: string, value: string): string | null => {
@@ -94,6 +102,19 @@ function* settingRules({ settings = {}, versions, choices = {}, hunt }: Keys): I
     if (!isKnown) yield broken('choices', `"choices" has the unknown setting "${name}"; ${remedy(name)}`, 'modules');
     const wrong = settings[name] ? refusal(name, String(settings[name])) : null; // an empty default means "not set"
     if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`, 'modules');
+  }
+  for (const [key, changed = {}] of [
+    ['upgrade', upgrade],
+    // The functions of a module can read any setting.
+    ['members', typeof members?.remove === 'function' ? {} : members?.join],
+  ] as const) {
+    for (const [name, value] of Object.entries(changed)) {
+      // A module that extends a bundled definition may have replaced its settings.
+      if (!known.includes(name) && !(name === 'version' && versions !== undefined))
+        yield broken(key, `"${key}" has the unknown setting "${name}"; ${remedy(name)}`, 'modules');
+      const wrong = refusal(name, value);
+      if (wrong !== null) yield broken(key, `"${key}" has ${wrong}`);
+    }
   }
   for (const [name, values] of Object.entries(hunt?.settings ?? {})) {
     // A module that extends a bundled definition may have replaced its settings.

@@ -9,8 +9,8 @@ export type DefinitionData = Readonly<{
   /** Or the folder of a Dockerfile. */
   dockerfile?: string;
   /**
-   * Adds the setting `version`, which applies to the first package of a list. If `settings` has a default for it, the definition needs
-   * no other image.
+   * Adds the settings `version` and `upgrade`, for the first package of a list. If `settings` has a default for it, the definition
+   * needs no other image.
    */
   versions?: Readonly<{
     /** Packages on conda-forge. */
@@ -46,6 +46,8 @@ export type DefinitionData = Readonly<{
   settings?: Readonly<Record<string, string>>;
   /** The values that a setting may have (default: any): a list, or `number` for whole numbers from 0. */
   choices?: Readonly<Record<string, readonly string[] | 'number'>>;
+  /** The settings of upgraded nodes. */
+  upgrade?: Readonly<Record<string, string>>;
   /** What `hunt` may draw. */
   hunt?: Readonly<{
     /** The values to draw for each setting. The system has to keep its promises with each of them. Other settings are never drawn. */
@@ -156,6 +158,12 @@ export type YamlDefinition = DefinitionData &
     workloads?: readonly string[];
     keys?: 'strings' | 'numbers';
     actions?: Readonly<Record<string, string | Readonly<{ request?: string; command?: string; at?: 'leader' }>>>;
+    members?: Readonly<{
+      remove: string | Readonly<{ request?: string; command?: string }>;
+      add?: string | Readonly<{ request?: string; command?: string }>;
+      join?: Readonly<Record<string, string>>;
+      startFirst?: boolean;
+    }>;
     $schema?: string;
   }>;
 

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { is, keyName } from '#harness/yaml';
 import type { DefinitionFunctions } from '../definition.ts';
-import { claimsFile } from './data-keys.ts';
+import { claimsFile, memberData } from './data-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
 const { byName, either, fields, optional, required, text, word } = is;
@@ -28,6 +28,8 @@ const actionKeys = {
 };
 const actions = byName(either(attempt, fields(actionKeys, unknownKey(actionKeys))), '{ compact: compactLog }');
 
+const memberKeys = { remove: required(attempt, 'As in YAML.'), add: optional(attempt, 'As in YAML.'), ...memberData };
+
 const faultStep = code('(control, victims) => promise');
 // A fault may keep its state in other keys.
 const faults = byName(
@@ -37,6 +39,7 @@ const faults = byName(
       probe: required(faultStep, 'Observes it: `{ isInForce, evidence }`.'),
       heal: required(faultStep, 'Undoes it.'),
       objection: optional(code('(settings) => text'), 'Why it cannot work, or null.'),
+      needsContainers: optional(is.flag, 'Default: true.'),
     },
     `"${keyName}" has to be an object with "inject", "probe" and "heal".`,
   ),
@@ -77,6 +80,7 @@ export const moduleKeys: Readonly<Record<keyof DefinitionFunctions, is.Schema>> 
     'A client for each workload, such as `register`.',
   ),
   actions: optional(actions, 'As in YAML.'),
+  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'As in YAML.'),
   customFaults: optional(faults, 'Faults for `--nemesis NAME`.'),
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
   customWorkloads: optional(workloads, 'Workloads whose clients are in `workloads`.'),

@@ -1,6 +1,6 @@
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
-import { claimsFile, port } from './data-keys.ts';
+import { claimsFile, memberData, port } from './data-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
 const { byName, either, fields, items, list, optional, required, text, textLike, wholeNumber, word } = is;
@@ -55,6 +55,14 @@ const actionKeys = {
   request: optional(text, 'An HTTP request.'),
   command: optional(text, 'A shell command.'),
   at: optional(word('leader'), 'Its usual target.'),
+};
+
+const changeKeys = { request: actionKeys.request, command: actionKeys.command };
+const change = is.noted(either(text, fields(changeKeys, unknownKey(changeKeys))), { label: 'action' });
+const memberKeys = {
+  remove: required(change, 'Removes `{other}`.'),
+  add: optional(change, 'Adds `{other}`.'),
+  ...memberData,
 };
 
 /** The keys of commands and clients in YAML, where they are texts with placeholders. After a change, run `npm run schemas`. */
@@ -122,5 +130,6 @@ export const yamlKeys: is.Shape = {
     byName(either(text, fields(actionKeys, unknownKey(actionKeys))), '{ compact: POST /compact }'),
     'What operators do, for `--nemesis NAME` and hunts.',
   ),
+  members: optional(fields(memberKeys, unknownKey(memberKeys)), 'How members change.'),
   $schema: is.schemaKey,
 };

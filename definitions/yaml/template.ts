@@ -20,7 +20,7 @@ export function filled(
     const { name = '', form, number, base64 } = rest.at(-1) as Readonly<Record<string, string | undefined>>;
     const encoded = values[`${name}|base64`];
     if (base64 !== undefined && typeof encoded === 'string') return encode(encoded);
-    const value = Object.hasOwn(values, name) ? values[name] : undefined;
+    const value = values[`${name}:${form}`] ?? (Object.hasOwn(values, name) ? values[name] : undefined);
     if (value === undefined) return text;
     const given = typeof value === 'string' ? value : value(form ?? null);
     const plain = number === undefined ? given : String(keyNumber(given));
@@ -37,7 +37,8 @@ export function placeholdersIn(template: string): readonly string[] {
 export function placeholderObjection(template: string, known: readonly string[]): string | null {
   for (const { groups } of template.matchAll(placeholder)) {
     const name = groups?.['name'] ?? '';
-    if (!known.includes(name)) return `unknown placeholder {${name}}; ${suggestion(name, known)}`;
+    if (!known.includes(name) && !known.includes(`${name}:${groups?.['form']}`))
+      return `unknown placeholder {${name}}; ${suggestion(name, known)}`;
     if (groups?.['number'] !== undefined && name !== 'key') return `only {key} takes "|number"; write {${name}}.`;
     const form = groups?.['form'];
     if (form === undefined || known.includes(`${name}:${form}`)) continue;

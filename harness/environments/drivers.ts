@@ -1,4 +1,4 @@
-import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
+import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartAs, StartOccasion } from '#interfaces';
 import type { NodeClocks, ServerClocks } from './clock/index.ts';
 import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
@@ -25,6 +25,7 @@ export interface NodeDriver
     | 'runBeside'
     | 'hasFirstImage'
     | 'reconfigure'
+    | 'erase'
   > {
   readonly kind: FailedStart['driver'];
   readonly files: NodeFiles;
@@ -39,7 +40,7 @@ export interface NodeDriver
   /** How long somebody else may take to restart the node after a crash; absent: nobody does. */
   readonly restartTimeoutMs?: number;
   /** Starts the node with its old data, or takes over one that somebody else started. `occasion` resolves when the node may start. */
-  start(occasion: () => Promise<StartOccasion>): Promise<Started>;
+  start(occasion: () => Promise<StartOccasion>, as?: StartAs): Promise<Started>;
   /** The pids of the running node on this machine, except descendants of those. Absent: it must not be traced. */
   processes?(): Promise<readonly number[]>;
   /** Called when a fault begins or ceases to excuse exits. */

@@ -33,6 +33,11 @@ export function mayFailMappedFiles(fault: string): boolean {
   return ['disk:full', 'disk:failing', 'disk:short'].includes(fault);
 }
 
+/** Whether a shell has not found a program, or may not run it. */
+export function isMissingProgram(exit: Exit): boolean {
+  return 'code' in exit && [126, 127].includes(exit.code);
+}
+
 /** In a shell and in a container, the code after a signal is 128 plus its number. */
 function isBy(exit: Exit, signals: readonly NodeJS.Signals[]): boolean {
   return signals.some((name) =>

@@ -8,6 +8,7 @@ import type {
   NodeAddress,
   NodeCalls,
   NodeOutput,
+  StartAs,
   StartOccasion,
   StatusReport,
   System,
@@ -17,7 +18,7 @@ import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
-import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd } from './exit.ts';
+import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd, isMissingProgram } from './exit.ts';
 import type { FaultyNode, NodeLife, Recovery } from './faults/faulty-node.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
@@ -165,6 +166,12 @@ export class Node implements FaultyNode, StatedNode {
     if (driver.reconfigure !== undefined) await this.#whileStopped(async () => driver.reconfigure?.());
   }
 
+  async erase(): Promise<void> {
+    const { driver } = this;
+    invariant(driver.erase !== undefined, 'the plan has checked that the members can change');
+    await this.#whileStopped(async () => driver.erase?.());
+  }
+
   expectEnd(fault: Fault, isExpected: boolean): void {
     if (isExpected) this.#excuses.add(fault);
     else this.#excuses.delete(fault);
@@ -206,7 +213,7 @@ export class Node implements FaultyNode, StatedNode {
     return this.ask((at) => this.#parts.system.status(at, timeoutMs));
   }
 
-  async start(timeoutMs: number, signal: AbortSignal, as: 'restart' | 'replacement' = 'restart'): Promise<void> {
+  async start(timeoutMs: number, signal: AbortSignal, as: StartAs = 'restart'): Promise<void> {
     signal.throwIfAborted();
     this.#startsPending += 1;
     try {
@@ -248,11 +255,11 @@ export class Node implements FaultyNode, StatedNode {
     return { node, driver: driver.kind, exit, readyTimeoutMs, ports: listening?.ports ?? null, log };
   }
 
-  async act(name: string, number: number): Promise<void> {
+  async act(name: string, number: number, member?: string): Promise<void> {
     const { system } = this.#parts;
     invariant(system.act !== undefined, 'a run with actions has a system that performs them');
     if (!this.isRunning || (await this.driver.isReachable?.()) === false) throw new Error('it is down');
-    await system.act({ name, number, at: this.address, runBeside: this.runBeside });
+    await system.act({ name, number, member, at: this.address, runBeside: this.runBeside });
   }
 
   async kill(graceMs?: number): Promise<void> {
@@ -324,15 +331,15 @@ export class Node implements FaultyNode, StatedNode {
     if (!this.#isClosed) await this.#inSequence(act);
   }
 
-  async #startUnlessRunning(as: 'restart' | 'replacement'): Promise<void> {
+  async #startUnlessRunning(as: StartAs): Promise<void> {
     if (this.#isClosed)
       throw new OperatingError('CLUSTER_CLOSED', `${this.node} cannot be started: its cluster is closed.`);
     if (this.isRunning && (await this.life()) !== null) return;
     await this.#waitForEnd(endTimeoutMs);
     await this.disk?.requireMounted?.();
-    if (this.hasStarted) await this.#saveOutput(as);
+    if (this.hasStarted) await this.#saveOutput(as === 'restart' ? as : 'replacement');
     this.#isLogSaved = false;
-    const started = await this.driver.start(async () => (as === 'replacement' ? as : this.#parts.occasion()));
+    const started = await this.driver.start(async () => (as === 'restart' ? this.#parts.occasion() : as), as);
     this.#current = { askedEnd: 'none', recovery: this.#recovery, end: null };
     void this.#watch(this.#current, started);
     if (started.mishap !== undefined) this.#parts.onMishap(started.mishap);
@@ -356,6 +363,8 @@ export class Node implements FaultyNode, StatedNode {
     if (this.#isClosed || (end.exit === undefined ? excuses.length > 0 : isExcusedEnd(excuses, end.exit))) return;
     if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
     const { recovery } = current;
+    if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))
+      this.#parts.onMishap(`the shell of ${this.node} could not run its program after ${recovery.from}`);
     const tail = await this.#logTail(recovery?.logBytes);
     this.#parts.onUnexpectedExit({
       node: this.node,

@@ -1,10 +1,14 @@
 import type { WindowFault } from '#interfaces';
+import { changesMembers } from '#nemesis';
 import type { RunFacts, WindowFacts } from './run-facts.ts';
 
-/** The operator actions in the fault of a window; nothing for other windows. */
+/** The operator actions, changes of members and upgrades in the fault of a window; nothing for other windows. */
 export function actionFacts(fault: WindowFault | null): Pick<WindowFacts, 'actions'> {
   const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
-  const actions = parts.flatMap((part) => (part.kind === 'action' ? [part.name] : []));
+  const actions = parts.flatMap((part) => {
+    if (part.kind === 'action') return [part.name];
+    return changesMembers(part) || part.kind === 'upgrade' ? [part.kind] : [];
+  });
   return actions.length === 0 ? {} : { actions };
 }
 

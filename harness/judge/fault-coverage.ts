@@ -28,11 +28,14 @@ export function faultCoverage(
   { schedule, nemesis, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'nodes'>,
   windows: readonly Pick<WindowFacts, 'number' | 'outcome'>[],
 ): readonly FaultCoverage[] {
-  const asked = askedFaults(nemesis, nodes);
   const planned = schedule.flatMap(({ plan }, index) => {
     const outcome = windows.find(({ number }) => number === index + 1)?.outcome ?? 'skipped';
     return placesOf(plan).map((place) => ({ ...place, outcome }));
   });
+  // A custom fault hides a bundled one of its name.
+  const asked = askedFaults(nemesis, nodes).filter(
+    ({ name }) => !planned.some(({ kind, fault }) => kind === 'own' && fault === name),
+  );
   const places = new Map([...possible(nodes), ...planned].map((place) => [nameOf(place), place]));
   return [...places].map(([name, { kind, fault, target }]) => {
     const outcomes = planned.filter((step) => nameOf(step) === name).map(({ outcome }) => outcome);

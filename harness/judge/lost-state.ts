@@ -1,11 +1,15 @@
 import { type HistoryVerdict, type Op, type Operation, pairOps } from '#checker';
+import { changesMembers } from '#nemesis';
 import type { Workload } from '#workloads';
 import { keysWritten, onlyObject, valuesRead } from '../run/object-access.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import { faultWindows } from './fault-windows.ts';
+import { type FaultWindow, faultWindows } from './fault-windows.ts';
 
 /** `faultsNs`: the start of each fault. `mayLag`: the replicas need time to agree, so only final reads count. */
-type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean }>;
+type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean; changes: readonly Change[] }>;
+
+/** The time in which these nodes became new members, without their data. */
+type Change = Readonly<{ nodes: readonly string[]; fromNs: number; untilNs: number }>;
 
 /**
  * Finds what the models of some workloads accept, although no system may do it: it forgets state from before a fault.
@@ -20,12 +24,21 @@ export function lostState(
   if (checked.length === 0) return null;
   const operations = pairOps(ops);
   const faultsNs = faultWindows(ops).flatMap(({ fault, injectedNs }) => (fault === null ? [] : [injectedNs]));
+  const changes = faultWindows(ops).flatMap(changesIn);
   for (const part of checked) {
     const own = operations.filter(({ process }) => partOf(process) === part);
-    const anomaly = forgottenObject(own, part, { faultsNs, mayLag });
+    const anomaly = forgottenObject(own, part, { faultsNs, mayLag, changes });
     if (anomaly !== null) return { kind: 'invalid', model: part.name, evidence: [anomaly], anomaly };
   }
   return null;
+}
+
+function changesIn({ fault, injectedNs: fromNs, healedNs }: FaultWindow): readonly Change[] {
+  const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
+  const untilNs = healedNs ?? Number.POSITIVE_INFINITY;
+  return parts.flatMap((part) =>
+    changesMembers(part) && 'nodes' in part ? { nodes: part.nodes, fromNs, untilNs } : [],
+  );
 }
 
 type Read = Readonly<{ key: string; value: unknown; operation: Operation }>;
@@ -33,7 +46,7 @@ type Read = Readonly<{ key: string; value: unknown; operation: Operation }>;
 function forgottenObject(
   operations: readonly Operation[],
   part: Workload,
-  { faultsNs, mayLag }: Conditions,
+  { faultsNs, mayLag, changes }: Conditions,
 ): string | null {
   const { isBlank, lacks } = part.kept ?? {};
   if (isBlank === undefined || faultsNs.length === 0) return null;
@@ -68,7 +81,10 @@ function forgottenObject(
   for (const read of mayLag ? [] : reads) {
     const { key, value, operation } = read;
     const node = nodeOf(operation);
-    const place = `${node} ${key}`;
+    // A new member is another replica.
+    const begun = changes.filter(({ nodes, fromNs }) => nodes.includes(node ?? '') && fromNs <= endNs(operation));
+    if (begun.some(({ untilNs }) => operation.invokeNs <= untilNs)) continue;
+    const place = `${node} ${begun.length} ${key}`;
     if (!isBlank(value)) {
       if (!shownNs.has(place)) shownNs.set(place, endNs(operation));
       continue;

@@ -49,6 +49,14 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no containers here',
     'Use --environment docker, with "dockerfile", "image" or "compose" in its definition',
   ],
+  members: [
+    'cannot change its members here',
+    'Add "members" to its definition, without "claims", "compose" and "containers"',
+  ],
+  upgrade: [
+    'has no upgrade that would change its nodes here',
+    'Add "upgrade" to its definition. With "versions", use --set upgrade=VERSION in Docker or the simulator, or --set upgrade=IMAGE in Docker',
+  ],
   'bad-links': [
     'has no links here whose packets can be relayed',
     'Use --environment docker, with "dockerfile", "image" or "packages" in its definition, or --environment sim',

@@ -30,12 +30,15 @@ export function planFaults(
   const events = when === undefined ? null : askedEvents(when, system, environment);
   try {
     const specs = parseFaultSpecs(text, nodes, {
+      ...(system.rollsBack === true && { usualVariants: { upgrade: 'rollback' } }),
       customFaults: Object.keys(customFaults),
       actions: system.actions ?? {},
       zones,
     });
     for (const spec of specs.flatMap(partsOf)) {
-      requireCapabilities(system, needsOf(spec), `--nemesis ${spec.text}`);
+      const isPortable = spec.kind === 'own' && system.portableFaults?.includes(spec.name) === true;
+      const needs = needsOf(spec).filter((need) => !(isPortable && need === 'shell'));
+      requireCapabilities(system, needs, `--nemesis ${spec.text}`);
       const objection = spec.kind === 'own' ? (customFaults[spec.name] ?? null) : null;
       if (objection !== null) throw new FaultPlanError(`"${spec.text}": ${objection}.`);
     }

@@ -64,6 +64,10 @@ export type SystemPlan<Own> = Readonly<{
   actions?: Readonly<Record<string, 'leader' | null>>;
   /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */
   customFaults?: Readonly<Record<string, string | null>>;
+  /** Its custom faults that need no containers (default: none). */
+  portableFaults?: readonly string[];
+  /** Whether `upgrade` without a variant is rolled back (default: false). */
+  rollsBack?: boolean;
   /** Whether the run seeks stale reads: its first partition isolates nodes, and some clients give up early (default: false). */
   seeksStaleReads?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */

@@ -2,10 +2,11 @@ import { homedir } from 'node:os';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
-import type { System } from '#interfaces';
+import type { VersionSource } from '#interfaces';
+import type { NemesisEvent } from '#nemesis';
 import { type Gap, places, type SimulationEnd } from '#simulator';
 import { exitText } from '../environments/exit.ts';
-import { paddedPath, passedVariables, runSupervisor } from '../environments/supervised/index.ts';
+import { paddedPath, passedVariables, runSupervisor, upgradeVariable } from '../environments/supervised/index.ts';
 import type { UnpackedVersion } from '../environments/supervised/unpacked-version.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
@@ -39,19 +40,20 @@ export async function superviseRun(
   untilMs: number | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
-  const unpacked = await unpack(system, AbortSignal.any([stop, abandon]));
-  const variables: Readonly<Record<string, string>> = {
-    ...passedVariables(unpacked?.programs),
-    ...(unpacked !== null && { BALLOTPROOF_UNPACKED: unpacked.folder }),
-  };
+  const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
+  const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
+  const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify(variablesOf(upgrade)) };
+  const variables = variablesOf(unpacked);
   const PATH = paddedPath(variables['PATH'] ?? ''); // client programs inherit it
   // One thread and one seed for Math.random, so that the clients repeat too.
   const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
   const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
+  let hasUpgraded = false;
   const onMessage = (told: unknown): void => {
     const message = told as ControllerMessage;
-    if (message.kind === 'events') return message.events.forEach((event) => observe(event));
-    failures.push(message);
+    if (message.kind === 'failed') return void failures.push(message);
+    hasUpgraded ||= message.events.some(provesUpgrade);
+    for (const event of message.events) observe(event);
   };
   const end = await runSupervisor(
     {
@@ -64,7 +66,7 @@ export async function superviseRun(
       controller: {
         file: process.execPath,
         args,
-        env: { ...(process.env as Record<string, string>), ...variables, PATH },
+        env: { ...(process.env as Record<string, string>), ...variables, ...ofUpgrade, PATH },
       },
       secrets: system.secrets ?? {},
       untilNs: untilMs === null ? null : Math.round(untilMs * 1e6),
@@ -87,23 +89,37 @@ export async function superviseRun(
   }
   const record = await simulationRecord(end, variables);
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
-  const isUnused =
-    unpacked !== null && !Object.keys(record.files).some((path) => path.startsWith(`${unpacked.folder}/`));
-  if (isUnused && untilMs === null) {
+  const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
+  for (const [setting, version] of untilMs === null ? Object.entries(versions) : []) {
+    if (version === null || Object.keys(record.files).some((path) => path.startsWith(`${version.folder}/`))) continue;
     throw new UsageError(
-      `--set version: ${system.name} ran no program of ${unpacked.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
+      `--set ${setting}: ${system.name} ran no program of ${version.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
     );
   }
   writeJson(files.simulation, record);
   return end;
 }
 
-/** The version that the nodes run; null: the programs of this machine. */
-async function unpack({ name, process: setup }: System, signal: AbortSignal): Promise<UnpackedVersion | null> {
-  if (setup?.version === undefined) return null;
+function variablesOf(version: UnpackedVersion | null): Readonly<Record<string, string>> {
+  return { ...passedVariables(version?.programs), ...(version !== null && { BALLOTPROOF_UNPACKED: version.folder }) };
+}
+
+function provesUpgrade(event: RunEvent): boolean {
+  if (event.kind !== 'op' || event.op.process !== 'nemesis' || event.op.f !== 'upgrade') return false;
+  const told = event.op.value as NemesisEvent;
+  return told.phase === 'probe' && told.effective && told.isIdle !== true;
+}
+
+/** A version that nodes run; null: there is none. */
+async function unpack(
+  name: string,
+  source: VersionSource | undefined,
+  signal: AbortSignal,
+): Promise<UnpackedVersion | null> {
+  if (source === undefined) return null;
   const { unpackedVersion } = await import('../environments/supervised/unpacked-version.ts'); // few runs need it
   const announce = (line: string): void => void process.stderr.write(`${line}\n`);
-  return unpackedVersion({ system: name, source: setup.version, announce, signal });
+  return unpackedVersion({ system: name, source, announce, signal });
 }
 
 /** Adds the possible causes of a failure: the notable gaps, and all those of the nodes that its sentence names. */

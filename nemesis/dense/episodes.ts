@@ -119,6 +119,23 @@ export const operate: Episode = (dealer, top) => {
   ];
 };
 
+/** A member leaves and a new one joins. Meanwhile the leader or another member is removed, or crashes. */
+export const reshuffle: Episode = (dealer, top) => {
+  if (!dealer.has('members')) return null;
+  const member = dealer.rng.pick(dealer.nodes);
+  const change: Move = { plan: dealer.fault('members', [member]), aim: 'leader', healAfterMs: dealer.ms(2, 5) };
+  const node = member !== top && dealer.chance(1 / 2) ? top : dealer.rng.pick(without(dealer.nodes, [member]));
+  if (dealer.has('crash') && dealer.chance(1 / 3))
+    return [
+      change,
+      { ...crashOf(dealer, node), aim: 'same', gapMs: dealer.ms(0, 5), healAfterMs: dealer.ms(1 / 20, 1) },
+    ];
+  if (!dealer.has('removal')) return [change];
+  const away: Move = { plan: dealer.fault('removal', [node]), aim: 'leader', healAfterMs: dealer.ms(2, 6) };
+  const [first, second] = dealer.chance(1 / 3) ? [away, change] : [change, away];
+  return [first, { ...second, aim: 'same', gapMs: dealer.ms(0, 5) }];
+};
+
 /** Messages from or to the leader are held while the leadership changes, and arrive in a later term. */
 export const straggler: Episode = (dealer, top) => {
   const chase = dealer.has('hold') && dealer.nodes.length > 1 ? episodes.chase(dealer, top) : null;

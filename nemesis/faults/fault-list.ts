@@ -4,6 +4,7 @@ import { clock } from './clock.ts';
 import { connection } from './connection.ts';
 import { custom } from './custom.ts';
 import { link } from './link.ts';
+import { type MemberFaultType, memberFault } from './member.ts';
 import { type NodeFaultType, nodeFault } from './node-fault.ts';
 import { partition } from './partition.ts';
 import { quorumChange } from './quorum-change.ts';
@@ -27,6 +28,9 @@ export type FaultList = Readonly<{
   connection: typeof connection;
   own: typeof custom;
   action: typeof action;
+  'remove-member': MemberFaultType<'remove-member'>;
+  'replace-member': MemberFaultType<'replace-member'>;
+  upgrade: NodeFaultType<'upgrade', 'keep' | 'rollback'>;
   clock: typeof clock;
   quorums: typeof quorumChange;
 }>;
@@ -81,6 +85,18 @@ export const faultList: FaultList = {
   connection,
   own: custom,
   action,
+  'remove-member': memberFault('remove-member'),
+  'replace-member': memberFault('replace-member'),
+  // The nodes restart one by one with other settings or another version. With `rollback`, the heal undoes that.
+  upgrade: nodeFault('upgrade', {
+    variants: ['keep', 'rollback'],
+    onlyByName: ['rollback'],
+    targets: () => ['all'],
+    needs: ['upgrade', 'data'],
+    isDense: true,
+    risk: (variant) => (variant === 'keep' ? 'memory' : 'damage'), // few programs read the data of a later release
+    effect: 'unsteady',
+  }),
   clock,
   quorums: quorumChange,
 };

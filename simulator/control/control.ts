@@ -123,6 +123,7 @@ function controlOf(world: World): Control {
     hits: (node) => world.named(node).rules.hits,
     announceHit: (node) => world.named(node).rules.announceHit(),
     losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
+    erase: (node) => disk(node).erase(),
     watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
     wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import type { Rng } from '#foundation';
 import { Timer } from '../clock/agenda.ts';
 import { ERROR, MS, SECOND, US } from '../linux.ts';
@@ -113,6 +113,14 @@ export class Disk {
     const isLost = statSync(path).size === 0;
     rmSync(path);
     return isLost;
+  }
+
+  /** Removes all files, so that no power failure brings them back. No program may be left. */
+  erase(): void {
+    const data = `${this.#own}/data`;
+    this.cache.beginSync('everything')(true);
+    for (const name of readdirSync(data)) rmSync(`${data}/${name}`, { recursive: true });
+    this.#commit();
   }
 
   /** Copies the data to the directory of the run. No program may be left. */

@@ -1,12 +1,11 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { askEtcd, encoded } from './ask-etcd.ts';
 import { etcdActions } from './etcd-actions.ts';
+import { etcdMembers } from './etcd-members.ts';
 import { etcdProcess } from './etcd-process.ts';
 import { lockSession } from './lock-session.ts';
 import { registerSession } from './register-session.ts';
-import { replaceMember } from './replace-member.ts';
 import { stateHash } from './state-hash.ts';
-import { upgrade } from './upgrade.ts';
 import { watchClient } from './watch-client.ts';
 
 type Status = Readonly<{ leader?: string; header: Readonly<{ member_id: string }> }>;
@@ -32,7 +31,7 @@ export const etcd: SystemDefinition = defineSystem({
   choices: { 'snapshot-count': 'number', deletes: ['yes', 'no'], progress: ['yes', 'no'] },
   // A lease may expire while its holder is cut off, so etcd does not promise that a lock has only one holder under faults.
   hunt: { without: ['lock'], settings: { 'snapshot-count': ['10', '100'], deletes: ['yes'], progress: ['no', 'yes'] } },
-  command: ({ name, all, hasShell }, { 'snapshot-count': snapshots }, occasion) => {
+  command: ({ name, all, hasShell }, { 'snapshot-count': snapshots, 'cluster-state': state }, occasion) => {
     const command = [
       `etcd --name ${name} --data-dir /var/lib/etcd/data`,
       '--listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379',
@@ -40,6 +39,7 @@ export const etcd: SystemDefinition = defineSystem({
       `--initial-cluster ${all.map((node) => `${node}=http://${node}:2380`).join(',')}`,
       // A definition that extends this one may replace its settings.
       ...(snapshots === undefined ? [] : [`--snapshot-count ${snapshots}`]),
+      ...(state === undefined ? [] : [`--initial-cluster-state ${state}`]),
     ].join(' ');
     if (hasShell === false) return command.split(' ');
     if (occasion === 'replacement')
@@ -59,6 +59,6 @@ export const etcd: SystemDefinition = defineSystem({
   digest: stateHash,
   needs: 'majority',
   actions: etcdActions,
-  customFaults: { 'replace-member': replaceMember, upgrade },
+  members: etcdMembers,
   workloads: { register: registerSession, lock: lockSession, watch: watchClient },
 });

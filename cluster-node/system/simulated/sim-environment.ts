@@ -36,7 +36,7 @@ export class SimEnvironment implements Environment {
           power: `a simulated kill already loses unsynced writes; ${disksElsewhere}`,
           disk: `"ballotproof hunt" injects simulated disk faults; ${disksElsewhere}`,
           action: 'only a definition has actions',
-          own: 'custom faults work only in Docker',
+          own: definitionsOnly,
         },
       }),
     };

@@ -38,6 +38,8 @@ export type ContainerDriverParts = ContainerParts &
     clockAgent?: ClockAgent | null;
     /** Whether the node has a dedicated disk, which can lose power. */
     hasDisk: boolean;
+    /** The image of upgraded nodes; null or absent: it is the same. */
+    upgradeImage?: string | null;
   }>;
 
 const answerName = 'answer.txt';
@@ -62,6 +64,8 @@ export class ContainerDriver implements NodeDriver {
   #container: Docker.Container;
   /** The `fixedLaunch` with which the container was created. */
   #launch: string;
+  /** Whether the container has `upgradeImage`. */
+  #isUpgraded = false;
   /** Null: the node writes its log itself. */
   readonly #output: SavedOutput | null;
 
@@ -118,10 +122,12 @@ export class ContainerDriver implements NodeDriver {
   }
 
   async reconfigure(): Promise<void> {
-    const launch = fixedLaunch(this.#parts);
-    if (launch === this.#launch) return;
-    this.#container = await replaceContainer(this.#container, { ...this.#parts, image: await this.image() }, this);
-    this.#launch = launch;
+    const isSame = fixedLaunch(this.#parts) === this.#launch && this.#isUpgraded === (this.#upgradeImage !== null);
+    if (!isSame) await this.#renew({ keepsData: true });
+  }
+
+  erase(): Promise<void> {
+    return this.#renew({ keepsData: false });
   }
 
   /** Tells the launchers of the node's named processes. */
@@ -195,6 +201,18 @@ export class ContainerDriver implements NodeDriver {
 
   readFile({ inContainer }: NodeFile): Promise<Buffer> {
     return containerFile(this.#container, inContainer);
+  }
+
+  /** Null: the node is not meant to run another image. */
+  get #upgradeImage(): string | null {
+    const { system, upgradeImage = null } = this.#parts;
+    return system.upgrade?.nodes.has(this.node) === true ? upgradeImage : null;
+  }
+
+  async #renew(how: Readonly<{ keepsData: boolean }>): Promise<void> {
+    const image = this.#upgradeImage ?? (this.#isUpgraded ? this.#parts.image : await this.image());
+    this.#container = await replaceContainer(this.#container, { ...this.#parts, image }, this, how);
+    [this.#launch, this.#isUpgraded] = [fixedLaunch(this.#parts), this.#upgradeImage !== null];
   }
 
   async #run(script: ReturnType<typeof scriptOf>): Promise<void> {

@@ -53,16 +53,23 @@ export function explainedRefusal(error: unknown, parts: ContainerParts): unknown
   });
 }
 
-/** Replaces a stopped container by a new one that has its name and its data. */
+/** Replaces a stopped container by a new one that has its name, and its data or else that of the image. */
 export async function replaceContainer(
   old: Docker.Container,
   parts: ContainerParts,
   resources: NodeResources,
+  { keepsData }: Readonly<{ keepsData: boolean }> = { keepsData: true },
 ): Promise<Docker.Container> {
-  const { docker, name, setup } = parts;
+  const {
+    docker,
+    name,
+    image,
+    setup: { data = [] },
+  } = parts;
+  if (!keepsData && resources.disk !== null) await fillFromImage(resources.disk, { docker, image, data });
   const container = await createContainer({ ...parts, name: `${name}-next` }, resources);
   // A dedicated disk is mounted in both containers, so it needs no copy.
-  for (const path of resources.disk === null ? (setup.data ?? []) : []) {
+  for (const path of keepsData && resources.disk === null ? data : []) {
     const archive = await old.getArchive({ path });
     await container.putArchive(archive, { path: posix.dirname(path) });
   }

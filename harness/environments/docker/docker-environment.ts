@@ -123,8 +123,9 @@ export class DockerEnvironment implements Environment {
       const tunnels = needsRelay(system, place) ? { packages: tunnelPackages } : null;
       const tunnelImage = tunnels === null ? null : await hold('the tunnels between nodes', tunnels);
       const image = 'installation' in source ? holderImage : await hold(system.name, source);
+      const upgradeImage = system.upgrade?.image === undefined ? null : await hold(system.name, system.upgrade.image);
       signal.throwIfAborted();
-      return await start(new DockerCluster({ ...parts, setup, image, tunnelImage, releaseImages }));
+      return await start(new DockerCluster({ ...parts, setup, image, upgradeImage, tunnelImage, releaseImages }));
     } catch (error) {
       await releaseImages();
       throw error;

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { chmod, mkdir } from 'node:fs/promises';
+import { chmod, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -15,7 +15,7 @@ export function diskBinds({ mountPoint }: NodeDisk, data: readonly string[]): re
 }
 
 /**
- * Copies the data directories of an image to a disk, with their owners and permissions. A missing directory is created for any user.
+ * Copies the data directories of an image to a disk, in place of its own, with their owners and permissions. A missing directory is created for any user.
  * The copy is synced, because a power failure may only lose what the node has written.
  */
 export async function fillFromImage(
@@ -26,6 +26,7 @@ export async function fillFromImage(
   try {
     for (const [place, path] of data.entries()) {
       const folder = folderOf(disk.mountPoint, place);
+      await rm(folder, { recursive: true, force: true });
       await mkdir(folder);
       try {
         // With the dot, the archive's first entry is the directory itself, under the name `.`.

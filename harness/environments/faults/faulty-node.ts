@@ -1,4 +1,4 @@
-import type { Fault, NodeCalls } from '#interfaces';
+import type { Fault, NodeCalls, StartAs } from '#interfaces';
 import type { FaultyDisk } from '../disk/index.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
@@ -26,8 +26,8 @@ export interface FaultyNode {
    * SIGTERM and that time to end by itself.
    */
   kill(graceMs?: number): Promise<void>;
-  /** Makes the attempt with this number of an operator action. Rejects unless it has succeeded. Absent: the node has no actions. */
-  act?(name: string, number: number): Promise<void>;
+  /** Makes the attempt with this number of an operator action, as in `ActionRequest`. Rejects unless it has succeeded. Absent: it has none. */
+  act?(name: string, number: number, member?: string): Promise<void>;
   /** A power failure is about to kill it. In a simulation its peers may then hear nothing of it until it starts again. */
   unplug?(): Promise<void>;
   /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */
@@ -46,15 +46,17 @@ export interface FaultyNode {
   runBeside?(script: string): Promise<string>;
   /** Stops the node and gives it another image; null: its first one. Absent: the image is managed externally. */
   replaceImage?(image: string | null): Promise<void>;
-  /** Gives the stopped node the current variables, files and command of its system. Absent: each start reads them. */
+  /** Gives the stopped node the current image, variables, files and command of its system. Absent: each start reads them. */
   reconfigure?(): Promise<void>;
+  /** Like `reconfigure`, but the node loses all its data. */
+  erase?(): Promise<void>;
   hasFirstImage?(): Promise<boolean>;
   /** While `isExpected`, the node may stop with an error, because `fault` removes a resource that it needs. It may never crash. */
   expectEnd?(fault: Fault, isExpected: boolean): void;
   /** Like `start`, but the fault excuses only the exit of a process that already runs. A new one has to start. @throws OperatingError */
   recover(recovery: Recovery, signal: AbortSignal): Promise<void>;
-  /** Starts the node with its old data, or as a replacement, unless it runs, and waits until it is ready. @throws OperatingError */
-  start(timeoutMs: number, signal: AbortSignal, as?: 'restart' | 'replacement'): Promise<void>;
+  /** Starts the node for this occasion, unless it runs, and waits until it is ready. @throws OperatingError */
+  start(timeoutMs: number, signal: AbortSignal, as?: StartAs): Promise<void>;
   /** Waits until the node answers `/health`, unless `timeoutMs` is 0. @throws OperatingError NODE_NOT_READY */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Whether the node answers `/health` with status 200 now. */

@@ -13,6 +13,8 @@ import { DiskFault } from './disk-fault.ts';
 import { FullFileTable } from './full-file-table.ts';
 import { InterferenceFault } from './interference-fault.ts';
 import { KillFault } from './kill-fault.ts';
+import type { MemberChange } from './member-change.ts';
+import { MemberFault } from './member-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PowerFault } from './power-fault.ts';
@@ -21,11 +23,12 @@ import { QuorumChanger } from './quorum-changer.ts';
 import { RestartFault } from './restart-fault.ts';
 import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
 import { StarveFault } from './starve-fault.ts';
+import { UpgradeFault } from './upgrade-fault.ts';
 
 export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (RollingNode & StatedNode)[];
   /** Custom faults from the system's definition, and their view of the nodes. */
-  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums'>;
+  system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums' | 'members' | 'upgrade'>;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
@@ -45,16 +48,22 @@ export type NodeFaultInjectorParts = Readonly<{
 
 /** As long as `docker stop` waits. */
 const stopGraceMs = 10_000;
+/** An operator waits at least this long for a new or upgraded member, also in a dense run. */
+const patienceMsMin = 60_000;
 
 /** Injects faults into real processes: signals, wrong clocks and cut links. */
 export class NodeFaultInjector extends BegunFaults {
   constructor(parts: NodeFaultInjectorParts) {
-    super(injectors(parts), injectors({ ...parts, readyTimeoutMs: 0 }));
+    const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
+    super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: 0 }, shared));
   }
 }
 
 /** The injector of each kind of fault. The compiler reports a kind that has none. */
-function injectors(parts: NodeFaultInjectorParts): Injectors {
+function injectors(
+  parts: NodeFaultInjectorParts,
+  shared: Readonly<{ begun: MemberChange[]; patienceMs: number }>,
+): Injectors {
   const { nodes, links, badLinks = null, packets = null, clock, readyTimeoutMs } = parts;
   const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
   const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
@@ -63,6 +72,11 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
     clock,
     readyTimeoutMs,
   });
+  const { members, upgrade } = parts.system ?? {};
+  const changeMember = (fault: MemberFault['fault']): MemberFault => {
+    invariant(members !== undefined, 'the plan has checked that the members can change');
+    return new MemberFault({ ...on(fault), ...shared, all: nodes, members });
+  };
   return {
     partition: (fault) => new PartitionFault(fault, links),
     kill: (fault) => new KillFault(on(fault)),
@@ -87,9 +101,20 @@ function injectors(parts: NodeFaultInjectorParts): Injectors {
       return new LinkFault({ fault, links: badLinks, packets, clock });
     },
     action: (fault) => new ActionFault(on(fault)),
-    own: (fault) => {
+    'remove-member': changeMember,
+    'replace-member': changeMember,
+    upgrade: (fault) => {
+      invariant(upgrade !== undefined, 'the plan has checked that there is an upgrade');
+      return new UpgradeFault({ ...on(fault), ...shared, upgrade, graceMs: stopGraceMs });
+    },
+    own: (fault, prepare) => {
       const { customFaults = {}, settings = {} } = parts.system ?? {};
       const [definition, places] = [customFaults[fault.name], parts.places?.() ?? []];
+      // In the stored plans of earlier releases, these two are custom faults of a bundled system.
+      if (definition === undefined && fault.name === 'replace-member' && members !== undefined)
+        return prepare({ kind: 'replace-member', variant: 'dead', nodes: fault.nodes });
+      if (definition === undefined && fault.name === 'upgrade' && upgrade !== undefined)
+        return prepare({ kind: 'upgrade', variant: 'rollback', nodes: fault.nodes });
       return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
     },
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock }),

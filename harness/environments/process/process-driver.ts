@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
-import type { Installation, NodeAddress, NodeFile, ProcessSetup, System } from '#interfaces';
+import type { Installation, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { assertionVariables } from '../assertion-files.ts';
 import {
   type ClockAgent,
@@ -126,7 +126,7 @@ export class ProcessDriver implements NodeDriver {
     return { node, client, adminPort: ports?.admin ?? null, hasGivenPort: true, published, namedPorts };
   }
 
-  async start(): Promise<Started> {
+  async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {
     const { node, system, setup, network, owned, hasDisk } = this.#parts;
     if (hasDisk) this.disk ??= await NodeDisk.create(this.files.data);
     await mkdir(this.files.data, { recursive: true });
@@ -139,6 +139,7 @@ export class ProcessDriver implements NodeDriver {
       ...this.files.forStart,
       peers: network.peersOf(node),
       isFirst: this.#latest === null,
+      as,
       listen: { host: localHost, port },
       namedPorts,
       advertised: this.#byName(({ advertised }) => advertised),
@@ -172,6 +173,12 @@ export class ProcessDriver implements NodeDriver {
       exited: spawned.exited.finally(() => this.#onExit(latest)),
       ...(!hasSameData && { mishap: `${node} was restarted with another data directory than the one it had before` }),
     };
+  }
+
+  async erase(): Promise<void> {
+    const { data } = this.files;
+    for (const name of await readdir(data)) await rm(join(data, name), { recursive: true, force: true });
+    await this.disk?.sync();
   }
 
   /** Looks for the ports in the log, if the node prints them. */

@@ -42,7 +42,6 @@ export class ProcessEnvironment implements Environment {
           disks: missingDisks(),
           calls: missingTracing('processes'),
           supervision: unsupervised,
-          shell: 'custom faults work only in Docker',
         },
       }),
     };

@@ -8,6 +8,8 @@ type Variables = Readonly<Record<string, string>>;
 const passed = 'PATH LD_LIBRARY_PATH JAVA_HOME CLASSPATH PYTHONPATH PYTHONHOME NODE_PATH GEM_HOME GEM_PATH'.split(' ');
 /** A longer variable moves the memory of a program, and with it the moments at which it collects garbage. */
 const pathBytes = 2048;
+/** The variable of the controller that holds, as JSON, the variables of nodes that run the version of an upgrade. */
+export const upgradeVariable = 'BALLOTPROOF_UPGRADE';
 
 /**
  * The variables of this process that every simulated node gets. PATH begins with the folders `first`. It has no links, because a simulation
@@ -29,9 +31,10 @@ export function passedVariables(first: readonly string[] = []): Variables {
 }
 
 /** All variables of a simulated node. Of those of the user it gets the ones that its command names, and `passedVariables`. */
-export function nodeVariables(node: string, { args, env }: Command): Variables {
+export function nodeVariables(node: string, { args, env }: Command, isUpgraded = false): Variables {
   const named = Array.from(args.join(' ').matchAll(/\$\{?([A-Za-z_]\w*)/g), ([, name = '']) => name);
-  const { PATH = '', ...others } = inherited([...passed, ...named]);
+  const ofUpgrade = isUpgraded ? (JSON.parse(process.env[upgradeVariable] ?? '{}') as Variables) : {};
+  const { PATH = '', ...others } = { ...inherited([...passed, ...named]), ...ofUpgrade };
   return {
     ...others,
     PATH: paddedPath(PATH),

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
-import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup } from '#interfaces';
+import type { Address, NodeAddress, NodeCalls, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { assertionVariables } from '../assertion-files.ts';
 import { NodeClocks, type ServerClocks } from '../clock/index.ts';
@@ -24,6 +24,7 @@ export type SupervisedDriverParts = Readonly<{
   /** Of all nodes. */
   ports: ReadonlyMap<string, SupervisedPorts>;
   events: ControllerEvents;
+  upgrade?: Upgrade | undefined;
 }>;
 
 const host = '127.0.0.1';
@@ -58,8 +59,8 @@ export class SupervisedDriver implements NodeDriver {
     this.calls = supervisedCalls(node, parts.events);
   }
 
-  async start(): Promise<Started> {
-    const { node, setup, ports, events } = this.#parts;
+  async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {
+    const { node, setup, ports, events, upgrade } = this.#parts;
     const byNode = <Value>(valueOf: (own: SupervisedPorts) => Value): Record<string, Value> =>
       Object.fromEntries([...ports].map(([name, own]) => [name, valueOf(own)]));
     const { [node]: _, ...peers } = byNode(({ port }): Address => ({ host, port }));
@@ -70,15 +71,21 @@ export class SupervisedDriver implements NodeDriver {
       ...this.files.forStart,
       peers,
       isFirst: this.#starts++ === 0,
+      as,
       listen: client,
       namedPorts,
       advertised: Object.fromEntries(
         Object.keys(namedPorts).map((name) => [name, byNode(({ named }) => `${host}:${named[name]}`)]),
       ),
     });
-    const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command) };
+    const isUpgraded = upgrade?.version !== undefined && upgrade.nodes.has(node);
+    const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command, isUpgraded) };
     ask('start', node, { ...command, env });
     return { exited: events.exitOf(node) };
+  }
+
+  async erase(): Promise<void> {
+    ask('erase', this.node);
   }
 
   async life(): Promise<NodeLife | null> {

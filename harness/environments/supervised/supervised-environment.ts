@@ -38,7 +38,6 @@ export class SupervisedEnvironment implements Environment {
       available: true,
       remedies: [],
       ...supportedFaults({
-        lacks: { shell: 'custom faults work only in Docker' },
         refuses: { 'starve:files': 'the limit of open files is not simulated' },
       }),
     };
@@ -59,7 +58,7 @@ export class SupervisedEnvironment implements Environment {
         nodes.map((from) => nodes.map((to) => (from === to ? 0 : delays({ from, to })))),
       );
       return {
-        drivers: nodes.map((node) => new SupervisedDriver({ node, setup, ports, events })),
+        drivers: nodes.map((node) => new SupervisedDriver({ node, setup, ports, events, upgrade: system.upgrade })),
         links: supervisedLinks(),
         listeners: events.listeners,
         interferences: supervisedInterferences,

@@ -38,7 +38,8 @@ export function checkSchedule(
     .split(/[,+]/)
     .map((entry) => entry.trim().split(/[:=]/)[0] ?? '')
     .filter((name) => !own.has(name))
-    .map((name) => name.split('@')[0] ?? '');
+    .map((name) => name.split('@')[0] ?? '')
+    .filter((name) => !own.has(name));
   const left = new Set([...faultKinds, ...asked.flatMap((word) => kindOfWord(word) ?? [])]);
   return [
     ...[...left]

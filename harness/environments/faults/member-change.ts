@@ -1,0 +1,116 @@
+import { errorMessage, invariant } from '#foundation';
+import type { Clock, Fault, System } from '#interfaces';
+import type { FaultyNode } from './faulty-node.ts';
+
+export type MemberChangeParts = Readonly<{
+  fault: Extract<Fault, { kind: 'remove-member' | 'replace-member' }>;
+  node: FaultyNode;
+  /** All nodes of the cluster. */
+  all: readonly FaultyNode[];
+  members: NonNullable<System['members']>;
+  clock: Clock;
+}>;
+
+const againAfterMs = 500;
+const lookEveryMs = 200;
+/** A removal that has failed only after this time may still be under way, for up to `lateMs`. */
+const slowMs = 1000;
+const lateMs = 10_000;
+
+/**
+ * The way of one node out of the cluster and back in, in short steps that can be repeated. Its data is erased only after the cluster has
+ * confirmed the removal, because a member that forgets its votes breaks every protocol. Until it has joined, the node may exit.
+ */
+export class MemberChange {
+  /** `member`: also if a removal had no known outcome. `added` includes the start. */
+  stage: 'member' | 'removed' | 'erased' | 'added' | 'joined' = 'member';
+  /** Why the next stage has not been reached. */
+  obstacle = 'no member has answered';
+  /** The member that has confirmed the first removal; null: none has. */
+  removedBy: string | null = null;
+  readonly node: FaultyNode;
+  readonly #parts: MemberChangeParts;
+  #attempts = 0;
+  #doubtUntilNs = 0;
+
+  constructor(parts: MemberChangeParts) {
+    this.node = parts.node;
+    this.#parts = parts;
+  }
+
+  /** Makes one attempt to reach the next stage. @throws Error if the node cannot be killed, erased or started */
+  async step(): Promise<void> {
+    if (this.stage === 'member') await this.#remove();
+    else if (this.stage === 'removed') await this.#erase();
+    else if (this.stage === 'erased') await this.#add();
+    else if (this.stage === 'added') await this.#look();
+  }
+
+  /** Starts a node whose removal was never confirmed, because the others may need it. */
+  async giveUp(): Promise<void> {
+    if (this.removedBy === null) await this.node.start(0, new AbortController().signal);
+  }
+
+  async #remove(): Promise<void> {
+    const { fault, node } = this.#parts;
+    node.expectEnd?.(fault, true);
+    if (fault.variant === 'dead') await this.#kill();
+    const by = await this.#ask('remove');
+    if (by === null) return;
+    this.removedBy ??= by;
+    this.stage = 'removed';
+  }
+
+  async #erase(): Promise<void> {
+    const { node, members } = this.#parts;
+    await this.#kill();
+    members.assignJoin(node.node);
+    await node.erase?.();
+    this.stage = 'erased';
+  }
+
+  async #add(): Promise<void> {
+    const start = (): Promise<void> => this.node.start(0, new AbortController().signal, 'join');
+    if (this.#parts.members.startsFirst) await start();
+    if ((await this.#ask('add')) === null) return;
+    await start();
+    this.stage = 'added';
+  }
+
+  /** A new member may exit if it reaches no peer, or if a late request removes it. Then it is replaced again. */
+  async #look(): Promise<void> {
+    const { fault, node, clock } = this.#parts;
+    await clock.sleep(lookEveryMs);
+    if ((await node.life()) === null) {
+      [this.stage, this.obstacle] = ['member', 'the new member has exited'];
+      return clock.sleep(againAfterMs);
+    }
+    this.obstacle = 'the new member serves no clients';
+    if (clock.nowNs() < this.#doubtUntilNs || !(await node.isHealthy())) return;
+    node.expectEnd?.(fault, false);
+    this.stage = 'joined';
+  }
+
+  /** Asks the next of the other nodes, and pauses after each round. Returns its name; null: it has not confirmed the change. */
+  async #ask(name: 'remove' | 'add'): Promise<string | null> {
+    const { node, all, clock } = this.#parts;
+    const others = all.filter((other) => other !== node);
+    const [asked, startNs] = [others[this.#attempts % others.length], clock.nowNs()];
+    invariant(asked?.act !== undefined, 'a change of members has other nodes that can perform it');
+    try {
+      await asked.act(name, this.#attempts, node.node);
+      return asked.node;
+    } catch (error) {
+      this.obstacle = `"${name}" failed at ${asked.node}: ${errorMessage(error)}`;
+    }
+    if (name === 'remove' && clock.nowNs() - startNs >= slowMs * 1e6) this.#doubtUntilNs = clock.nowNs() + lateMs * 1e6;
+    if (++this.#attempts % others.length === 0) await clock.sleep(againAfterMs);
+    return null;
+  }
+
+  async #kill(): Promise<void> {
+    const { node } = this;
+    if ((await node.life()) !== null) await node.kill();
+    if ((await node.life()) !== null) throw new Error(`${node.node} did not end, so it cannot be replaced`);
+  }
+}

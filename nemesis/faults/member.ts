@@ -1,0 +1,31 @@
+import { isWord } from '../target.ts';
+import { type NodeFaultType, nodeFault } from './node-fault.ts';
+
+const kinds = ['remove-member', 'replace-member'] as const;
+
+/** `dead`: the node is killed before it is removed. `alive`: it runs on, and may end by itself. */
+export type MemberFaultType<Kind extends string> = NodeFaultType<Kind, 'dead' | 'alive'>;
+
+/** A node leaves the cluster, and comes back as a new member without data: at the heal, or with `replace-member` at once. */
+export function memberFault<Kind extends (typeof kinds)[number]>(kind: Kind): MemberFaultType<Kind> {
+  return {
+    ...nodeFault(kind, {
+      variants: ['dead', 'alive'],
+      targets: () => ['one', 'leader'],
+      needs: ['members'],
+      isDense: true,
+      // A removed node may depose leaders, and a new one may slow them down.
+      effect: 'unsteady',
+    }),
+    objection: ({ target }, nodeCount) => {
+      if (nodeCount < 3) return 'a change of members needs at least 3 nodes';
+      const isMany = target?.kind === 'zone' || isWord(target, 'minority', 'majority', 'all');
+      return kind === 'remove-member' && isMany ? 'only one member is out at a time; name one node' : null;
+    },
+  };
+}
+
+/** Whether faults of this kind change the members. Two of them never overlap. */
+export function changesMembers({ kind }: Readonly<{ kind: string }>): boolean {
+  return kinds.some((one) => one === kind);
+}
