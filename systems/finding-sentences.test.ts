@@ -60,10 +60,11 @@ const shapes: Readonly<Record<string, Shape>> = {
     anomaly: 'Lost write',
     history: '1 ok enqueue 1; 1 ok enqueue 2; 2 ok dequeue 1; 2 final drain []',
   },
+  'nats-diverged-log': lostElement,
 };
 
-/** In these findings a node exits, and the history is correct. */
-const exits = new Set(['zookeeper-power']);
+/** In these findings a node exits or logs a runtime error, and the history is correct. */
+const exits = new Set(['zookeeper-power', 'zookeeper-sync-thread']);
 
 test.each(findings.filter(({ name }) => !exits.has(name)))(
   'the first sentence of $name names its anomaly',

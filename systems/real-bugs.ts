@@ -67,6 +67,43 @@ const pairs: readonly RealBug[] = [
       'time-limit': '60',
     },
   },
+  {
+    name: 'nats-diverged-log',
+    sentence: 'A leader that was cut off keeps a message that the others replaced, and the replicas differ for good.',
+    published: { title: 'NATS #5506', url: 'https://github.com/nats-io/nats-server/pull/5506' },
+    program: 'NATS',
+    broken: '2.9.10',
+    fixed: '2.10.27',
+    workload: 'set',
+    options: {
+      system: 'nats',
+      environment: 'sim',
+      nemesis: 'partition:isolate@leader',
+      // An election takes up to 9 s, and the control has to serve writes during each partition.
+      'nemesis-interval': '30',
+      rate: '5',
+      'time-limit': '120',
+    },
+  },
+  {
+    name: 'zookeeper-sync-thread',
+    sentence: "A follower's sync thread dies of a null pointer if the leader hangs up during a sync.",
+    published: { title: 'ZOOKEEPER-4409', url: 'https://github.com/apache/zookeeper/pull/1774' },
+    program: 'ZooKeeper',
+    broken: '3.8.0',
+    fixed: '3.9.3',
+    workload: 'register',
+    options: {
+      system: 'zookeeper',
+      set: ['sync=write'],
+      environment: 'sim',
+      // n1 is rarely the first leader. A leader drops a follower that acknowledges nothing for 2 s.
+      nemesis: 'stall:sync@n1',
+      'nemesis-interval': '8',
+      rate: '10',
+      'time-limit': '16',
+    },
+  },
 ];
 
 /** The bugs of the track record that a later release fixed. */

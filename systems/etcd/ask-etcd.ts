@@ -27,7 +27,8 @@ export async function askEtcd(
     const [answer] = (await once(sent.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
     sent.on('error', (error) => answer.destroy(error));
     const said = (await (answer.statusCode === 200 ? read : json)(answer)) as Answer;
-    if (answer.statusCode !== 200) throw new Error(`${String(said['code'])} ${String(said['message'] ?? said['error'])}`);
+    if (answer.statusCode !== 200)
+      throw new Error(`${String(said['code'])} ${String(said['message'] ?? said['error'])}`);
     return said;
   } catch (error) {
     throw (error as NodeJS.ErrnoException).syscall === 'connect' ? new NotConnected('not connected') : error;
