@@ -17,6 +17,7 @@ function plansAfter(
   failoversMs: readonly (number | null)[],
   given: FixedOptions = {},
   more: Partial<SystemDefinition> = {},
+  untriedFaults: readonly string[] = [],
 ) {
   const fixed = { ...given, environment: 'sim' };
   const combinations = new Combinations(
@@ -24,7 +25,12 @@ function plansAfter(
     fixed,
     null,
   );
-  const draws = new HuntDraws(combinations, { fixed, sizes: [3, 5], say: () => {} });
+  const draws = new HuntDraws(combinations, {
+    fixed,
+    sizes: more.quorums === undefined ? [3, 5] : [],
+    untriedFaults: () => untriedFaults,
+    say: () => {},
+  });
   draws.draw(0);
   draws.dense.learn(failoversMs);
   const plans = Array.from({ length: 12 }, (_, seed) => combinations.plan(draws.draw(seed + 1)));
@@ -66,6 +72,15 @@ test.each([
   const choices = second?.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.choice : null));
   const wanted = variants.flatMap((variant) => ['older', 'newer'].map((picker) => ({ variant, picker })));
   expect(new Set(choices)).toEqual(new Set(wanted));
+});
+
+test.each([
+  [{}, 7],
+  [{ nodes: 5, quorums: '5/3/3' }, 5],
+])('with %j, run %i takes the untried dense kinds, and all other runs stay the same', (more, number) => {
+  const faultsOf = (untried: readonly string[]) =>
+    plansAfter([200], {}, more, untried).plans.map(({ nemesis }) => nemesis);
+  expect(faultsOf(['pause', 'link', 'starve'])).toEqual(faultsOf([]).with(number - 2, 'pause,link'));
 });
 
 test('the options of the user hold in dense runs', () => {

@@ -14,7 +14,7 @@ import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
 import { nothingTried, triedTogether } from './tried.ts';
-import { type FinishedRun, untried } from './untried.ts';
+import { type FinishedRun, type Untried, untried } from './untried.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -62,13 +62,15 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
 
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, { fixed, sizes, say }) : null;
+  const finished: FinishedRun[] = [];
+  const untriedNow = (): Untried => untried({ faults: kinds, workloads: combinations.workloads }, finished);
+  const circumstances = { fixed, sizes, untriedFaults: () => untriedNow().faults, say };
+  const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, circumstances) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
   const unknown: HuntedPlan[] = [];
   const failures = new Map<string, { first: HuntedPlan; count: number }>();
   const isNewFailure = (ended: Attempt): boolean =>
     ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(failureKind(ended));
-  const finished: FinishedRun[] = [];
   let [tried, lastNewsRun] = [nothingTried, 0];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
@@ -127,7 +129,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
     unknown,
     tried,
     lastNewsRun,
-    untried: untried({ faults: kinds, workloads: combinations.workloads }, finished),
+    untried: untriedNow(),
     hasAllRuns: finished.length === runsMax,
     repeats: checked,
     store,

@@ -9,10 +9,14 @@ export type FinishedRun = Pick<Combination, 'faults' | 'workload'> &
 
 /** `offered.faults`: entries of `--nemesis`. One variant or target stands for its whole kind. */
 export function untried(offered: Untried, finished: readonly FinishedRun[]): Untried {
-  const kindOf = (entry: string): string => entry.replace(/[:@].*/, '');
-  const tried = new Set(finished.flatMap(({ faults, injected = faults }) => injected.map(kindOf)));
+  const tried = new Set(finished.flatMap(({ faults, injected = faults }) => injected.map(kindOfEntry)));
   return {
-    faults: [...new Set(offered.faults.map(kindOf))].filter((kind) => !tried.has(kind)),
+    faults: [...new Set(offered.faults.map(kindOfEntry))].filter((kind) => !tried.has(kind)),
     workloads: offered.workloads.filter((name) => finished.every(({ workload }) => workload !== name)),
   };
+}
+
+/** The kind of an entry of `--nemesis`, without its variant and target. */
+export function kindOfEntry(entry: string): string {
+  return entry.replace(/[:@].*/, '');
 }
