@@ -136,6 +136,20 @@ export const reshuffle: Episode = (dealer, top) => {
   return [first, { ...second, aim: 'same', gapMs: dealer.ms(0, 5) }];
 };
 
+/** A node crashes while it stores a write, and comes back at once. */
+export const relapse: Episode = (dealer, top) => {
+  if (!dealer.has('crash')) return null;
+  const hit = dealer.has('store') ? { plan: dealer.fault('store', [top]) } : crashOf(dealer, top);
+  return [{ ...hit, healAfterMs: dealer.ms(1 / 20, 1 / 2) }];
+};
+
+/** The operator does not know of the faults: every second episode has an action on any node, at no cost in time. */
+export function withAction(dealer: Dealer, moves: readonly Move[]): readonly Move[] {
+  if (!dealer.has('action') || dealer.chance(1 / 2)) return moves;
+  const plan = dealer.fault('action', [dealer.rng.pick(dealer.nodes)]);
+  return [...moves, { plan, aim: 'same', gapMs: dealer.ms(1 / 20, 1), healAfterMs: dealer.ms(1, 2) }];
+}
+
 /** Messages from or to the leader are held while the leadership changes, and arrive in a later term. */
 export const straggler: Episode = (dealer, top) => {
   const chase = dealer.has('hold') && dealer.nodes.length > 1 ? episodes.chase(dealer, top) : null;

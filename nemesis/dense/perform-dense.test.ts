@@ -46,6 +46,13 @@ test('a fault whose event does not come is injected without it, and the history 
   expect(await perform([on('kill', 'n1', { cue: cue('rename') })])).toContain('3000 inject kill n1, without its event');
 });
 
+test('later waits for a rename are short, unless a node has renamed a file', async () => {
+  const schedule = [on('kill', 'n1', { atMs: 4000, cue: cue('rename') })];
+  const events = [[100, { kind: 'rename', node: 'n2' }]] as const;
+  expect((await perform(schedule))[0]).toBe('4375 inject kill n1, without its event');
+  expect((await perform(schedule, { events }))[0]).toBe('7000 inject kill n1, without its event');
+});
+
 test('a new leader is hit at its first sync, although the old one still claims to lead, and the old one comes back', async () => {
   const schedule = [
     on('pause', 'n1', { aim: 'leader', healAfterMs: 9000, untilStep: 1 }),
@@ -78,6 +85,7 @@ type Trial = Readonly<{
 
 /** The injections and heals, with their times. The nodes name no rounds. */
 async function perform(schedule: readonly FaultStep[], { events = [], leads = () => false }: Trial = {}) {
+  vi.useRealTimers();
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'Date'] });
   onTestFinished(() => void vi.useRealTimers());
   const listeners = new Set<(event: NodeEvent) => void>();
@@ -109,7 +117,7 @@ async function perform(schedule: readonly FaultStep[], { events = [], leads = ()
       return { ...op, index: 0, timeNs: 0 };
     },
   };
-  const limits = { intervalMs: 1000, timeLimitMs: 10_000, probeMs: 1, readyTimeoutMs: 1 };
+  const limits = { intervalMs: 1000, timeLimitMs: 10_000, probeMs: 1, readyTimeoutMs: 1, givesUpOnRenames: true };
   const { signal } = new AbortController();
   await Promise.all([
     performDense({ schedule, cluster, recorder, writes: listening(true), ...limits, signal }),

@@ -72,8 +72,16 @@ test('the witness belongs to a classic quorum, if the quorums are known', () => 
   expect(planned('pause,crash', 'any', { count: 5, classic: 3 })).toEqual(planned('pause,crash', 'any', { count: 5 }));
 });
 
+test('some crashes before a call let it wait first', () => {
+  const rules = planned('crash', 'any').flatMap(({ plan }) =>
+    plan.on === 'nodes' && 'rules' in plan.fault ? plan.fault.rules : [],
+  );
+  const kinds = new Set(rules.map(({ outcome, delayMs }) => `${outcome} ${delayMs > 0}`));
+  expect(kinds).toEqual(new Set(['halt-before true', 'halt-before false', 'halt-after false']));
+});
+
 test('a single node gets dense faults too', () => {
-  expect(planned('kill,pause,crash', 'any', { count: 1 }).length).toBeGreaterThan(20);
+  expect(planned('partition,kill,pause,crash,connection', 'any', { count: 1 }).length).toBeGreaterThan(20);
 });
 
 test.each([
