@@ -96,12 +96,21 @@ export async function superviseRun(
       `--set ${setting}: ${system.name} ran no program of ${version.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
     );
   }
+  if (untilMs === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
+    throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
   return end;
 }
 
 function variablesOf(version: UnpackedVersion | null): Readonly<Record<string, string>> {
   return { ...passedVariables(version?.programs), ...(version !== null && { BALLOTPROOF_UNPACKED: version.folder }) };
+}
+
+/** Two names may stand for one version. `hashes`: of the files that have run, by path. */
+function hasNewFile({ folder }: UnpackedVersion, hashes: Readonly<Record<string, unknown>>): boolean {
+  const files = Object.entries(hashes);
+  const old = new Set(files.filter(([path]) => !path.startsWith(`${folder}/`)).map(([, hash]) => hash));
+  return files.some(([, hash]) => !old.has(hash));
 }
 
 function provesUpgrade(event: RunEvent): boolean {
