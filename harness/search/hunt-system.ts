@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
@@ -7,6 +8,7 @@ import { prepareTests } from '../runner/plan-tests.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
 import { isDense } from './dense-draws.ts';
+import { FailingSettings } from './failing-settings.ts';
 import { failureKind } from './failure-kind.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
@@ -71,12 +73,18 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const failures = new Map<string, { first: HuntedPlan; count: number }>();
   const isNewFailure = (ended: Attempt): boolean =>
     ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(failureKind(ended));
+  const failing = new FailingSettings(combinations.settings);
+  const avoiding = (one: Combination): Combination => {
+    const other = { ...one, set: failing.avoided(one) };
+    // With another setting, the system may not have to survive the same faults.
+    return isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
+  };
   let [tried, lastNewsRun] = [nothingTried, 0];
   const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
     {
-      draw: (seed) => (draws ?? combinations).draw(seed),
-      vary: (one, seed) => (draws ?? combinations).vary(one, seed),
+      draw: (seed) => avoiding((draws ?? combinations).draw(seed)),
+      vary: (one, seed) => avoiding((draws ?? combinations).vary(one, seed)),
       run: (drawn, { number, unwanted }) => {
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           isSimulated
@@ -105,6 +113,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
         if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
         finished.push({ ...ended.one, injected: ended.injected });
+        failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
         tried = triedTogether(tried, ended.tried ?? nothingTried);
         if (news > 0) lastNewsRun = number;
