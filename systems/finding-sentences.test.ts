@@ -34,6 +34,14 @@ const shapes: Readonly<Record<string, Shape>> = {
     anomaly: 'Watch went back in time',
     history: '1 ok publish 1 10; 1 ok publish 2 20; 2 ok watch [[1,10],[2,20],[1,10]] {"after":0}',
   },
+  'etcd-early-progress': {
+    anomaly: 'Progress ahead of events',
+    history: '1 ok publish 1 10; 2 ok watch {"progress":1} {"after":0}',
+  },
+  'etcd-missed-delete': {
+    anomaly: 'Missed event',
+    history: '1 ok publish 1 10; 1 ok publish 2 20; 2 ok watch [[2,20]] {"after":0}',
+  },
   'etcd-locks': { anomaly: 'Two lock holders', history: '1 ok acquire null; 2 ok acquire null; 1 ok release null' },
   'mariadb-lost-updates': { ...lostUpdate, consistency: 'repeatable-read' },
   'redis-failover': lostElement,
