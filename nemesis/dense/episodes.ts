@@ -81,19 +81,14 @@ export const episodes: Readonly<Record<'chase' | 'witness' | 'laggard' | 'flicke
     return [{ plan: dealer.fault('removal', [top]), aim: 'leader', ...untilServed(dealer) }, ...flickers];
   },
 
-  /** Several faults at once on the leader, which is removed and may not know it. */
+  /** The leader is removed and may not know it. Meanwhile another fault may hit it. */
   pile: (dealer, top) => {
     if (!dealer.has('removal')) return null;
-    const healAfterMs = dealer.ms(3, 5);
-    // A wrong clock matters most to a leader that has to notice that it no longer leads.
-    const clock = dealer.has('clock') && dealer.chance(3 / 4) ? [dealer.fault('clock', [top])] : [];
-    const more = [...clock, ...(dealer.chance(1 / 2) ? [dealer.anyFault([top])] : [])];
-    return [
-      { plan: dealer.fault('removal', [top]), aim: 'leader', healAfterMs },
-      ...more.flatMap((plan): readonly Move[] =>
-        plan === null ? [] : [{ plan, aim: 'same', gapMs: dealer.ms(1 / 50, 1), healAfterMs: dealer.ms(2, 5) }],
-      ),
-    ];
+    const away: Move = { plan: dealer.fault('removal', [top]), aim: 'leader', healAfterMs: dealer.ms(3, 5) };
+    const plan = dealer.chance(1 / 2) ? dealer.anyFault([top]) : null;
+    return plan === null
+      ? [away]
+      : [away, { plan, aim: 'same', gapMs: dealer.ms(1 / 50, 1), healAfterMs: dealer.ms(2, 5) }];
   },
 
   /** Any faults at any moments. */
@@ -134,6 +129,23 @@ export const reshuffle: Episode = (dealer, top) => {
   const away: Move = { plan: dealer.fault('removal', [node]), aim: 'leader', healAfterMs: dealer.ms(2, 6) };
   const [first, second] = dealer.chance(1 / 3) ? [away, change] : [change, away];
   return [first, { ...second, aim: 'same', gapMs: dealer.ms(0, 5) }];
+};
+
+/** A wrong clock matters most to a leader that has to notice that it no longer leads. The clock stays wrong until the leader is back. */
+export const deposed: Episode = (dealer, top) => {
+  if (!dealer.has('absence') || !dealer.has('clock')) return null;
+  // Its answers are stale only after its successor has changed some keys.
+  const [healAfterMs, untilWrites] = [dealer.ms(6), dealer.rng.int(4, 12)];
+  return [
+    { plan: dealer.fault('absence', [top]), aim: 'leader', healAfterMs, untilWrites },
+    {
+      plan: dealer.fault('clock', [top]),
+      aim: 'same',
+      gapMs: dealer.ms(1 / 50, 1),
+      healAfterMs,
+      untilWrites: untilWrites + 2,
+    },
+  ];
 };
 
 /** A node crashes while it stores a write, and comes back at once. */

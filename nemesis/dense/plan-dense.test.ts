@@ -72,6 +72,17 @@ test('the witness belongs to a classic quorum, if the quorums are known', () => 
   expect(planned('pause,crash', 'any', { count: 5, classic: 3 })).toEqual(planned('pause,crash', 'any', { count: 5 }));
 });
 
+test('the clock of a leader that is away goes back, and stays wrong for longer than the leader is away', () => {
+  const steps = planned('pause,clock', 'any');
+  const pairs = steps.flatMap((step, place) => {
+    const isOfClock = step.plan.on === 'nodes' && step.plan.fault.kind === 'clock' && step.untilWrites !== undefined;
+    return isOfClock ? [[steps[place - 1], step] as const] : [];
+  });
+  expect(pairs.some(([, { plan }]) => plannedWords(plan).includes('back'))).toBe(true);
+  for (const [away, clock] of pairs)
+    expect([away?.aim, (away?.untilWrites ?? 0) < (clock.untilWrites ?? 0)]).toEqual(['leader', true]);
+});
+
 test('some crashes before a call let it wait first', () => {
   const rules = planned('crash', 'any').flatMap(({ plan }) =>
     plan.on === 'nodes' && 'rules' in plan.fault ? plan.fault.rules : [],
