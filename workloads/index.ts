@@ -5,6 +5,7 @@ export { customWorkload } from './custom-workload.ts';
 export { finalReadsOf } from './final-reads.ts';
 export { byTurns, type ClientTurn } from './generator/by-turns.ts';
 export type { Intent } from './generator/intent.ts';
+export { keepReaders } from './generator/keep-readers.ts';
 export { type ListedOp, listed } from './generator/listed.ts';
 export { reserve } from './generator/reserve.ts';
 export { retirement } from './generator/retirement.ts';

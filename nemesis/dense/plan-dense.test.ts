@@ -78,7 +78,7 @@ test('the clock of a leader that is away goes back, and stays wrong for longer t
     const isOfClock = step.plan.on === 'nodes' && step.plan.fault.kind === 'clock' && step.untilWrites !== undefined;
     return isOfClock ? [[steps[place - 1], step] as const] : [];
   });
-  expect(pairs.some(([, { plan }]) => plannedWords(plan).includes('back'))).toBe(true);
+  expect(pairs.some(([, { plan }]) => plannedWords(plan).includes('clock:back'))).toBe(true);
   for (const [away, clock] of pairs)
     expect([away?.aim, (away?.untilWrites ?? 0) < (clock.untilWrites ?? 0)]).toEqual(['leader', true]);
 });
