@@ -148,6 +148,10 @@ export const deposed: Episode = (dealer, top) => {
   ];
 };
 
+/** The power of all nodes fails just after a write. No replica can then make up for what another one has not synced. */
+export const blackout: Episode = (dealer) =>
+  dealer.has('power') ? [{ plan: dealer.fault('power', dealer.nodes), healAfterMs: dealer.ms(1 / 20, 1 / 2) }] : null;
+
 /** A node crashes while it stores a write, and comes back at once. */
 export const relapse: Episode = (dealer, top) => {
   if (!dealer.has('crash')) return null;

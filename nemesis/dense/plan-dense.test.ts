@@ -83,6 +83,13 @@ test('the clock of a leader that is away goes back, and stays wrong for longer t
     expect([away?.aim, (away?.untilWrites ?? 0) < (clock.untilWrites ?? 0)]).toEqual(['leader', true]);
 });
 
+test('where power may fail, it also fails on all nodes at once, just after a write', () => {
+  const isBlackout = (step: FaultStep): boolean =>
+    step.isOpening === true && step.cue?.on === 'write' && victimsOf(step).length === 5;
+  const steps = [1, 2, 3].flatMap((seed) => planned('partition,power', 'any', { count: 5, seed }));
+  expect(steps.filter(isBlackout).length).toBeGreaterThan(4);
+});
+
 test('some crashes before a call let it wait first', () => {
   const rules = planned('crash', 'any').flatMap(({ plan }) =>
     plan.on === 'nodes' && 'rules' in plan.fault ? plan.fault.rules : [],
