@@ -31,13 +31,15 @@ export class UpgradeFault implements PreparedFault {
   }
 
   async begin(signal: AbortSignal): Promise<void> {
-    const { nodes, upgrade, clock, readyTimeoutMs } = this.#parts;
+    const { nodes, upgrade, clock, readyTimeoutMs, patienceMs } = this.#parts;
     this.#waiting = nodes.filter(({ node }) => !upgrade.nodes.has(node));
     let isOver = false;
     this.#work = this.#roll(signal).finally(() => (isOver = true));
     this.#work.catch(() => undefined); // healing reports it
-    if (readyTimeoutMs > 0)
-      await waitOnClock(clock, () => isOver, { timeoutMs: windowPatienceMs * nodes.length, signal });
+    if (readyTimeoutMs === 0) return;
+    // The first restart is the proof. It needs no other node, but a busy machine may be slow to replace a container.
+    await waitOnClock(clock, () => isOver || this.#upgraded.length > 0, { timeoutMs: patienceMs, signal });
+    await waitOnClock(clock, () => isOver, { timeoutMs: windowPatienceMs * nodes.length, signal });
   }
 
   async probe(): Promise<ProbeResult> {
