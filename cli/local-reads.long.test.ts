@@ -17,8 +17,8 @@ test('processes that serve reads from local state are caught, and the key and no
   const asked = ['--reads', 'local', '--nemesis', 'partition', '--nodes', '5', '--seed', '3'];
   const times = ['--time-limit', '15', '--nemesis-interval', '5'];
   const place = ['--environment', 'process', '--store', store];
-  const { status, stdout } = await startBallotproof('run', ...place, ...asked, ...times).ended;
-  expect(stdout).toMatch(/^INVALID: (?:Stale read on n\d(?: or on n\d)?|Not linearizable): .*r\d+/);
+  const { status, stdout, stderr } = await startBallotproof('run', ...place, ...asked, ...times).ended;
+  expect(stdout, stderr).toMatch(/^INVALID: (?:Stale read on n\d(?: or on n\d)?|Not linearizable): .*r\d+/);
   expect(stdout).toMatch(/- linearizability: Key "r\d+" is not linearizable: .+ by process \d+ on n\d/);
   // the sentence may begin with a cas that contradicts the stale read
   expect(stdout).toMatch(/is not linearizable: .*\bread \S+ by process \d+ on n\d/);
