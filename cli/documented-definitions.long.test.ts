@@ -1,4 +1,4 @@
 import { documentedRuns } from './testing/documented-runs.ts';
 
-// The acceptance case `manual` repeats every run.
-documentedRuns({ repeatedPages: ['README.md'], environments: ['sim'] });
+// The acceptance cases `manual-*` run the other definitions, and `manual` repeats every run.
+documentedRuns({ share: 'first', repeatedPages: ['README.md'], environments: ['sim'] });

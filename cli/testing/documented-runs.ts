@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, type TestContext, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, type TestContext, test, vi } from 'vitest';
 import { missingTracing } from '../../harness/environments/calls/index.ts';
 import { findCompose } from '../../harness/environments/compose/index.ts';
 import { missingDisks } from '../../harness/environments/disk/index.ts';
@@ -22,23 +22,35 @@ const exitStatuses: Readonly<Record<string, number>> = { VALID: 0, INVALID: 1, U
 const commandMs = 240_000;
 
 // documented-steps.long.test.ts runs the tutorial.
-const definitions = [...manual]
+const allDefinitions = [...manual]
   .filter(([page]) => page !== 'docs/tutorial.md')
   .flatMap(([page, content]) => documentedDefinitions(page, content))
   .filter(({ isComplete }) => isComplete);
+
+/** Each definition is in one share. The long tests run `first`, and each other share is an acceptance case of the rota. */
+type Share = 'first' | 'programs' | 'containers' | 'processes';
+
+function shareOf({ place, text, commands }: DocumentedDefinition): Share {
+  if (/^(?:README|docs\/your-own-system)\.md:/.test(place)) return 'first';
+  if (/^client: /m.test(text)) return 'programs';
+  return commands.every((command) => command.includes('--environment process')) ? 'processes' : 'containers';
+}
 
 /** The Compose projects that the commands have started. */
 const started: Readonly<{ compose: string; folder: string }>[] = [];
 
 /**
- * Tests that run the commands after each complete definition in the manual, in a shell. A run has to end with VALID, unless a comment on its
- * line names another verdict. On `repeatedPages`, its `Reproduce:` line has to repeat the plan and the verdict. So does that of the built-in
- * node in each of `environments`.
+ * Tests that run the commands after each complete definition of `share` (default: all) in a shell. A run has to end with VALID, unless a
+ * comment on its line names another verdict. On `repeatedPages`, its `Reproduce:` line has to repeat the plan and the verdict. So does that
+ * of the built-in node in each of `environments`.
  */
 export function documentedRuns({
-  repeatedPages,
-  environments,
-}: Readonly<{ repeatedPages: readonly string[]; environments: readonly string[] }>): void {
+  share,
+  repeatedPages = [],
+  environments = [],
+}: Readonly<{ share?: Share; repeatedPages?: readonly string[]; environments?: readonly string[] }>): void {
+  const definitions = allDefinitions.filter((definition) => share === undefined || shareOf(definition) === share);
+
   // Clusters mostly wait, so that three share two cores.
   vi.setConfig({ maxConcurrency: 3 });
 
@@ -60,27 +72,24 @@ export function documentedRuns({
       expectOutcome: isRepeated(definition) ? expectRepeatedRun : expectRun,
     });
 
-  test('a repeated page has a definition', () => expect(definitions.some(isRepeated)).toBe(true));
+  test('there are definitions, and one on a repeated page if there is such a page', () =>
+    expect(definitions.some((definition) => repeatedPages.length === 0 || isRepeated(definition))).toBe(true));
 
   // After a kill all client programs start again at once. Beside other clusters, that takes longer than the time to the next fault.
-  const withPrograms = definitions.filter(({ text }) => /^client: /m.test(text));
+  const withPrograms = definitions.filter((definition) => shareOf(definition) === 'programs');
   const others = definitions.filter((definition) => !withPrograms.includes(definition));
+  test.for(withPrograms)('$place: $file runs as shown', (definition, { skip }) => expectDefinition(definition, skip));
+  test.concurrent.for(others)('$place: $file runs as shown', (definition, { skip }) =>
+    expectDefinition(definition, skip),
+  );
 
-  describe('the manual, with a client program', () => {
-    test.for(withPrograms)('$place: $file runs as shown', (definition, { skip }) => expectDefinition(definition, skip));
-  });
-
-  describe.concurrent('the manual', () => {
-    test.for(others)('$place: $file runs as shown', (definition, { skip }) => expectDefinition(definition, skip));
-
-    test.for(environments)('the built-in node repeats a run on %s', async (environment, { skip }) => {
-      skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
-      const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
-      await expectRepeatedRun(
-        `npx ballotproof run register --environment ${environment} ${options}`,
-        newProject(directory),
-      );
-    });
+  test.concurrent.for(environments)('the built-in node repeats a run on %s', async (environment, { skip }) => {
+    skip(isDockerAbsent && environment === 'docker', 'Docker is unavailable');
+    const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
+    await expectRepeatedRun(
+      `npx ballotproof run register --environment ${environment} ${options}`,
+      newProject(directory),
+    );
   });
 }
 

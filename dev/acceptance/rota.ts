@@ -14,17 +14,30 @@ export const rota: Readonly<Record<string, number>> = {
   leases: 10,
   specification: 35,
   variants: 5,
+  'manual-containers': 100,
+  'compose-features': 60,
+  'manual-processes': 60,
+  'named-processes': 80,
+  'oldest-vitest': 45,
+  'manual-programs': 70,
+  'compose-endings': 100,
+  'upgraded-images': 70,
+  'certified-change': 80,
 };
 
 /** The time for the cases of one commit. */
 export const budgetSeconds = 120;
 
-/** The cases for a commit: its hash selects the first, and the following ones fill the budget. */
+/** The cases for a commit: its hash selects the first, and those of the following ones that still fit fill the budget. */
 export function turnOf(commit: string): readonly string[] {
   const cases = Object.entries(rota);
   const first = Number.parseInt(commit.slice(0, 8), 16) % cases.length;
-  let seconds = 0;
-  return [...cases.slice(first), ...cases.slice(0, first)]
-    .filter(([, needed]) => (seconds += needed) <= budgetSeconds)
-    .map(([name]) => name);
+  const turn: string[] = [];
+  let secondsLeft = budgetSeconds;
+  for (const [name, seconds] of [...cases.slice(first), ...cases.slice(0, first)]) {
+    if (seconds > secondsLeft) continue;
+    turn.push(name);
+    secondsLeft -= seconds;
+  }
+  return turn;
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { callBallotproof } from '../testing/call-ballotproof.ts';
+import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 const store = mkdtempSync(join(tmpdir(), 'certify-'));
 afterAll(() => rmSync(store, { recursive: true, force: true }));

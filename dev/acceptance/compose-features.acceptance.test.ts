@@ -1,0 +1,23 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { folder, owned, startRun, store, useComposeRuns } from '../../cli/testing/compose-runs.ts';
+import { engineOrThrow, unlessRefused } from '../../harness/environments/docker/engine.ts';
+import { isDockerAbsent } from '../../harness/environments/docker/testing/is-docker-absent.ts';
+
+describe.skipIf(isDockerAbsent)('the nodes of a Compose file', () => {
+  useComposeRuns();
+
+  test('may have a profile, an override file, a build, quoted values, two networks, a gateway and replicas beside them', async () => {
+    const faults = ['--nemesis', 'partition,kill', '--time-limit', '12', '--nemesis-interval', '3'];
+    const { status, stdout, stderr } = await startRun('--system', join(folder, 'shop.yaml'), ...faults).ended;
+    const recorded = join(store, 'latest/images.json');
+    expect(existsSync(recorded), stderr).toBe(true);
+    const images = JSON.parse(readFileSync(recorded, 'utf8')) as Record<string, string>;
+    const built = (await engineOrThrow()).docker.getImage(images['one'] ?? '');
+    await unlessRefused([404, 409], () => built.remove());
+    expect(status, stdout + stderr).toBe(0);
+    expect(Object.keys(images)).toEqual(['one', 'three', 'two']);
+    expect(await owned()).toEqual([]);
+  });
+});

@@ -1,0 +1,3 @@
+import { documentedRuns } from '../../cli/testing/documented-runs.ts';
+
+documentedRuns({ share: 'containers' });
