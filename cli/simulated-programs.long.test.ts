@@ -78,7 +78,7 @@ function expectCause({ status, stdout, stderr }: Ended, sentence: string): void 
 
 describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   const outside = 'got ECONNREFUSED for 127.0.0.1:PORT, which is outside the simulated cluster';
-  const unsupported = 'uses the system call msgget, which is not simulated';
+  const unsupported = 'uses the system call modify_ldt, which is not simulated';
 
   test.each([
     ['spin', 'thread', 'spins: .* without a system call'],
@@ -111,7 +111,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
 
   test.each([
     ['dial', outside],
-    ['make_timer', 'got ENOSYS for the system call timer_create, which is not simulated'],
+    ['make_ring', 'got ENOSYS for the system call io_uring_setup, which is not simulated'],
   ])('a server that exits after "%s" is told the cause', async (deed, sentence) => {
     const [folder, { port, connections }] = [newFolder(), await outsidePort()];
     const definition = { process: server(folder, `${deed} exit ${port}`), register };

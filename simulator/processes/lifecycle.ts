@@ -5,10 +5,11 @@ import type { Command } from '#interfaces';
 import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
 import { CALL, SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
+import { wakeRobustFutexes } from '../system-calls/futex.ts';
 import { callFilter, clientFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
 import { Process } from './process.ts';
-import { noticeSignal } from './signal-state.ts';
+import { noticeSignal, signalBit, signalState } from './signal-state.ts';
 import { Thread } from './thread.ts';
 
 export type Ended = Extract<Report, { kind: 'ended' }>;
@@ -65,14 +66,30 @@ export function adoptChild(thread: Thread): void {
 /** Sends a signal to a process. The supervisor pauses a process itself, because a real stop would be one more state of each thread. */
 export function signalProcess(process: Process, signal: number): void {
   if (process.hasEnded) return;
-  if (signal === SIGNAL.SIGSTOP) process.isPaused = true;
-  else if (signal === SIGNAL.SIGCONT) {
-    process.isPaused = false;
-    process.host.world.turns.release();
-  } else {
-    syscall(CALL.kill, process.pid, signal);
-    if (signal === SIGNAL.SIGKILL) endProcess(process, null);
-    else noticeSignal(process);
+  if (signal === SIGNAL.SIGSTOP) return setPaused(process, true);
+  if (signal === SIGNAL.SIGCONT) {
+    setPaused(process, false);
+    // The kernel reports a real SIGCONT for each thread, so only a program that takes it gets one.
+    const [first] = process.threads;
+    const state = first === undefined ? null : signalState(first);
+    if (state === null || ((state.caught | state.blocked) & signalBit(signal)) === 0n) return;
+  }
+  syscall(CALL.kill, process.pid, signal);
+  if (signal === SIGNAL.SIGKILL) endProcess(process, null);
+  else noticeSignal(process);
+}
+
+function setPaused(process: Process, isPaused: boolean): void {
+  if (process.isPaused === isPaused) return;
+  process.isPaused = isPaused;
+  process.change = isPaused ? 'stopped' : 'continued';
+  if (!process.holdsParent) process.announceChange();
+  if (!isPaused) return process.host.world.turns.release();
+  for (const thread of process.threads) {
+    const { wait } = thread;
+    if (wait?.onPause === undefined) continue;
+    thread.wait = { ...wait, isReady: () => true, onReady: wait.onPause };
+    thread.wake();
   }
 }
 
@@ -86,7 +103,7 @@ export function killProcesses(processes: readonly Process[]): void {
  * Waits until all threads of a dying process are gone. Then its sockets are closed, and its parent has its SIGCHLD, at a fixed point of
  * the run. `known`: the end of a thread that has been seen, whose status is that of the process.
  */
-export function endProcess(process: Process, known: Ended | null, tellsParent = true): void {
+export function endProcess(process: Process, known: Ended | null, tellsOthers = true): void {
   const { host, parent } = process;
   let ended = known;
   // The kernel reports the main thread only after all others.
@@ -102,9 +119,22 @@ export function endProcess(process: Process, known: Ended | null, tellsParent = 
   host.processes.delete(process.pid);
   host.hasNews = true;
   if (parent === null) host.world.control.exited(host, exitOf(ended));
-  if (parent === null || parent.hasEnded || !tellsParent) return;
+  if (!tellsOthers) return;
+  wakeRobustFutexes(host);
+  tellChildren(process);
+  if (parent === null || parent.hasEnded) return;
   process.wakeParent();
   noticeSignal(parent);
+}
+
+/** With PR_SET_PDEATHSIG, the kernel has sent them a signal. */
+function tellChildren(parent: Process): void {
+  for (const child of parent.host.processes.values()) {
+    const [first] = child.threads;
+    if (child.parent !== parent || first === undefined) continue;
+    if ((signalState(first).pending & signalBit(SIGNAL.SIGKILL)) === 0n) noticeSignal(child);
+    else endProcess(child, null);
+  }
 }
 
 function exitOf(ended: Ended | null): Readonly<{ code: number }> | Readonly<{ signal: string }> {

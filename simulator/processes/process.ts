@@ -13,6 +13,7 @@ export type AddressSpace = {
 
 export type FutexWaiter = {
   readonly thread: Thread;
+  readonly address: number;
   readonly value: number;
   /** Only a wake with one of these bits ends the wait. */
   readonly bits: number;
@@ -39,6 +40,8 @@ export class Process {
   /** Whether its parent waits for it to exec or exit. */
   holdsParent = false;
   isPaused = false;
+  /** A change that its parent has not waited for. */
+  change: 'stopped' | 'continued' | null = null;
   hasEnded = false;
   /** The number of its calls, which stands for the processor time that it has used. */
   calls = 0;
@@ -66,6 +69,11 @@ export class Process {
   /** Call it when the process has ended or runs another program. */
   wakeParent(): void {
     this.holdsParent = false;
+    this.announceChange();
+  }
+
+  /** Lets the threads of its parent that wait for a child look again. */
+  announceChange(): void {
     for (const thread of this.parent?.waitingForChild ?? []) thread.wake();
     this.parent?.waitingForChild.clear();
   }

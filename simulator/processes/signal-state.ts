@@ -1,15 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { SIGNAL } from '../linux.ts';
 import type { Process } from './process.ts';
+import { updateSignalFiles } from './signal-files.ts';
 import type { Thread } from './thread.ts';
 
 /** Sets of signals, as in a `sigset_t`. `ignored` includes those whose default action is nothing. */
-type SignalState = Readonly<{ pending: bigint; blocked: bigint; ignored: bigint }>;
+type SignalState = Readonly<{ pending: bigint; blocked: bigint; ignored: bigint; caught: bigint }>;
 
 const harmless = [SIGNAL.SIGCHLD, SIGNAL.SIGCONT, SIGNAL.SIGURG, SIGNAL.SIGWINCH].reduce(
-  (all, signal) => all | (1n << BigInt(signal - 1)),
+  (all, signal) => all | signalBit(signal),
   0n,
 );
+
+export function signalBit(signal: number): bigint {
+  return 1n << BigInt(signal - 1);
+}
 
 export function signalState({ tid }: Thread): SignalState {
   const status = readFileSync(`/proc/${tid}/status`, 'latin1');
@@ -21,6 +26,7 @@ export function signalState({ tid }: Thread): SignalState {
     pending: field('SigPnd') | field('ShdPnd'),
     blocked: field('SigBlk'),
     ignored: field('SigIgn') | (harmless & ~field('SigCgt')),
+    caught: field('SigCgt'),
   };
 }
 
@@ -40,6 +46,14 @@ export function noticeSignal(process: Process, only?: Thread): void {
   const takers = threads.filter((thread) => canTakeSignal(thread, thread.wait?.mask ?? null));
   for (const thread of takers) thread.wake();
   if (takers[0] !== undefined) process.host.world.turns.prefer(takers[0]);
+  showPendingSignals(process);
+}
+
+/** Shows the blocked signals that are pending in the signalfds of the process. */
+export function showPendingSignals(process: Process): void {
+  updateSignalFiles(process, () =>
+    Array.from(process.threads, signalState).reduce((all, { pending, blocked }) => all | (pending & blocked), 0n),
+  );
 }
 
 /** The `sigset_t` at `address`; null for a null pointer. */

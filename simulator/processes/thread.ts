@@ -31,6 +31,8 @@ export type Wait = Readonly<{
   onTimeout?: () => void;
   /** Absent: signals do not end the wait. */
   onSignal?: () => void;
+  /** Present: the wait ends when its process is stopped and continued. */
+  onPause?: () => void;
   /** The signals that are blocked during the wait, if the call names them. */
   mask?: bigint | null;
   /** Signals that it waits for, also if they are ignored. */

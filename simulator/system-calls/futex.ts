@@ -3,14 +3,24 @@ import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDeadline, readDuration } from '../clock/time-values.ts';
 import { ERROR } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
 import type { FutexWaiter, Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { sharedParts } from './shared-memory.ts';
 
-const OPERATION = { WAIT: 0, WAKE: 1, REQUEUE: 3, COMPARE_AND_REQUEUE: 4, WAIT_BITSET: 9, WAKE_BITSET: 10 } as const;
+const OPERATION = {
+  WAIT: 0,
+  WAKE: 1,
+  REQUEUE: 3,
+  COMPARE_AND_REQUEUE: 4,
+  WAKE_OP: 5,
+  WAIT_BITSET: 9,
+  WAKE_BITSET: 10,
+} as const;
 const PRIVATE = 128;
 const WALL_CLOCK = 256;
+const OWNER_DIED = 0x4000_0000;
 const allBits = -1;
 
 /** An address, or a place in shared memory. */
@@ -28,6 +38,8 @@ export const futexCalls: Handlers = handlers({
         return thread.answer(wake(thread, keyOf(thread, args), args.value));
       case OPERATION.WAKE_BITSET:
         return thread.answer(wake(thread, keyOf(thread, args), args.value, args.bitsOrExpected));
+      case OPERATION.WAKE_OP:
+        return changeAndWake(thread, args);
       case OPERATION.REQUEUE:
       case OPERATION.COMPARE_AND_REQUEUE:
         return requeue(thread, args, operation === OPERATION.COMPARE_AND_REQUEUE);
@@ -44,11 +56,19 @@ export function wakeChangedFutexes({ space }: Process): void {
   }
 }
 
+/** When a process ends, the kernel marks the robust locks that it has held in shared memory. */
+export function wakeRobustFutexes(host: Host): void {
+  for (const waiter of [...host.world.sharedFutexes.values()].flat()) {
+    const { thread, address, value } = waiter;
+    if (thread.host === host && (thread.memory.readInt(address) & ~value & OWNER_DIED) !== 0) release(waiter);
+  }
+}
+
 function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
   const value = thread.memory.readInt(args.wordAt);
   if (value !== args.value) return thread.answer(-ERROR.EAGAIN);
   const [bits, deadline] = [isAbsolute ? args.bitsOrExpected : allBits, deadlineOf(thread, args, isAbsolute)];
-  const waiter: FutexWaiter = { thread, value, bits, key: keyOf(thread, args), isWoken: false };
+  const waiter: FutexWaiter = { thread, address: args.wordAt, value, bits, key: keyOf(thread, args), isWoken: false };
   enter(waiter);
   const giveUp = (error: number): void => {
     leave(waiter);
@@ -97,9 +117,33 @@ function requeue(thread: Thread, args: Futex, compares: boolean): void {
   thread.answer(woken + moved.length);
 }
 
+/** Changes the other word. Its waiters are woken too if its old value passes a comparison. */
+function changeAndWake(thread: Thread, args: Futex): void {
+  const { bitsOrExpected: code, otherWordAt } = args;
+  const [given, compared, old] = [(code << 8) >> 20, (code << 20) >> 20, thread.memory.readInt(otherWordAt)];
+  const operand = code < 0 ? 1 << given : given;
+  const value = [operand, old + operand, old | operand, old & ~operand, old ^ operand][(code >> 28) & 7];
+  const results = [
+    old === compared,
+    old !== compared,
+    old < compared,
+    old <= compared,
+    old > compared,
+    old >= compared,
+  ];
+  const passes = results[(code >> 24) & 15];
+  if (value === undefined || passes === undefined) return thread.answer(-ERROR.ENOSYS);
+  thread.memory.writeInt(otherWordAt, value | 0);
+  const woken = wake(thread, keyOf(thread, args), args.value);
+  thread.answer(woken + (passes ? wake(thread, keyOf(thread, args, otherWordAt), args.timeoutAt | 0) : 0));
+}
+
 function keyOf(thread: Thread, { operation, wordAt }: Futex, address = wordAt): Key {
   const part = (operation & PRIVATE) === 0 ? sharedParts(thread, address, 1)[0] : undefined;
-  return part === undefined ? address : `${part.device}/${part.inode}/${part.range.from}`;
+  if (part === undefined) return address;
+  // The inode of System V memory is its id, which counts from 0 on each host.
+  const device = part.path.startsWith('/SYSV') ? thread.host.name : part.device;
+  return `${device}/${part.inode}/${part.range.from}`;
 }
 
 function tableOf({ process, world }: Thread, key: Key): Map<Key, FutexWaiter[]> {

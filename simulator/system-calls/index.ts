@@ -7,12 +7,14 @@ import { fileWriteCalls } from './file-writes.ts';
 import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
 import { answering, answerMissing, type Handler, type Handlers } from './handlers.ts';
+import { ipcCalls } from './ipc.ts';
 import { machineCalls } from './machine.ts';
 import { nameCalls } from './names.ts';
 import { pollCalls } from './polls.ts';
 import { execCalls, processCalls } from './processes.ts';
 import { readCalls } from './reads.ts';
 import { mappingCalls } from './shared-memory.ts';
+import { signalFileCalls } from './signal-reads.ts';
 import { signalCalls } from './signals.ts';
 import { socketCalls } from './sockets.ts';
 import { syncCalls } from './syncs.ts';
@@ -24,7 +26,7 @@ import { writeCalls } from './writes.ts';
 const missingCalls: Handlers = {
   // The C library tries these two in every program.
   'rseq clone3': answering(-ERROR.ENOSYS),
-  [`io_uring_setup io_setup timer_create futex_waitv openat2 statx pidfd_open pidfd_send_signal userfaultfd
+  [`io_uring_setup io_setup futex_waitv openat2 statx userfaultfd
     copy_file_range preadv2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
     answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
 };
@@ -40,6 +42,8 @@ const counted = byNumber(
   futexCalls,
   processCalls,
   signalCalls,
+  signalFileCalls,
+  ipcCalls,
   socketCalls,
   pollCalls,
   writeCalls,

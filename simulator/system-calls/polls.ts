@@ -12,6 +12,7 @@ type Poll = Readonly<{
   watched: () => readonly Watched[];
   timeoutNs: number | null;
   maskAt?: number;
+  endsAtPause?: true;
   clear?: () => void;
   /** Where the kernel writes the time that is left. */
   left?: Readonly<{ address: number; unitNs: number }>;
@@ -23,7 +24,8 @@ const hastiness = { ofNode: 100, ofClient: 5 } as const;
 export const pollCalls: Handlers = handlers({
   'epoll_wait epoll_pwait epoll_pwait2': (thread, { descriptor, timeoutMs, timeoutAt = 0, maskAt = 0 }) => {
     const timeoutNs = timeoutMs === undefined ? timed(thread, timeoutAt, 1).timeoutNs : inMilliseconds(timeoutMs);
-    poll(thread, { watched: () => [{ descriptor: thread.copyOf(descriptor), events: POLL.IN }], timeoutNs, maskAt });
+    const watched = (): readonly Watched[] => [{ descriptor: thread.copyOf(descriptor), events: POLL.IN }];
+    poll(thread, { watched, timeoutNs, maskAt, endsAtPause: true });
   },
   poll: (thread, args) => poll(thread, { ...pollList(thread, args), timeoutNs: inMilliseconds(args.timeoutMs) }),
   ppoll: (thread, args) =>
@@ -35,7 +37,7 @@ export const pollCalls: Handlers = handlers({
   },
 });
 
-function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, clear, left }: Poll): void {
+function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPause, clear, left }: Poll): void {
   const { host } = thread;
   if (timeoutNs === 0) {
     thread.busyness += host.isNode ? hastiness.ofNode : hastiness.ofClient;
@@ -61,6 +63,7 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, clear, lef
       complete(0);
     },
     mask,
+    ...(endsAtPause && { onPause: () => complete(-ERROR.EINTR) }),
     // Only the kernel can run the handler with the mask of the call.
     onSignal: mask === null ? () => complete(-ERROR.EINTR) : runInKernel,
   });

@@ -1,13 +1,23 @@
 /** Starting, ending and waiting for processes and threads. `processes/lifecycle.ts` handles the events that follow. */
-import { AT_FDCWD, pathAt } from '#simulator/tracer';
+import { AT_FDCWD, pathAt, syscall } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
+import { CALL, SIGNAL } from '../linux.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
 const WNOHANG = 1;
+/** For each change of a child: the option that asks for it, its status for `wait4`, and its code and signal for `waitid`. */
+const changes = {
+  stopped: { option: 2, status: (SIGNAL.SIGSTOP << 8) | 0x7f, code: 5, signal: SIGNAL.SIGSTOP },
+  continued: { option: 8, status: 0xffff, code: 6, signal: SIGNAL.SIGCONT },
+} as const;
+const WNOWAIT = 0x100_0000;
+const P_PGID = 2;
 const rusageBytes = 144;
 const siginfo = { pid: 16, times: 32 } as const;
+
+type Change = Readonly<Record<'pid' | 'status' | 'code' | 'signal', number>>;
 
 /** Programs try each folder of PATH, so these calls count only when they succeed. */
 export const execCalls: Handlers = handlers({
@@ -28,22 +38,47 @@ export const processCalls: Handlers = handlers({
     const { tid, process } = thread;
     if (tid === process.pid) thread.waitUntil({ isReady: () => process.threads.size === 1 });
   },
-  wait4: (thread, { options, usageAt }) => {
+  wait4: (thread, { pid: wanted, exitStatusAt, options, usageAt }) => {
     waitForChild(thread, options, () => {
+      const change = takeChange(thread, wanted, options);
+      if (change !== null) {
+        if (exitStatusAt !== 0) thread.memory.writeInt(exitStatusAt, change.status);
+        thread.answer(change.pid);
+        return true;
+      }
       const pid = thread.execute({ options: options | WNOHANG });
       if (pid > 0 && usageAt !== 0) thread.memory.write(usageAt, Buffer.alloc(rusageBytes));
       return pid !== 0;
     });
   },
-  waitid: (thread, { infoAt, options }) => {
+  waitid: (thread, { idType, id, infoAt, options }) => {
     const info = infoAt || thread.process.space.clockPage + page.path;
     waitForChild(thread, options, () => {
+      const change = idType > P_PGID ? null : takeChange(thread, [-1, id, -id][idType] ?? -1, options);
+      if (change !== null) {
+        thread.memory.writeWords(info, SIGNAL.SIGCHLD, change.code, change.pid, change.signal, 0, 0);
+        thread.answer(0);
+        return true;
+      }
       if (thread.execute({ infoAt: info, options: options | WNOHANG, usageAt: 0 }) < 0) return true;
       thread.memory.writeWords(info + siginfo.times, 0, 0);
       return thread.memory.readInt(info + siginfo.pid) !== 0;
     });
   },
 });
+
+/** The supervisor pauses processes itself, so the kernel cannot report that. `wanted` is as in `wait4`. */
+function takeChange({ host, process }: Thread, wanted: number, options: number): Change | null {
+  const groupOf = (pid: number): number => syscall(CALL.getpgid, pid);
+  for (const child of host.processes.values()) {
+    const { parent, pid, change } = child;
+    if (parent !== process || change === null || (options & changes[change].option) === 0) continue;
+    if (wanted > 0 ? wanted !== pid : wanted !== -1 && groupOf(pid) !== (-wanted || groupOf(process.pid))) continue;
+    if ((options & WNOWAIT) === 0) child.change = null;
+    return { pid, ...changes[change] };
+  }
+  return null;
+}
 
 /** `tryNow` runs the call without waiting, and returns whether it had a result. */
 function waitForChild(thread: Thread, options: number, tryNow: () => boolean): void {

@@ -3,10 +3,12 @@ import type { Arguments } from '#simulator/tracer';
 import { controlDescriptor } from '../control/ask.ts';
 import { watchedCalls } from '../disk/read-watch.ts';
 import { MESSAGE, POLL, pollNow } from '../linux.ts';
+import { signalFiles } from '../processes/signal-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { countCall } from './count-call.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { giveRandomBytes } from './machine.ts';
+import { readSignal } from './signal-reads.ts';
 import { answerError, mayFail } from './socket-errors.ts';
 import { streamWait } from './stream-wait.ts';
 
@@ -50,6 +52,8 @@ function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg'>): v
   }
   if (stream === null || !stream.isStream) return;
   countRead(thread);
+  const signals = stream.isSocket ? undefined : signalFiles.of(stream.copy);
+  if (signals !== undefined) return readSignal(thread, stream, signals, args);
   const { blocks } = stream;
   if (!blocks) streams.add(thread.process, descriptor, thread.world.network.socketOf(stream));
   if (answerError(thread, stream, 'in') || (flags & MESSAGE.DONT_WAIT) !== 0 || !blocks) return;

@@ -5,7 +5,7 @@ import { readDuration } from '../clock/time-values.ts';
 import { CALL, ERROR, SIGNAL } from '../linux.ts';
 import { signalProcess } from '../processes/lifecycle.ts';
 import type { Process } from '../processes/process.ts';
-import { noticeSignal, readMask, signalState } from '../processes/signal-state.ts';
+import { noticeSignal, readMask, showPendingSignals, signalState } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 
@@ -13,12 +13,16 @@ import { type Handlers, handlers, runInKernel } from './handlers.ts';
 const forProcess: readonly number[] = [SIGNAL.SIGKILL, SIGNAL.SIGSTOP, SIGNAL.SIGCONT];
 
 export const signalCalls: Handlers = handlers({
-  kill: (thread, { pid, signal }) => {
-    const targets = targetsOf(thread, pid);
-    thread.answer(targets.length === 0 && !isZombie(pid) ? -ERROR.ESRCH : 0);
-    if (signal !== 0) for (const process of targets) signalProcess(process, signal);
+  'kill rt_sigqueueinfo': (thread, { pid, signal }) => send(thread, pid, signal),
+  pidfd_open: (thread, { pid }) => {
+    if (pid > 0 && !thread.host.processes.has(pid) && !isZombie(pid)) thread.answer(-ERROR.ESRCH);
   },
-  'tkill tgkill': signalThread,
+  pidfd_send_signal: (thread, { descriptor, signal }) => {
+    const pid = /^Pid:\s+(\S+)/m.exec(fileTextOrNull(`/proc/${thread.tid}/fdinfo/${descriptor}`) ?? '')?.[1];
+    if (Number(pid) > 0) send(thread, Number(pid), signal);
+    else thread.answer(pid === undefined ? -ERROR.EBADF : -ERROR.ESRCH);
+  },
+  'tkill tgkill rt_tgsigqueueinfo': signalThread,
   // With a pending signal, the kernel's own call returns at once.
   pause: (thread) => thread.waitUntil({ onSignal: runInKernel }),
   rt_sigsuspend: (thread, { maskAt }) => thread.waitUntil({ mask: readMask(thread, maskAt), onSignal: runInKernel }),
@@ -31,9 +35,20 @@ export const signalCalls: Handlers = handlers({
       mask: signalState(thread).blocked & ~awaited,
       awaited,
       onSignal: () => thread.answer(-ERROR.EINTR),
+      onPause: () => thread.answer(-ERROR.EINTR),
     });
   },
 });
+
+function send(thread: Thread, pid: number, signal: number): void {
+  const targets = targetsOf(thread, pid);
+  const [only] = pid > 0 ? targets : [];
+  // The kernel runs the call, so that the signal names its sender.
+  if (only !== undefined && signal !== 0 && !forProcess.includes(signal))
+    return void (thread.execute() === 0 && noticeSignal(only));
+  thread.answer(targets.length === 0 && !isZombie(pid) ? -ERROR.ESRCH : 0);
+  if (signal !== 0) for (const process of targets) signalProcess(process, signal);
+}
 
 function targetsOf({ host, process: sender }: Thread, pid: number): readonly Process[] {
   const group = pid === 0 ? syscall(CALL.getpgid, sender.pid) : -pid;
@@ -56,5 +71,7 @@ function signalThread(thread: Thread, { tid, signal }: Arguments<'tkill'>): void
     thread.answer(0);
     return signalProcess(target.process, signal);
   }
-  if (thread.execute() === 0 && target !== thread) noticeSignal(target.process, target);
+  if (thread.execute() !== 0) return;
+  if (target === thread) showPendingSignals(thread.process);
+  else noticeSignal(target.process, target);
 }

@@ -45,11 +45,11 @@ def look():
 
 
 def call():
-    ctypes.CDLL(None).syscall(68, 0, 0)  # msgget
+    ctypes.CDLL(None).syscall(154, 0, 0, 0)  # modify_ldt
 
 
-def make_timer():
-    ctypes.CDLL(None).syscall(222, 1, 0, ctypes.byref(ctypes.c_int()))
+def make_ring():
+    ctypes.CDLL(None).syscall(425, 1, ctypes.create_string_buffer(120))
 
 
 def dial():

@@ -1,5 +1,5 @@
 """Signals, and the calls that they interrupt."""
-import fcntl, select
+import fcntl, select, struct
 from bed import *
 
 READ, POLL, NANOSLEEP, WAIT4, FLOCK, SIGSUSPEND, FUTEX, PSELECT, PPOLL, EPOLL_PWAIT = 0, 7, 35, 61, 73, 130, 202, 270, 271, 281
@@ -200,6 +200,90 @@ def test_writing_to_a_closed_pipe_raises_sigpipe():
     for size in [1, 1 << 20]:
         equal(error_of(os.write, sink, bytes(size)), 'EPIPE')
         equal(status_of(fork(lambda: (signal.signal(signal.SIGPIPE, signal.SIG_DFL), os.write(sink, bytes(size))))), -signal.SIGPIPE)
+
+
+def signal_file(number, flags=0):
+    signal.pthread_sigmask(signal.SIG_BLOCK, [number])
+    return call(289, -1, words(1 << number - 1), 8, flags)
+
+
+def signal_in(file):
+    """The number, the sender and the status of the next signal."""
+    return struct.unpack_from('i8xi24xi', os.read(file, 128))
+
+
+def test_a_signalfd_ends_each_kind_of_wait_at_once():
+    file, poller = signal_file(signal.SIGURG), select.epoll()
+    poller.register(file, select.EPOLLIN)
+    for wait in [lambda: poller.poll(5), lambda: select.select([file], [], [], 5)[0], lambda: True] * 2:
+        sender = send_later(0.1, signal.SIGURG)
+        with takes(0.1, 0.005):
+            assert wait()
+            equal(signal_in(file), (signal.SIGURG, sender, 0))
+        equal(poller.poll(0), [])
+
+
+def test_a_signalfd_shows_earlier_signals_and_takes_a_new_mask():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1, USR2, signal.SIGCHLD])
+    os.kill(os.getpid(), USR1), signal.raise_signal(USR2)
+    file = signal_file(USR1, os.O_NONBLOCK)
+    for number in [USR1, USR2]:
+        equal([select.select([file], [], [], 0)[0], signal_in(file)[0], error_of(signal_in, file)], [[file], number, 'EAGAIN'])
+        equal(call(289, file, words(1 << USR2 - 1 | 1 << signal.SIGCHLD - 1), 8, 0), file)
+    moved = os.dup(file)
+    os.close(file)
+    child = fork(lambda: os._exit(3))
+    equal([select.select([moved], [], [], 5)[0], signal_in(moved)], [[moved], (signal.SIGCHLD, child, 3)])
+
+
+def test_a_timer_sends_its_signal_and_counts_overruns():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [USR1])
+    timer, left = words(0), timespec(0, 0)
+    for how, target in [(0, 0), (4, threading.get_native_id())]:
+        equal(call(222, time.CLOCK_MONOTONIC, words(7, USR1 | how << 32, target, *[0] * 5), timer), 0)
+        with takes(0.1):
+            call(223, timer[0], 0, timespec(0.1, 0.1), 0)
+            equal(signal.sigtimedwait([USR1], 5).si_code, -2)
+        time.sleep(0.35)
+        signal.sigwait([USR1])
+        assert call(225, timer[0]) >= 2
+        equal([call(224, timer[0], left), left[1], call(226, timer[0]), call(226, timer[0])], [0, 10**8, 0, 'EINVAL'])
+        equal(signal.sigtimedwait([USR1], 0.2), None)
+
+
+def test_a_pidfd_takes_a_signal_and_shows_the_end():
+    child = fork(lambda: time.sleep(5))
+    file = os.pidfd_open(child)
+    later(0.1, signal.pidfd_send_signal, file, signal.SIGTERM)
+    with takes(0.1):
+        equal(select.select([file], [], [], 5)[0], [file])
+    equal([os.waitid(os.P_PIDFD, file, os.WEXITED).si_status, error_of(signal.pidfd_send_signal, file, 0)], [signal.SIGTERM, 'ESRCH'])
+
+
+def test_a_pause_is_reported_ends_an_epoll_wait_and_runs_the_handler():
+    def wait():
+        poller = select.epoll()
+        equal(call(EPOLL_PWAIT, poller.fileno(), words(0, 0), 1, 5000, 0, 8), 'EINTR')
+        caught = catch(signal.SIGCONT)
+        equal([call(NANOSLEEP, timespec(5), 0), caught], ['EINTR', [signal.SIGCONT]])
+        time.sleep(0.2)
+
+    child = fork(wait)
+    for _ in range(2):
+        later(0.3, os.kill, child, signal.SIGSTOP)
+        equal(os.WSTOPSIG(os.waitpid(child, os.WUNTRACED)[1]), signal.SIGSTOP)
+        os.kill(child, signal.SIGCONT)
+        equal(os.waitid(os.P_PID, child, os.WCONTINUED).si_code, os.CLD_CONTINUED)
+    equal(status_of(child), 0)
+
+
+def test_a_child_can_ask_for_a_signal_at_the_end_of_its_parent():
+    for number in [signal.SIGTERM, signal.SIGKILL]:
+        source, sink = os.pipe()
+        fork(lambda: (fork(lambda: (libc.prctl(1, number), time.sleep(15))), time.sleep(0.3)))
+        os.close(sink)
+        with takes(0.3):
+            equal(select.select([source], [], [], 10)[0], [source])
 
 
 run(globals())
