@@ -8,8 +8,19 @@ export const SIGNAL: typeof constants.signals = constants.signals;
 
 export const POLL = { IN: 1, PRIORITY: 2, OUT: 4, ERROR: 8, HANG_UP: 16, READ_HANG_UP: 0x2000 } as const;
 export const FLAG = { APPEND: 0x400, NONBLOCK: 0x800, DSYNC: 0x1000, CLOEXEC: 0x80000 } as const;
-export const MESSAGE = { DONT_WAIT: 0x40, WAIT_ALL: 0x100, NO_SIGNAL: 0x4000 } as const;
-export const FAMILY = { UNIX: 1, INET: 2, NETLINK: 16 } as const;
+export const MESSAGE = {
+  URGENT: 1,
+  PEEK: 2,
+  CONTROL_TRUNCATED: 8,
+  TRUNCATED: 0x20,
+  DONT_WAIT: 0x40,
+  WAIT_ALL: 0x100,
+  ERROR_QUEUE: 0x2000,
+  NO_SIGNAL: 0x4000,
+  MORE: 0x8000,
+  FAST_OPEN: 0x20000000,
+} as const;
+export const FAMILY = { UNIX: 1, INET: 2, INET6: 10, NETLINK: 16 } as const;
 
 export const US = 1_000;
 export const MS = 1_000_000;

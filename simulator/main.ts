@@ -43,7 +43,7 @@ tellCommand({
   cpuMs: cpuMs(),
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
-  gaps: world.gaps.list((port) => world.network.ports.isKnown(port)),
+  gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
 });
 process.exit(0);
 

@@ -21,6 +21,7 @@ export type SimulationRequest = Readonly<{
   /** The wall time at the start, since 1970. */
   epochSeconds: number;
   nodes: readonly string[];
+  networks?: HostNetworks;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   home: string;
@@ -32,6 +33,12 @@ export type SimulationRequest = Readonly<{
   /** Ends all programs at this time since `Control.begin`; null: the controller decides. */
   untilNs: number | null;
 }>;
+
+/**
+ * How hosts are reached, by name. `address` replaces 10.0.0.N. With `ownLoopback` a host is like a container: no packet for a loopback address
+ * leaves it or reaches it. Without, it is like a process on a shared machine, and a port on 127.0.0.1 leads to the host that has it.
+ */
+export type HostNetworks = Readonly<Record<string, Readonly<{ address?: string; ownLoopback: boolean }>>>;
 
 /** A line of the supervisor's standard output. `told` comes from the controller, and `ended` is the last line. */
 export type SupervisorMessage = Readonly<{ kind: 'told'; message: unknown }> | SimulationEnd;

@@ -78,7 +78,7 @@ function controlOf(world: World): Control {
   return {
     begin: (ports, delaysMs) => {
       for (const [index, node] of world.nodes.entries()) {
-        network.ports.assign(node, ports[node.name] ?? []);
+        for (const table of [network.tcp, network.udp]) table.assign(node, ports[node.name] ?? []);
         for (const to of world.nodes) network.route(node, to).extraNs = (delaysMs[index]?.[to.index] ?? 0) * MS;
       }
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
@@ -102,7 +102,7 @@ function controlOf(world: World): Control {
       const { main } = world.named(node);
       return main === null || main.hasEnded ? null : { pid: main.pid, isPaused: main.isPaused };
     },
-    openPorts: (node) => network.ports.openAt(world.named(node)),
+    openPorts: (node) => network.tcp.openAt(world.named(node)),
     saveLog: (node) => world.named(node).log.save(),
     cut: (links) => routes(links).forEach((route) => route.cut()),
     restore: (links) => routes(links).forEach((route) => route.restore()),

@@ -5,6 +5,9 @@ import { HostClock } from '../clock/host-clock.ts';
 import { Disk } from '../disk/disk.ts';
 import { ReadWatch } from '../disk/read-watch.ts';
 import { isPolledReady, pollNow, SECOND, type Watched } from '../linux.ts';
+import { ipOf } from '../network/addresses.ts';
+import { hostAddress } from '../network/host-address.ts';
+import { UnixSockets } from '../network/unix-sockets.ts';
 import { nodePlaces } from '../places.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
 import type { Process } from '../processes/process.ts';
@@ -26,6 +29,10 @@ export class Host {
   /** Nodes count from 0, and the clients come last. */
   readonly index: number;
   readonly isNode: boolean;
+  /** The address of its `eth0`. */
+  readonly ip: number;
+  readonly hasOwnLoopback: boolean;
+  readonly sockets: UnixSockets = new UnixSockets();
   readonly clock: HostClock;
   readonly log: HostLog;
   readonly disk: Disk | null;
@@ -55,6 +62,8 @@ export class Host {
     this.name = name;
     this.index = index;
     this.isNode = index < world.request.nodes.length;
+    this.ip = ipOf(hostAddress(name, index, world.request.networks));
+    this.hasOwnLoopback = world.request.networks?.[name]?.ownLoopback === true;
     this.rng = world.rng.fork(`threads of ${name}`);
     const bootNs = (index + 1) * 1000 * SECOND;
     this.clock = new HostClock(world.agenda, {

@@ -1,6 +1,7 @@
 /** The machine that programs see: one processor, 4 GiB, and one user. Files that tell about the real one are replaced or hidden. */
-import { addressText, hostAddress } from '../network/addresses.ts';
+import { hostAddress } from '../network/host-address.ts';
 import { places } from '../places.ts';
+import type { HostNetworks } from '../protocol.ts';
 
 export const memoryBytes: number = 4 * 2 ** 30;
 export const userId = 1000;
@@ -8,8 +9,8 @@ export const userId = 1000;
 const kilobytes = (bytes: number): string => `${bytes / 1024} kB`;
 
 /** The replaced files by path. `/proc/self` stands for any process. */
-export function machineFiles(nodes: readonly string[]): Readonly<Record<string, string>> {
-  const hosts = nodes.map((node, index) => `${addressText(hostAddress(index))} ${node}\n`);
+export function machineFiles(nodes: readonly string[], networks?: HostNetworks): Readonly<Record<string, string>> {
+  const hosts = nodes.map((node, index) => `${hostAddress(node, index, networks)} ${node}\n`);
   const [all, half] = [kilobytes(memoryBytes), kilobytes(memoryBytes / 2)];
   return {
     '/etc/hosts': `127.0.0.1 localhost clients\n${hosts.join('')}`,
@@ -22,6 +23,7 @@ export function machineFiles(nodes: readonly string[]): Readonly<Record<string, 
     '/proc/stat': 'cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 0\n',
     '/proc/loadavg': '0.00 0.00 0.00 1/1 1\n',
     '/proc/uptime': '1000.00 1000.00\n',
+    '/proc/net/if_inet6': `${'1'.padStart(32, '0')} 01 80 10 80       lo\n`,
     '/proc/sys/net/core/somaxconn': '4096\n',
     '/proc/sys/vm/overcommit_memory': '1\n',
     '/proc/self/stat': `1 (program) R${' 0'.repeat(19)} 67108864 4096${' 0'.repeat(28)}\n`,

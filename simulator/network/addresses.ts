@@ -1,44 +1,98 @@
-/** IPv4 addresses as numbers, and `struct sockaddr_in` in the memory of a program. */
+/** Addresses as numbers, and `struct sockaddr` in the memory of a program. */
 import type { Arguments } from '#simulator/tracer';
 import { FAMILY } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
 
+/** `ip`: an IPv4 address, also if the program has mapped it into IPv6; or one of `IPV6`. */
 export type Address = Readonly<{ ip: number; port: number }>;
 
 export const loopback = 0x7f000001;
 
-/** The host with index 0 is 10.0.0.1. */
-export function hostAddress(index: number): number {
-  return 0x0a000001 + index;
+/** A host has IPv6 only on its loopback interface, so these are all that matter: `::`, `::1`, a multicast address, and any other. */
+export const IPV6 = { ANY: -1, LOOPBACK: -2, MULTICAST: -3, OTHER: -4 } as const;
+
+/** Of the subnet of a host. */
+export const prefixBits = 16;
+export const hostBits: number = 2 ** (32 - prefixBits) - 1;
+
+export function isIpv6(ip: number): boolean {
+  return ip < 0;
 }
 
-/** The address that programs find when they list the interfaces. No packet uses it. */
-export const interfaceAddress: number = hostAddress(253);
+export function isAny(ip: number): boolean {
+  return ip === 0 || ip === IPV6.ANY;
+}
 
 export function isLoopback(ip: number): boolean {
-  return ip >>> 24 === 127;
+  return ip === IPV6.LOOPBACK || ip >>> 24 === 127;
 }
 
-export function addressText(ip: number): string {
-  return [24, 16, 8, 0].map((shift) => (ip >>> shift) & 255).join('.');
+/** Whether it is for multicast or broadcast. */
+export function isGroup(ip: number, host: Host): boolean {
+  return ip === IPV6.MULTICAST || ip >= 0xe0000000 || ip === (host.ip | hostBits) >>> 0;
+}
+
+/** The address that a socket of `host` has when it sends to `to`, unless it is bound to one. */
+export function sourceFor(host: Host, to: number): number {
+  return isIpv6(to) ? IPV6.LOOPBACK : isLoopback(to) ? loopback : host.ip;
+}
+
+export function ipOf(text: string): number {
+  return text.split('.').reduce((ip, part) => 256 * ip + Number(part), 0);
+}
+
+export function addressText({ ip, port }: Address): string {
+  if (isIpv6(ip)) return ip === IPV6.LOOPBACK ? `[::1]:${port}` : `port ${port} of an IPv6 address`;
+  return `${ipBytes(ip, FAMILY.INET).join('.')}:${port}`;
+}
+
+/** A `struct in_addr`, or a `struct in6_addr`. */
+export function ipBytes(ip: number, family: number): Buffer {
+  const bytes = Buffer.alloc(16);
+  if (!isIpv6(ip)) bytes.fill(0xff, 10, 12).writeUInt32BE(ip, 12);
+  else if (ip === IPV6.LOOPBACK) bytes.writeUInt8(1, 15);
+  return family === FAMILY.INET6 ? bytes : bytes.subarray(12);
+}
+
+/** The reverse of `ipBytes`. */
+export function ipIn(bytes: Buffer): number {
+  const last = bytes.readUInt32BE(bytes.length - 4);
+  const start = bytes.subarray(0, -4).toString('hex');
+  if (/^(?:0{20}ffff)?$/.test(start)) return last;
+  if (/^0+$/.test(start) && last <= 1) return last === 0 ? IPV6.ANY : IPV6.LOOPBACK;
+  return start.startsWith('ff') ? IPV6.MULTICAST : IPV6.OTHER;
+}
+
+export function familyAt({ memory }: Thread, at: number): number {
+  return memory.peek(at, 2).view.getUint16(0, true);
 }
 
 export function readAddress({ memory }: Thread, at: number): Address {
-  const { view } = memory.peek(at, 8);
-  return { ip: view.getUint32(4), port: view.getUint16(2) };
+  const bytes = memory.read(at, 24);
+  const ip = ipIn(bytes.readUInt16LE(0) === FAMILY.INET6 ? bytes.subarray(8) : bytes.subarray(4, 8));
+  return { ip, port: bytes.readUInt16BE(2) };
 }
 
-/** Fills the result of `accept` or `getsockname`. */
+/** A `struct sockaddr`. In netlink, the port is the id of the socket. */
+export function addressBytes({ ip, port }: Address, family: number): Buffer {
+  const bytes = Buffer.alloc(family === FAMILY.NETLINK ? 12 : family === FAMILY.INET6 ? 28 : 16);
+  bytes.writeUInt16LE(family, 0);
+  if (family === FAMILY.NETLINK) bytes.writeUInt32LE(port, 4);
+  else {
+    bytes.writeUInt16BE(port, 2);
+    ipBytes(ip, family).copy(bytes, family === FAMILY.INET6 ? 8 : 4);
+  }
+  return bytes;
+}
+
+/** Fills the result of `accept`, `getsockname` or `recvfrom`. */
 export function giveAddress(
-  thread: Thread,
-  { addressAt, addressSizeAt }: Arguments<'accept'>,
-  { ip, port }: Address,
+  { memory }: Thread,
+  { addressAt, addressSizeAt }: Pick<Arguments<'accept'>, 'addressAt' | 'addressSizeAt'>,
+  bytes: Buffer,
 ): void {
   if (addressAt === 0) return;
-  const bytes = Buffer.alloc(16);
-  bytes.writeUInt16LE(FAMILY.INET, 0);
-  bytes.writeUInt16BE(port, 2);
-  bytes.writeUInt32BE(ip, 4);
-  thread.memory.write(addressAt, bytes.subarray(0, thread.memory.readInt(addressSizeAt)));
-  thread.memory.writeInt(addressSizeAt, bytes.length);
+  memory.write(addressAt, bytes.subarray(0, Math.max(0, memory.readInt(addressSizeAt))));
+  memory.writeInt(addressSizeAt, bytes.length);
 }

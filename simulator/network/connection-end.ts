@@ -9,7 +9,6 @@ import type { PacketFate } from './connection-trouble.ts';
 import { nextRetryNs, type Route } from './route.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
 import { type TimedConnection, Timeouts } from './timeouts.ts';
-import { newUnixSocket } from './unix-sockets.ts';
 
 /** `number` counts the packets for one end, in the order of their sending. */
 type Packet = { readonly number: number; readonly kind: PacketKind; atNs: number; data: Buffer };
@@ -54,6 +53,7 @@ export class ConnectionEnd implements TimedConnection {
   #hasWritten = false;
   /** Whether the program has no room for the next packet. */
   #isFull = false;
+  #isIgnored = false;
   readonly #handed: Buffer[] = [];
   #handedBytes = 0;
   readonly #arriving: Packet[] = [];
@@ -138,7 +138,7 @@ export class ConnectionEnd implements TimedConnection {
   isStuck(): boolean {
     const { peer } = this;
     const isWindowClosed = peer.#isFull && peer.#arrivingBytes > receivedBytesMin;
-    return !this.#isLinked() || (isWindowClosed && this.options.isOn(OPTION.USER_TIMEOUT));
+    return !this.#isLinked() || peer.#isIgnored || (isWindowClosed && this.options.isOn(OPTION.USER_TIMEOUT));
   }
 
   probe(): boolean {
@@ -209,8 +209,10 @@ export class ConnectionEnd implements TimedConnection {
       this.hasBeenHeld ||= this.isHeld;
       if (this.isHeld) return;
       if (fate === 'reset-before') this.sever();
-      if (!route.isOpen) {
-        if (route.isCut) route.held += 1;
+      // A listener with a full backlog ignores a SYN, as a cut link does.
+      this.#isIgnored = packet.kind === 'SYN' && !this.isClosed && network.tcp.isBacklogFull(this);
+      if (this.#isIgnored) this.#retryNs = Math.max(this.#retryNs, 500 * MS);
+      if (!route.admits() || this.#isIgnored) {
         this.peer.timeouts.noteStuck();
         this.#retryNs = nextRetryNs(this.#retryNs);
         return agenda.set(this.#timer, agenda.nowNs + this.#retryNs);
@@ -267,9 +269,9 @@ export class ConnectionEnd implements TimedConnection {
 
   #takeSyn(): void {
     const { network } = this.host.world;
-    this.#half = newUnixSocket();
+    this.#half = this.host.sockets.open();
     network.noteOpen(this, this.peer.address.port);
-    if (!network.ports.admit(this, this.#half)) return this.#reset();
+    if (!network.tcp.admit(this, this.#half)) return this.#reset();
     this.#establish();
     this.#send('SYN-ACK');
   }

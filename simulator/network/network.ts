@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Rng } from '#foundation';
 import { BadLinks } from '#nemesis';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
@@ -6,35 +5,22 @@ import { CALL, FLAG, POLL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { World } from '../world.ts';
-import { type Address, hostAddress, isLoopback, loopback } from './addresses.ts';
+import { type Address, isAny, sourceFor } from './addresses.ts';
 import { ConnectionEnd } from './connection-end.ts';
+import { Inbox } from './inbox.ts';
 import { Ports } from './ports.ts';
 import { Route } from './route.ts';
-import { SocketOptions } from './socket-options.ts';
-import { acceptFrom, bindAs, connectTo, listenOn, newUnixSocket } from './unix-sockets.ts';
+import { Socket } from './socket.ts';
 
-/** What the supervisor knows about a socket of a program. Of a datagram socket it knows only that it must not be used. */
-export type Socket = {
-  readonly isDatagram: boolean;
-  address: Address;
-  /** Whether `bind` or `listen` gave it its address. */
-  isBound: boolean;
-  /** Null: it is not connected. */
-  end: ConnectionEnd | null;
-  /** Whether `connect` has told the program how the handshake ended. */
-  hasResult: boolean;
-  /** The connections that wait for `accept`; null: it does not listen. */
-  queue: ConnectionEnd[] | null;
-  options: SocketOptions;
-};
+export type SocketKind = Readonly<{ family: number; isDatagram: boolean }>;
 
 const EPOLL = { ADD: 1, DELETE: 2, eventBytes: 12, eventsMax: 4096 } as const;
-const switchboardName = 'supervisor';
 const darkChance = 1 / 2;
 
-/** The simulated TCP network. No packet of it is real, and the namespace has no way out. */
+/** The simulated network. No packet of it is real, and the namespaces have no way out. */
 export class Network {
-  readonly ports: Ports;
+  readonly tcp: Ports;
+  readonly udp: Ports;
   readonly badLinks: BadLinks;
   /** The paths that programs have bound unix sockets to. */
   readonly unixPaths: Set<string> = new Set();
@@ -42,7 +28,6 @@ export class Network {
   /** By inode. */
   readonly #sockets = new Map<number, Socket>();
   #sweepAt = 1024;
-  readonly #switchboard = newUnixSocket();
   /** For each host, an epoll descriptor with the halves of its connections. */
   readonly #pollers: readonly number[];
   /** For each host, the connections that have bytes to flush. */
@@ -58,14 +43,14 @@ export class Network {
 
   constructor({ hosts, rng }: World) {
     this.badLinks = new BadLinks(rng.fork('bad links'));
-    this.ports = new Ports(hosts, rng.fork('listeners'));
+    this.tcp = new Ports('TCP', hosts, rng.fork('listeners'));
+    this.udp = new Ports('UDP', hosts, rng.fork('receivers'));
     this.#powerRng = rng.fork('power of the network');
     this.#routes = hosts.map((from) =>
       hosts.map((to) => new Route({ from: from.name, to: to.name }, rng, this.badLinks)),
     );
     this.#pollers = hosts.map(() => check(syscall(CALL.epoll_create1, FLAG.CLOEXEC), 'epoll_create1'));
     this.#withHanded = hosts.map(() => []);
-    check(bindAs(this.#switchboard, switchboardName) || listenOn(this.#switchboard), 'listen');
   }
 
   route(from: Host, to: Host): Route {
@@ -83,17 +68,9 @@ export class Network {
     return descriptor?.isSocket === true ? (this.#sockets.get(descriptor.inode) ?? null) : null;
   }
 
-  addSocket({ inode }: Descriptor, isDatagram: boolean): Socket {
-    if (this.#sockets.size >= this.#sweepAt) this.#forgetClosed();
-    const socket: Socket = {
-      isDatagram,
-      address: { ip: 0, port: 0 },
-      isBound: false,
-      end: null,
-      hasResult: false,
-      queue: null,
-      options: new SocketOptions(),
-    };
+  addSocket(host: Host, { inode, copy }: Descriptor, { family, isDatagram }: SocketKind): Socket {
+    if (this.#sockets.size >= this.#sweepAt) this.#forgetClosed(host.world.hosts);
+    const socket = new Socket(host, family, isDatagram ? new Inbox(host, host.sockets.join(copy)) : null);
     this.#sockets.set(inode, socket);
     return socket;
   }
@@ -104,8 +81,8 @@ export class Network {
     copy: number,
     { from, to, address }: Readonly<{ from: Host; to: Host; address: Address }>,
   ): ConnectionEnd | null {
-    const ip = socket.address.ip || (isLoopback(address.ip) ? loopback : hostAddress(from.index));
-    const port = socket.address.port || this.ports.drawEphemeral();
+    const ip = isAny(socket.address.ip) ? sourceFor(from, address.ip) : socket.address.ip;
+    const port = socket.address.port || this.tcp.drawEphemeral();
     if (port === null) return null;
     socket.address = { ip, port };
     const [own, other] = [
@@ -114,19 +91,18 @@ export class Network {
     ];
     [own.peer, other.peer, socket.end] = [other, own, own];
     own.options = socket.options;
-    check(connectTo(copy, switchboardName), 'connect');
-    own.dial(copy, acceptFrom(this.#switchboard));
+    own.dial(copy, from.sockets.join(copy));
     return own;
   }
 
   noteOpen(end: ConnectionEnd, dialledFrom: number): void {
     this.#open.set(end, dialledFrom);
-    this.ports.countEnd(dialledFrom, 1);
+    this.tcp.countEnd(dialledFrom, 1);
   }
 
   noteClosed(end: ConnectionEnd): void {
     const port = this.#open.get(end);
-    if (port !== undefined) this.ports.countEnd(port, -1);
+    if (port !== undefined) this.tcp.countEnd(port, -1);
     this.#open.delete(end);
   }
 
@@ -178,11 +154,13 @@ export class Network {
     }
   }
 
-  #forgetClosed(): void {
-    const lines = readFileSync('/proc/net/unix', 'latin1').split('\n');
-    const open = new Set(lines.map((line) => Number(line.split(/ +/)[6])));
-    for (const [inode, { isDatagram }] of this.#sockets)
-      if (!isDatagram && !open.has(inode)) this.#sockets.delete(inode);
+  #forgetClosed(hosts: readonly Host[]): void {
+    const open = new Set(hosts.flatMap(({ sockets }) => sockets.inodes()));
+    for (const [inode, { inbox }] of this.#sockets) {
+      if (open.has(inode)) continue;
+      inbox?.close();
+      this.#sockets.delete(inode);
+    }
     this.#sweepAt = 2 * this.#sockets.size + 1024;
   }
 }

@@ -2,23 +2,27 @@ import type { Rng } from '#foundation';
 import { ERROR } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
-import { type Address, addressText, hostAddress, interfaceAddress, isLoopback } from './addresses.ts';
+import { type Address, addressText, IPV6, isAny, isGroup, isIpv6, isLoopback } from './addresses.ts';
 import type { ConnectionEnd } from './connection-end.ts';
-import type { Socket } from './network.ts';
+import type { Socket } from './socket.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
-import { bindAs, connectTo, isNameTaken, listenOn } from './unix-sockets.ts';
+import { bindAs, connectTo, listenOn } from './unix-sockets.ts';
 
 /** The range of Linux. All hosts share it, as processes on one machine do, so a port that the kernel chose names its host too. */
 const ephemeral = { from: 32_768, count: 28_232 } as const;
 
 /** A socket that has been bound. It is open for as long as the kernel knows its name. */
-type Binding = Readonly<{ host: Host; socket: Socket; ip: number; name: string }>;
+type Binding = Readonly<{ socket: Socket; ip: number; name: string }>;
+
+/** The value of `somaxconn`. */
+const backlogMax = 4096;
 
 /**
- * Who has which port. Definitions are written for processes on one machine, so a port on 127.0.0.1 leads to the host that has it. A node's
- * name and its address in 10.0.0.0/24 lead to that node.
+ * Who has which port of TCP, or of UDP. Definitions with `process` are written for one machine, so a port on 127.0.0.1 leads to the host that
+ * has it, unless one of the two hosts has a loopback interface of its own.
  */
 export class Ports {
+  readonly #protocol: 'TCP' | 'UDP';
   readonly #hosts: readonly Host[];
   readonly #rng: Rng;
   readonly #assigned = new Map<number, Host>();
@@ -31,13 +35,14 @@ export class Ports {
   #draws = 0;
   #names = 0;
 
-  constructor(hosts: readonly Host[], rng: Rng) {
+  constructor(protocol: 'TCP' | 'UDP', hosts: readonly Host[], rng: Rng) {
+    this.#protocol = protocol;
     this.#hosts = hosts;
     this.#rng = rng;
   }
 
   assign(host: Host, ports: readonly number[]): void {
-    for (const port of ports) this.#assigned.set(port, host);
+    for (const port of host.hasOwnLoopback ? [] : ports) this.#assigned.set(port, host);
   }
 
   /** Null: all are in use. */
@@ -57,34 +62,33 @@ export class Ports {
   }
 
   /** Binds the program's socket `copy`. Port 0 is any free one. Returns 0 or a negated error number. */
-  bind(host: Host, socket: Socket, copy: number, { ip, port: wanted }: Address): number {
-    if (ip !== 0 && !isLoopback(ip) && ip !== hostAddress(host.index) && ip !== interfaceAddress)
-      return -ERROR.EADDRNOTAVAIL;
-    if (socket.isBound || socket.end !== null) return -ERROR.EINVAL;
+  bind(socket: Socket, copy: number, { ip, port: wanted }: Address): number {
+    const { host, options } = socket;
+    const isOwn = isAny(ip) || isLoopback(ip) || ip === host.ip || (socket.inbox !== null && isGroup(ip, host));
+    if (!isOwn && !options.isOn(OPTION.FREE_BIND)) return -ERROR.EADDRNOTAVAIL;
+    if (socket.isBound || socket.end !== null || (options.isOn(OPTION.IPV6_ONLY) && !isIpv6(ip))) return -ERROR.EINVAL;
     const port = wanted || this.drawEphemeral();
-    const binding = { host, socket, ip, name: `port ${this.#names++}` };
+    const binding = { socket, ip, name: `${this.#protocol} ${this.#names++}` };
     if (port === null || this.#isTaken(port, binding)) return -ERROR.EADDRINUSE;
     const result = bindAs(copy, binding.name);
     if (result !== 0) return result;
     this.#bindings.set(port, [...this.#openBindings(port), binding]);
-    [socket.address, socket.isBound] = [{ ip, port }, true];
+    [socket.address, socket.boundIp] = [{ ip, port }, ip];
+    if (socket.inbox !== null) this.#noteListener(host, port);
     return 0;
   }
 
   /** Returns 0 or a negated error number. */
-  listen(host: Host, socket: Socket, copy: number): number {
+  listen(socket: Socket, copy: number, backlog: number): number {
     if (socket.end !== null) return -ERROR.EINVAL;
-    const bound = socket.isBound ? 0 : this.bind(host, socket, copy, { ip: 0, port: 0 });
+    socket.backlog = Math.min(backlog >>> 0, backlogMax);
+    const bound = socket.isBound ? 0 : this.bind(socket, copy, socket.address);
     if (bound !== 0 || socket.queue !== null) return bound;
     const { ip, port } = socket.address;
-    const result = this.#isTaken(port, { host, socket, ip }) ? -ERROR.EADDRINUSE : listenOn(copy);
+    const result = this.#isTaken(port, { socket, ip }) ? -ERROR.EADDRINUSE : listenOn(copy);
     if (result !== 0) return result;
     socket.queue = [];
-    // An ephemeral port goes from host to host.
-    const others = (this.#listened.get(port) ?? []).filter(
-      (other) => other !== host && (port < ephemeral.from || this.#listeners(other, port).length > 0),
-    );
-    this.#listened.set(port, [host, ...others]);
+    this.#noteListener(socket.host, port);
     return 0;
   }
 
@@ -97,57 +101,99 @@ export class Ports {
     return this.#assigned.has(port) || this.#listened.has(port);
   }
 
+  /** Whether the listeners for an arriving connection have no room for it. */
+  isBacklogFull({ host, address }: ConnectionEnd): boolean {
+    if (this.#bindings.get(address.port)?.some(({ socket }) => isFull(socket)) !== true) return false;
+    const sockets = this.receivers(host, address, () => true);
+    return sockets.length > 0 && sockets.every(isFull);
+  }
+
   /** Joins `half` to the listener of an arriving connection. Returns whether there is one. */
   admit(end: ConnectionEnd, half: number): boolean {
     const { ip, port } = end.address;
-    const listeners = (this.#bindings.get(port) ?? []).filter(
-      ({ host, socket }) => host === end.host && socket.queue !== null,
-    );
-    // A node has a loopback address and one of its own, and each stands in for the other.
-    const distance = (own: number): number =>
-      own === ip ? 0 : own === 0 ? 1 : isLoopback(own) && isLoopback(ip) ? Number.POSITIVE_INFINITY : 2;
+    const listeners = (this.#bindings.get(port) ?? []).filter((one) => listensOn(end.host, one));
     const chosen = this.#rng
-      .shuffled(listeners.filter((listener) => Number.isFinite(distance(listener.ip))))
-      .toSorted((one, other) => distance(one.ip) - distance(other.ip))
-      .find(({ name }) => connectTo(half, name) === 0);
+      .shuffled(listeners.filter((listener) => Number.isFinite(distance(listener, ip))))
+      .toSorted((one, other) => distance(one, ip) - distance(other, ip))
+      .find(({ socket, name }) => !isFull(socket) && connectTo(half, name) === 0);
     if (chosen === undefined) return false;
     end.options = new SocketOptions(chosen.socket.options);
     chosen.socket.queue?.push(end);
     return true;
   }
 
+  /** The sockets of `host` that fit an address best, among those that `isWilling` allows. */
+  receivers(host: Host, { ip, port }: Address, isWilling: (socket: Socket) => boolean): readonly Socket[] {
+    const all = this.#listeners(host, port).filter(
+      (one) => isWilling(one.socket) && Number.isFinite(distance(one, ip)),
+    );
+    const least = Math.min(...all.map((one) => distance(one, ip)));
+    return all.filter((one) => distance(one, ip) === least).map(({ socket }) => socket);
+  }
+
+  hostWith(ip: number): Host | undefined {
+    return this.#hosts.find((host) => host.ip === ip);
+  }
+
   /** The host that a thread reaches at an address. @throws Refusal if that is outside the cluster */
-  hostAt(thread: Thread, { ip, port }: Address): Host {
+  hostAt(thread: Thread, address: Address): Host {
     const { host, world } = thread;
+    const { ip, port } = address;
+    const isDatagram = this.#protocol === 'UDP';
     if (!isLoopback(ip)) {
-      const named = this.#hosts.find(({ index }) => hostAddress(index) === ip);
+      const named = this.hostWith(ip);
       if (named !== undefined) return named;
-      throw thread.refusal(`connects to ${addressText(ip)}:${port}, which is outside the simulated cluster`);
+      const act = isDatagram ? 'sends a datagram' : 'connects';
+      throw thread.refusal(`${act} to ${addressText(address)}, which is outside the simulated cluster`);
     }
     const listened = this.#listened.get(port) ?? [];
-    if (listened.includes(host)) return host;
-    if (!this.isKnown(port)) world.gaps.noteStranger(thread, { ip, port });
-    return this.#assigned.get(port) ?? listened[0] ?? host;
+    if (host.hasOwnLoopback || listened.includes(host)) return host;
+    if (!this.isKnown(port)) world.gaps.noteStranger(thread, address, isDatagram);
+    return this.#assigned.get(port) ?? listened.find((other) => !other.hasOwnLoopback) ?? host;
+  }
+
+  #noteListener(host: Host, port: number): void {
+    // An ephemeral port goes from host to host.
+    const others = (this.#listened.get(port) ?? []).filter(
+      (other) => other !== host && (port < ephemeral.from || this.#listeners(other, port).length > 0),
+    );
+    this.#listened.set(port, [host, ...others]);
   }
 
   /** The rule of Linux: SO_REUSEADDR shares a port until one socket listens, and SO_REUSEPORT also then. */
-  #isTaken(port: number, { host, socket, ip }: Omit<Binding, 'name'>): boolean {
-    return this.#openBindings(port).some((other) => {
-      if (other.host !== host || other.socket === socket || (ip !== other.ip && ip !== 0 && other.ip !== 0))
-        return false;
-      const haveBoth = (option: string): boolean => socket.options.isOn(option) && other.socket.options.isOn(option);
-      return !haveBoth(OPTION.REUSE_PORT) && !(haveBoth(OPTION.REUSE_ADDRESS) && other.socket.queue === null);
+  #isTaken(port: number, { socket, ip }: Omit<Binding, 'name'>): boolean {
+    return this.#openBindings(port).some(({ socket: other, ip: otherIp }) => {
+      const overlaps = socket.covers(ip, otherIp) || other.covers(otherIp, ip);
+      if (other.host !== socket.host || other === socket || !overlaps) return false;
+      const haveBoth = (option: string): boolean => socket.options.isOn(option) && other.options.isOn(option);
+      return !haveBoth(OPTION.REUSE_PORT) && !(haveBoth(OPTION.REUSE_ADDRESS) && other.queue === null);
     });
   }
 
   #listeners(host: Host, port: number): readonly Binding[] {
-    return this.#openBindings(port).filter((binding) => binding.host === host && binding.socket.queue !== null);
+    return this.#openBindings(port).filter((binding) => listensOn(host, binding));
   }
 
   #openBindings(port: number): readonly Binding[] {
-    const open = this.#bindings.get(port)?.filter(({ name }) => isNameTaken(name)) ?? [];
+    const open = this.#bindings.get(port)?.filter(({ socket, name }) => socket.host.sockets.isNameTaken(name)) ?? [];
     if (open.length === 0) this.#bindings.delete(port);
     else this.#bindings.set(port, open);
     return open;
   }
+}
+
+function listensOn(host: Host, { socket }: Binding): boolean {
+  return socket.host === host && (socket.queue !== null || socket.inbox !== null);
+}
+
+function isFull({ queue, backlog }: Socket): boolean {
+  return queue !== null && queue.length > backlog;
+}
+
+/** How well a socket fits the packets for `ip`: 0 is best, and infinity is not at all. */
+function distance({ socket, ip: own }: Binding, ip: number): number {
+  if (socket.covers(own, ip)) return own === ip ? 0 : own === IPV6.ANY ? 2 : 1;
+  // On a shared machine, the loopback address of a host and its own stand in for each other.
+  const standsIn = !socket.host.hasOwnLoopback && !isIpv6(own) && !isIpv6(ip) && isLoopback(own) !== isLoopback(ip);
+  return standsIn ? 3 : Number.POSITIVE_INFINITY;
 }

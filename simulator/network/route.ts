@@ -17,7 +17,7 @@ export function nextRetryNs(lastNs: number): number {
 export class Route {
   /** The delay that the run adds. */
   extraNs = 0;
-  /** The packets that it has held back since it was cut. */
+  /** The packets that it has held back or dropped since it was cut. */
   held = 0;
   /** Whether one of its hosts has lost power, and answers nothing. */
   isDark = false;
@@ -29,6 +29,7 @@ export class Route {
   readonly #baseNs: number;
   readonly #isLocal: boolean;
   #cuts = 0;
+  #lastDatagramNs = 0;
 
   constructor(link: Link, rng: Rng, badLinks: BadLinks) {
     this.#link = link;
@@ -54,6 +55,12 @@ export class Route {
     this.#cuts -= 1;
   }
 
+  /** Whether a packet gets through now. */
+  admits(): boolean {
+    if (this.isCut) this.held += 1;
+    return this.isOpen;
+  }
+
   /** `isIdle`: no earlier data of the connection is on its way. */
   segmentsOf(data: Buffer, isIdle: boolean): readonly Buffer[] {
     return segmentsOf(data, { isLocal: this.#isLocal, isIdle }, this.#rng);
@@ -69,11 +76,23 @@ export class Route {
     return this.#rng.fraction() < chances.waitsForNext;
   }
 
-  /** Once or twice the base delay. One packet in 200 between two hosts takes up to 30 ms more. */
+  /** Of a TCP packet. */
   delayNs(sizeBytes: number, nowNs: number): number {
+    return Math.round(this.#usualNs() + this.#troubleNs(sizeBytes, nowNs));
+  }
+
+  /** None if a bad link loses the datagram, and two if it repeats it. A good link keeps the order. */
+  datagramDelaysNs(sizeBytes: number, nowNs: number): readonly number[] {
+    this.#lastDatagramNs = Math.max(this.#lastDatagramNs, nowNs + Math.round(this.#usualNs()));
+    const delaysMs = this.#badLinks.delaysOf(this.#link, () => sizeBytes + headerBytes, nowNs / MS) ?? [0];
+    return delaysMs.map((delayMs) => this.#lastDatagramNs - nowNs + Math.round(delayMs * MS));
+  }
+
+  /** Once or twice the base delay. One packet in 200 between two hosts takes up to 30 ms more. */
+  #usualNs(): number {
     const rng = this.#rng;
     const lateNs = !this.#isLocal && rng.fraction() < 1 / 200 ? rng.fraction() * 30 * MS : 0;
-    return Math.round(this.#baseNs * (1 + rng.fraction()) + lateNs + this.extraNs + this.#troubleNs(sizeBytes, nowNs));
+    return this.#baseNs * (1 + rng.fraction()) + lateNs + this.extraNs;
   }
 
   /** TCP repairs what a bad link does to a packet, so all trouble becomes a delay. */

@@ -4,6 +4,10 @@ const { EINVAL } = constants.errno;
 
 /** Options by level and name. */
 export const OPTION = {
+  TIME_TO_LIVE: '0/2',
+  IP_OPTIONS: '0/4',
+  MTU: '0/14',
+  FREE_BIND: '0/15',
   REUSE_ADDRESS: '1/2',
   TYPE: '1/3',
   ERROR: '1/4',
@@ -12,8 +16,10 @@ export const OPTION = {
   KEEP_ALIVE: '1/9',
   LINGER: '1/13',
   REUSE_PORT: '1/15',
+  PEER: '1/17',
   RECEIVE_TIMEOUT: '1/20',
   SEND_TIMEOUT: '1/21',
+  DEVICE: '1/25',
   LISTENS: '1/30',
   PROTOCOL: '1/38',
   DOMAIN: '1/39',
@@ -25,21 +31,29 @@ export const OPTION = {
   KEEP_COUNT: '6/6',
   SYN_COUNT: '6/7',
   INFO: '6/11',
+  CONGESTION: '6/13',
   USER_TIMEOUT: '6/18',
+  HOP_LIMIT: '41/16',
+  IPV6_ONLY: '41/26',
 } as const;
 
-/** `initial`: the default of Linux. `range`: the values that it takes; absent: all. `isFlag`: it keeps only 0 or 1. */
-type Rule = Readonly<{ initial: number; range?: readonly [number, number]; isFlag?: true }>;
+/** `initial`: the default of Linux. `range`: the values that it takes; absent: all. `kept`: what it makes of a value. */
+type Rule = Readonly<{ initial: number; range?: readonly [number, number]; kept?: (value: number) => number }>;
 
-const flag: Rule = { initial: 0, isFlag: true };
+const flag: Rule = { initial: 0, kept: (value) => (value === 0 ? 0 : 1) };
+const buffer: Rule = { initial: 212_992, kept: (value) => 2 * Math.min(Math.max(value >>> 0, 2304), 4 * 2 ** 20) };
 const rules: Readonly<Record<string, Rule>> = {
   [OPTION.REUSE_ADDRESS]: flag,
   [OPTION.REUSE_PORT]: flag,
   [OPTION.KEEP_ALIVE]: flag,
   [OPTION.NO_DELAY]: flag,
   [OPTION.CORK]: flag,
-  [OPTION.SEND_BUFFER]: { initial: 212_992 },
-  [OPTION.RECEIVE_BUFFER]: { initial: 212_992 },
+  [OPTION.IPV6_ONLY]: flag,
+  [OPTION.SEND_BUFFER]: buffer,
+  [OPTION.RECEIVE_BUFFER]: buffer,
+  [OPTION.TIME_TO_LIVE]: { initial: 64 },
+  [OPTION.HOP_LIMIT]: { initial: 64 },
+  [OPTION.MTU]: { initial: 1500 },
   [OPTION.SEGMENT_SIZE]: { initial: 1448 },
   [OPTION.KEEP_IDLE]: { initial: 7200, range: [1, 32_767] },
   [OPTION.KEEP_INTERVAL]: { initial: 75, range: [1, 32_767] },
@@ -53,8 +67,15 @@ const structures: Readonly<Record<string, number>> = {
   [OPTION.RECEIVE_TIMEOUT]: 16,
   [OPTION.SEND_TIMEOUT]: 16,
 };
+/** The defaults of other options that are no numbers. The peer of a TCP socket has no process and no user. */
+const defaults: Readonly<Record<string, Buffer>> = {
+  [OPTION.IP_OPTIONS]: Buffer.alloc(0),
+  [OPTION.DEVICE]: Buffer.alloc(0),
+  [OPTION.CONGESTION]: Buffer.from('cubic'.padEnd(16, '\0')),
+  [OPTION.PEER]: Buffer.concat([0, -1, -1].map(intBytes)),
+};
 
-/** The options of a TCP socket. Those that the simulation does not know are only stored. */
+/** The options of a socket. Those that the simulation does not know are only stored. */
 export class SocketOptions {
   readonly #values: Map<string, Buffer>;
 
@@ -70,7 +91,7 @@ export class SocketOptions {
     if (value.length < (size ?? 0)) return -EINVAL;
     const number = rule === undefined ? 0 : value.readInt32LE();
     if (rule?.range !== undefined && (number < rule.range[0] || number > rule.range[1])) return -EINVAL;
-    this.#values.set(option, rule?.isFlag === true ? intBytes(number === 0 ? 0 : 1) : value.subarray(0, size));
+    this.#values.set(option, rule?.kept === undefined ? value.subarray(0, size) : intBytes(rule.kept(number)));
     return 0;
   }
 
@@ -78,11 +99,13 @@ export class SocketOptions {
   bytes(option: string): Buffer | null {
     const [rule, size] = [rules[option], structures[option]];
     const initial = rule === undefined ? (size === undefined ? null : Buffer.alloc(size)) : intBytes(rule.initial);
-    return this.#values.get(option) ?? initial;
+    return this.#values.get(option) ?? initial ?? defaults[option] ?? null;
   }
 
   number(option: string): number {
-    return this.#values.get(option)?.readInt32LE() ?? rules[option]?.initial ?? 0;
+    const value = this.#values.get(option);
+    if (value === undefined) return rules[option]?.initial ?? 0;
+    return value.length < 4 ? (value[0] ?? 0) : value.readInt32LE(); // the options of IPv4 may have one byte
   }
 
   isOn(option: string): boolean {

@@ -1,4 +1,4 @@
-import type { Socket } from '../network/network.ts';
+import type { Socket } from '../network/socket.ts';
 import type { Process } from './process.ts';
 
 /** `socket` null: a pipe, an eventfd or a real socket. */

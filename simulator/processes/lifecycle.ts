@@ -25,6 +25,7 @@ export function startProgram(host: Host, command: Command, directory: string | n
   const { ids } = host.world;
   const output = host.log.descriptor;
   host.beginLife();
+  host.sockets.enter();
   ids.prepare(host);
   const pid = launch(
     { command: [command.file, ...command.args], env: command.env, stdio: [input, output, output] },

@@ -17,10 +17,11 @@ export class Gaps {
     this.#gaps.set(sentence, { host: host.name, port: null });
   }
 
-  /** The thread dials a loopback port that no host has so far. */
-  noteStranger({ host, process }: Thread, { ip, port }: Address): void {
-    const sentence = `${process.title} got ECONNREFUSED for ${addressText(ip)}:${port}, which is outside the simulated cluster`;
-    this.#gaps.set(sentence, { host: host.name, port });
+  /** The thread sends to a loopback port that no host has so far. */
+  noteStranger({ host, process }: Thread, address: Address, isDatagram: boolean): void {
+    const outcome = isDatagram ? 'lost a datagram' : 'got ECONNREFUSED';
+    const sentence = `${process.title} ${outcome} for ${addressText(address)}, which is outside the simulated cluster`;
+    this.#gaps.set(sentence, { host: host.name, port: address.port });
   }
 
   /** The main process of a host has ended with an error of its own. */

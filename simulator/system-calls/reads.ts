@@ -2,11 +2,12 @@
 import type { Arguments } from '#simulator/tracer';
 import { controlDescriptor } from '../control/ask.ts';
 import { watchedCalls } from '../disk/read-watch.ts';
-import { MESSAGE, POLL, pollNow } from '../linux.ts';
+import { ERROR, MESSAGE, POLL, pollNow } from '../linux.ts';
 import { signalFiles } from '../processes/signal-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { countCall } from './count-call.ts';
-import { type Handlers, handlers, runInKernel } from './handlers.ts';
+import { datagramSocket, receiveDatagrams } from './datagram-calls.ts';
+import { answerMissing, type Handlers, handlers, runInKernel } from './handlers.ts';
 import { giveRandomBytes } from './machine.ts';
 import { readSignal } from './signal-reads.ts';
 import { answerError, mayFail } from './socket-errors.ts';
@@ -23,23 +24,30 @@ export const readCalls: Handlers = handlers({
   },
   readv: read,
   [watchedCalls]: runInKernel, // `ReadWatch.note` has seen them
-  recvfrom: (thread, args) => {
-    if (args.addressAt !== 0) hideSender(thread, args.descriptor, args.addressSizeAt);
-    read(thread, args);
-  },
-  recvmsg: (thread, args) => {
-    if (thread.memory.readWord(args.messageAt) !== 0) hideSender(thread, args.descriptor, args.messageAt + 8);
-    read(thread, args);
+  recvfrom: (thread, args) => receive(thread, args, args.addressAt === 0 ? 0 : args.addressSizeAt),
+  recvmsg: (thread, args) =>
+    receive(thread, args, thread.memory.readWord(args.messageAt) === 0 ? 0 : args.messageAt + 8),
+  recvmmsg: (thread, args) => {
+    if (datagramSocket(thread, thread.inspect(args.descriptor)) !== null) receive(thread, args, 0);
+    else answerMissing(thread, 'recvmmsg on a TCP or unix socket', 'ENOSYS');
   },
 });
 
-/** TCP names no sender, but the kernel would name the supervisor's unix socket. `sizeAt`: where the size of the address is. */
-function hideSender(thread: Thread, descriptor: number, sizeAt: number): void {
-  if (thread.world.network.socketOf(thread.inspect(descriptor))?.isDatagram !== false) return;
-  thread.afterCall = () => thread.memory.writeInt(sizeAt, 0);
+/** `sizeAt`: where the size of the sender's address is; 0: the program does not ask for it. */
+function receive(thread: Thread, args: Arguments<'recvfrom recvmsg recvmmsg'>, sizeAt: number): void {
+  const special = args.flags & (MESSAGE.ERROR_QUEUE | MESSAGE.URGENT);
+  const socket = sizeAt === 0 && special === 0 ? null : thread.world.network.socketOf(thread.inspect(args.descriptor));
+  // Both queues are always empty, but a unix socket would hand out its data.
+  if (socket !== null && special !== 0) {
+    countRead(thread);
+    return thread.answer(special === MESSAGE.URGENT ? -ERROR.EINVAL : -ERROR.EAGAIN);
+  }
+  // TCP names no sender, but the kernel would name the supervisor's unix socket.
+  if (socket?.inbox === null) thread.afterCall = () => thread.memory.writeInt(sizeAt, 0);
+  read(thread, args);
 }
 
-function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg'>): void {
+function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg recvmmsg'>): void {
   const { descriptor, bufferAt = 0, size = 0, flags = 0 } = args;
   const { streams } = thread.host;
   const known = streams.of(thread.process, descriptor);
@@ -54,6 +62,8 @@ function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg'>): v
   countRead(thread);
   const signals = stream.isSocket ? undefined : signalFiles.of(stream.copy);
   if (signals !== undefined) return readSignal(thread, stream, signals, args);
+  const datagrams = datagramSocket(thread, stream);
+  if (datagrams !== null) return receiveDatagrams(thread, datagrams);
   const { blocks } = stream;
   if (!blocks) streams.add(thread.process, descriptor, thread.world.network.socketOf(stream));
   if (answerError(thread, stream, 'in') || (flags & MESSAGE.DONT_WAIT) !== 0 || !blocks) return;

@@ -1,7 +1,7 @@
 /** The errors of TCP sockets. The kernel has only a unix socket, and would show a reset or a timeout as an orderly end. */
 import { NativeBuffer, syscall } from '#simulator/tracer';
 import { CALL, ERROR } from '../linux.ts';
-import type { Socket } from '../network/network.ts';
+import type { Socket } from '../network/socket.ts';
 import { SOL_SOCKET } from '../network/unix-sockets.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -11,7 +11,7 @@ const ignored = new NativeBuffer(8);
 
 /** Whether `answerError` may have something to say. */
 export function mayFail(socket: Socket | null): boolean {
-  return socket !== null && !socket.isDatagram && (isUnconnected(socket) || socket.end?.error !== 0);
+  return socket !== null && socket.inbox === null && (isUnconnected(socket) || socket.end?.error !== 0);
 }
 
 /** Lets a read or write of a stream fail if it would on Linux. Returns whether it has. Data that has arrived is read first. */

@@ -1,96 +1,87 @@
-/** Sockets. TCP over IPv4 is simulated. Unix sockets are real, but reach only programs of the simulation. */
+/** Sockets. TCP, UDP and netlink are simulated. Unix sockets are real, but reach only programs of the simulation. */
 import { type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FAMILY, FLAG } from '../linux.ts';
-import { giveAddress, loopback, readAddress } from '../network/addresses.ts';
-import type { Socket } from '../network/network.ts';
-import { intBytes, OPTION } from '../network/socket-options.ts';
-import { SOCK_STREAM, withFixedBuffer } from '../network/unix-sockets.ts';
+import { addressBytes, giveAddress, IPV6 } from '../network/addresses.ts';
+import type { SocketKind } from '../network/network.ts';
+import { PROTOCOL, type Socket, STATE } from '../network/socket.ts';
+import { OPTION, type SocketOptions } from '../network/socket-options.ts';
+import { SOCK_DGRAM, SOCK_STREAM, withBuffer } from '../network/unix-sockets.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
+import { connectDatagrams } from './datagram-calls.ts';
 import { answerMissing, type Handler, type Handlers, handlers } from './handlers.ts';
+import { addressAt, destinationAt } from './socket-addresses.ts';
 import { takeError } from './socket-errors.ts';
+import { getOption, setOption } from './socket-option-calls.ts';
 import { streamWait } from './stream-wait.ts';
 
-const SOCK_DGRAM = 2;
-const IPPROTO_TCP = 6;
-const AF_INET6 = 10;
-const addressBytes = 16;
-/** The first byte of TCP_INFO. */
-const STATE = { ESTABLISHED: 1, SYN_SENT: 2, CLOSE: 7, LISTEN: 10 } as const;
-const optionBytesMax = 256;
+const NETLINK_ROUTE = 0;
 const F_GETFD = 1;
 const renewals = new WeakMap<Thread, Generator<void>>();
 
-type TcpHandler<Args> = (thread: Thread, args: Args, socket: Socket, descriptor: Descriptor) => void;
+type SocketHandler<Args> = (thread: Thread, args: Args, socket: Socket, descriptor: Descriptor) => void;
 type WithAddress = Arguments<'bind connect'>;
 
 export const socketCalls: Handlers = handlers({
   socket: (thread, { family, type: typeAndFlags, protocol }) => {
     const type = typeAndFlags & 15;
-    if (family === FAMILY.UNIX || family === FAMILY.NETLINK) return;
-    if (family === AF_INET6) return answerMissing(thread, 'an IPv6 socket', 'EAFNOSUPPORT');
-    if (family !== FAMILY.INET) return answerMissing(thread, `a socket of family ${family}`, 'EAFNOSUPPORT');
-    const isTcp = type === SOCK_STREAM && (protocol === 0 || protocol === IPPROTO_TCP);
-    if (!isTcp && type !== SOCK_DGRAM)
-      return answerMissing(thread, `a socket of type ${type} and protocol ${protocol}`, 'EPROTONOSUPPORT');
-    // Programs open datagram sockets to ask about interfaces and routes.
-    adopt(thread, isTcp ? thread.execute({ family: FAMILY.UNIX, protocol: 0 }) : thread.execute(), !isTcp);
+    if (family === FAMILY.UNIX) return;
+    const isInternet = family === FAMILY.INET || family === FAMILY.INET6;
+    if (!isInternet && family !== FAMILY.NETLINK)
+      return answerMissing(thread, `a socket of family ${family}`, 'EAFNOSUPPORT');
+    const isDatagram = !isInternet || type === SOCK_DGRAM;
+    const own = !isInternet ? NETLINK_ROUTE : isDatagram ? PROTOCOL.UDP : PROTOCOL.TCP;
+    if ((protocol !== 0 && protocol !== own) || (!isDatagram && type !== SOCK_STREAM))
+      return answerMissing(
+        thread,
+        `a socket of family ${family}, type ${type} and protocol ${protocol}`,
+        'EPROTONOSUPPORT',
+      );
+    const number = thread.execute({ family: FAMILY.UNIX, type: typeAndFlags - type + SOCK_STREAM, protocol: 0 });
+    const socket = adopt(thread, number, { family, isDatagram });
+    if (socket?.family === FAMILY.NETLINK) socket.address = { ip: 0, port: thread.process.pid };
   },
   bind: (thread, args) => {
     const { network } = thread.world;
     const path = unixPathAt(thread, args.addressAt, args.addressSize);
     const socket = network.socketOf(thread.inspect(args.descriptor));
-    refuseDatagrams(thread, socket);
     if (socket === null && path !== null && thread.execute() === 0) network.unixPaths.add(path);
-    onFreshTcp(bind)(thread, args);
+    onFreshSocket(bind)(thread, args);
   },
-  listen: onFreshTcp((thread, _, socket, { copy }) =>
-    thread.answer(thread.world.network.ports.listen(thread.host, socket, copy)),
+  listen: onFreshSocket((thread, { backlog }, socket, { copy }) =>
+    thread.answer(socket.inbox === null ? thread.world.network.tcp.listen(socket, copy, backlog) : -ERROR.EOPNOTSUPP),
   ),
   connect: (thread, args) => {
     checkUnixAddress(thread, args.addressAt, args.addressSize);
-    onFreshTcp(connect)(thread, args);
+    onFreshSocket(connect)(thread, args);
   },
   'accept accept4': (thread, args) => {
     const listener = thread.inspect(args.descriptor);
     const socket = thread.world.network.socketOf(listener);
+    if (socket?.inbox) return thread.answer(-ERROR.EOPNOTSUPP);
     const take = (): void => (socket === null ? undefined : accept(thread, args, socket));
     if (listener?.blocks === true && socket?.queue !== null) thread.waitUntil(streamWait(thread, listener, 'in', take));
     else take();
   },
-  shutdown: onTcp((thread, _, socket) =>
-    stateOf(socket) === STATE.CLOSE ? thread.answer(-ERROR.ENOTCONN) : undefined,
-  ),
-  getsockname: onTcp((thread, args, { address }) => {
-    giveAddress(thread, args, address);
+  shutdown: onSocket((thread, _, { state, inbox }) => {
+    if (state !== STATE.CLOSE) return;
+    if (inbox !== null) thread.execute(); // it fails, but still wakes the readers
+    thread.answer(-ERROR.ENOTCONN);
+  }),
+  getsockname: onSocket((thread, args, { address, family }) => {
+    giveAddress(thread, args, addressBytes(address, family));
     thread.answer(0);
   }),
-  getpeername: onTcp((thread, args, socket) => {
-    if (socket.end === null || stateOf(socket) !== STATE.ESTABLISHED) return thread.answer(-ERROR.ENOTCONN);
-    giveAddress(thread, args, socket.end.peer.address);
+  getpeername: onSocket((thread, args, { end, peer, state, family }) => {
+    const address = end?.peer.address ?? peer;
+    if (address === null || state !== STATE.ESTABLISHED) return thread.answer(-ERROR.ENOTCONN);
+    giveAddress(thread, args, addressBytes(address, family));
     thread.answer(0);
   }),
-  setsockopt: onTcp((thread, { level, option, valueAt, size }, { options, end }) => {
-    const value = thread.memory.read(valueAt, Math.max(0, Math.min(size, optionBytesMax)));
-    thread.answer(options.set(`${level}/${option}`, value));
-    end?.timeouts.review();
-  }),
-  getsockopt: onTcp((thread, { level, option, valueAt, sizeAt }, socket, descriptor) => {
-    const { memory } = thread;
-    const size = memory.readInt(sizeAt);
-    if (size < 0) return thread.answer(-ERROR.EINVAL);
-    const value = optionValue(socket, descriptor, `${level}/${option}`).subarray(0, size);
-    memory.write(valueAt, value);
-    memory.writeInt(sizeAt, value.length);
-    thread.answer(0);
-  }),
+  setsockopt: onSocket(setOption),
+  getsockopt: onSocket(getOption),
 });
-
-/** @throws Refusal */
-export function refuseDatagrams(thread: Thread, socket: Socket | null): void {
-  if (socket?.isDatagram === true) throw thread.refusal('uses UDP, which is not simulated');
-}
 
 /** @throws Refusal if the address is the path of a unix socket of the real machine */
 export function checkUnixAddress(thread: Thread, address: number, size: number): void {
@@ -107,17 +98,17 @@ function unixPathAt({ tid, memory }: Thread, address: number, size: number): str
 }
 
 /** The kernel runs the call for all other descriptors. */
-function onTcp<Args extends { descriptor: number }>(handle: TcpHandler<Args>): Handler<Args> {
+function onSocket<Args extends { descriptor: number }>(handle: SocketHandler<Args>): Handler<Args> {
   return (thread, args) => {
     const descriptor = thread.inspect(args.descriptor);
     const socket = thread.world.network.socketOf(descriptor);
-    if (descriptor !== null && socket !== null && !socket.isDatagram) handle(thread, args, socket, descriptor);
+    if (descriptor !== null && socket !== null) handle(thread, args, socket, descriptor);
   };
 }
 
-/** Like `onTcp`, but a socket whose `connect` has failed is renewed first. */
-function onFreshTcp<Args extends { descriptor: number }>(handle: TcpHandler<Args>): Handler<Args> {
-  const handleFresh = onTcp<Args>((thread, args, socket, descriptor) => {
+/** Like `onSocket`, but a socket whose `connect` has failed is renewed first. */
+function onFreshSocket<Args extends { descriptor: number }>(handle: SocketHandler<Args>): Handler<Args> {
+  const handleFresh = onSocket<Args>((thread, args, socket, descriptor) => {
     if (!socket.hasResult || socket.end?.isEstablished === true) return handle(thread, args, socket, descriptor);
     renewals.set(thread, renewal(thread, args.descriptor, socket, descriptor.flags & FLAG.NONBLOCK));
     renew(thread);
@@ -125,37 +116,37 @@ function onFreshTcp<Args extends { descriptor: number }>(handle: TcpHandler<Args
   return (thread, args) => (renewals.has(thread) ? renew(thread) : handleFresh(thread, args));
 }
 
-function adopt(thread: Thread, number: number, isDatagram: boolean): Socket | null {
+/** `options`: those that it takes over. */
+function adopt(thread: Thread, number: number, kind: SocketKind, options?: SocketOptions): Socket | null {
   const descriptor = number < 0 ? null : thread.inspect(number);
   if (descriptor === null) return null;
-  withFixedBuffer(descriptor.copy);
-  return thread.world.network.addSocket(descriptor, isDatagram);
+  withBuffer(descriptor.copy, options?.number(OPTION.SEND_BUFFER));
+  const socket = thread.world.network.addSocket(thread.host, descriptor, kind);
+  socket.options = options ?? socket.options;
+  return socket;
 }
 
 function bind(thread: Thread, args: WithAddress, socket: Socket, { copy }: Descriptor): void {
-  const address = readAddress(thread, args.addressAt);
-  thread.answer(addressError(thread, args) || thread.world.network.ports.bind(thread.host, socket, copy, address));
-}
-
-/** Of the address that `bind` or `connect` got: 0, or a negated error number. */
-function addressError(thread: Thread, { addressAt, addressSize }: WithAddress): number {
-  if (addressSize < addressBytes) return -ERROR.EINVAL;
-  const family = thread.memory.peek(addressAt, 2).view.getUint16(0, true);
-  // Old programs leave the family at 0.
-  return family === FAMILY.INET || family === 0 ? 0 : -ERROR.EAFNOSUPPORT;
+  if (socket.family === FAMILY.NETLINK) return thread.answer(0); // it may ask for events, but there are none
+  const { tcp, udp } = thread.world.network;
+  const address = addressAt(thread, args, socket);
+  thread.answer(
+    typeof address === 'number' ? address : (socket.inbox === null ? tcp : udp).bind(socket, copy, address),
+  );
 }
 
 function connect(thread: Thread, args: WithAddress, socket: Socket, descriptor: Descriptor): void {
   const { network } = thread.world;
+  const { inbox } = socket;
+  if (inbox !== null) return thread.answer(connectDatagrams(thread, args, { socket, inbox, descriptor }));
   if (socket.queue !== null || socket.hasResult) return thread.answer(-ERROR.EISCONN);
   const isFirst = socket.end === null;
-  const wrong = isFirst ? addressError(thread, args) : 0;
-  if (wrong !== 0) return thread.answer(wrong);
-  const { ip, port } = readAddress(thread, args.addressAt);
-  const address = { ip: ip || loopback, port };
+  const address = socket.end?.peer.address ?? destinationAt(thread, args, socket);
+  if (typeof address === 'number') return thread.answer(address);
+  if (address.ip === IPV6.MULTICAST) return thread.answer(-ERROR.ENETUNREACH);
   const end =
     socket.end ??
-    network.dial(socket, descriptor.copy, { from: thread.host, to: network.ports.hostAt(thread, address), address });
+    network.dial(socket, descriptor.copy, { from: thread.host, to: network.tcp.hostAt(thread, address), address });
   if (end === null) return thread.answer(-ERROR.EADDRNOTAVAIL);
   const complete = (): void => {
     socket.hasResult = true;
@@ -172,18 +163,18 @@ function connect(thread: Thread, args: WithAddress, socket: Socket, descriptor: 
 
 /** A unix socket connects only once. So a program that goes on with one after a refusal first makes these calls, in place of its own. */
 function* renewal(thread: Thread, number: number, old: Socket, typeFlags: number): Generator<void> {
-  const { options, address, isBound } = old;
+  const { options, address, boundIp, family } = old;
   const closesOnExec = thread.execute({ command: F_GETFD }, CALL.fcntl) === 1;
   yield;
   const fresh = thread.execute({ family: FAMILY.UNIX, type: SOCK_STREAM | typeFlags, protocol: 0 }, CALL.socket);
-  const socket = adopt(thread, fresh, false);
-  if (socket !== null) socket.options = options;
+  const socket = adopt(thread, fresh, { family, isDatagram: false }, options);
   yield;
   thread.host.streams.forget(number);
   thread.execute({ source: fresh, descriptor: number, flags: closesOnExec ? FLAG.CLOEXEC : 0 }, CALL.dup3);
   yield;
   thread.execute({ descriptor: fresh }, CALL.close);
-  if (socket !== null && isBound) thread.world.network.ports.bind(thread.host, socket, thread.copyOf(number), address);
+  if (socket !== null && boundIp !== null)
+    thread.world.network.tcp.bind(socket, thread.copyOf(number), { ...address, ip: boundIp });
 }
 
 function renew(thread: Thread): void {
@@ -192,28 +183,11 @@ function renew(thread: Thread): void {
 }
 
 /** The kernel hands out connections in the order in which the supervisor made them. */
-function accept(thread: Thread, args: Arguments<'accept'>, { queue }: Socket): void {
-  const socket = adopt(thread, thread.execute({ addressAt: 0, addressSizeAt: 0 }), false);
-  const end = socket === null ? undefined : queue?.shift();
+function accept(thread: Thread, args: Arguments<'accept'>, { queue, family }: Socket): void {
+  const number = thread.execute({ addressAt: 0, addressSizeAt: 0 });
+  const end = number < 0 ? undefined : queue?.shift();
+  const socket = adopt(thread, number, { family, isDatagram: false }, end?.options);
   if (socket === null || end === undefined) return;
-  [socket.end, socket.address, socket.hasResult, socket.options] = [end, end.address, true, end.options];
-  giveAddress(thread, args, end.peer.address);
-}
-
-function stateOf({ end, queue }: Socket): number {
-  if (end === null || end.isClosed) return queue === null ? STATE.CLOSE : STATE.LISTEN;
-  return end.isEstablished ? STATE.ESTABLISHED : STATE.SYN_SENT;
-}
-
-function optionValue(socket: Socket, descriptor: Descriptor, option: string): Buffer {
-  if (option === OPTION.ERROR) return intBytes(takeError(socket, descriptor));
-  if (option === OPTION.INFO) return Buffer.alloc(optionBytesMax).fill(stateOf(socket), 0, 1);
-  const facts: Readonly<Record<string, number>> = {
-    [OPTION.TYPE]: SOCK_STREAM,
-    [OPTION.LISTENS]: socket.queue === null ? 0 : 1,
-    [OPTION.PROTOCOL]: IPPROTO_TCP,
-    [OPTION.DOMAIN]: FAMILY.INET,
-  };
-  const fact = facts[option];
-  return fact === undefined ? (socket.options.bytes(option) ?? Buffer.alloc(optionBytesMax)) : intBytes(fact);
+  [socket.end, socket.address, socket.hasResult] = [end, end.address, true];
+  giveAddress(thread, args, addressBytes(end.peer.address, family));
 }

@@ -1,20 +1,21 @@
 /** Writing. The kernel must never block, because the thread has the turn. So the supervisor makes a large blocking write itself. */
 import { type Arguments, lengthOf, NativeBuffer, type Span, spansOf, syscall } from '#simulator/tracer';
 import { controlDescriptor } from '../control/ask.ts';
-import { CALL, MESSAGE } from '../linux.ts';
-import type { Socket } from '../network/network.ts';
+import { CALL, ERROR, MESSAGE } from '../linux.ts';
+import type { Socket } from '../network/socket.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
+import { HEADER } from './control-messages.ts';
+import { datagramSocket, sendDatagrams } from './datagram-calls.ts';
 import { writeFile } from './file-writes.ts';
-import { type Handlers, handlers } from './handlers.ts';
+import { answerMissing, type Handlers, handlers } from './handlers.ts';
 import { answerError, mayFail } from './socket-errors.ts';
-import { checkUnixAddress, refuseDatagrams } from './sockets.ts';
+import { checkUnixAddress } from './sockets.ts';
 import { streamWait } from './stream-wait.ts';
 
 /** A pipe or socket that is writable takes so much at once. */
 const sureBytes = 4096;
-/** In a `struct msghdr`. */
-const controlSizeAt = 40;
+const SPLICE_F_NONBLOCK = 2;
 const transfer = new NativeBuffer(65_536);
 
 export const writeCalls: Handlers = handlers({
@@ -33,25 +34,63 @@ export const writeCalls: Handlers = handlers({
     if (header.word(0) !== 0) checkUnixAddress(thread, header.word(0), header.view.getInt32(8, true));
     write(thread, args);
   },
+  sendmmsg: (thread, { descriptor }) => {
+    const datagrams = datagramSocket(thread, thread.inspect(descriptor));
+    if (datagrams !== null) sendDatagrams(thread, datagrams);
+    else answerMissing(thread, 'sendmmsg on a TCP or unix socket', 'ENOSYS');
+  },
+  splice,
   sendfile: (thread, { descriptor, size }) => {
     const target = thread.inspect(descriptor);
+    if (datagramSocket(thread, target) !== null) return answerMissing(thread, 'sendfile with UDP', 'EINVAL');
     if (target?.isFile === true) writeFile(thread, target, null, size);
     if (target === null || answerError(thread, target, 'out') || !target.blocks) return;
     thread.waitUntil(streamWait(thread, target, 'out', () => thread.execute({ size: Math.min(size, sureBytes) })));
   },
 });
 
+/** One side is a pipe. The call waits for its source, and then for its target. */
+function splice(thread: Thread, args: Arguments<'splice'>): void {
+  const [source, target] = [thread.inspect(args.source), thread.inspect(args.descriptor)];
+  if (source === null || target === null || args.size === 0) return;
+  if ([source, target].some((one) => one.isRandom || datagramSocket(thread, one) !== null))
+    return answerMissing(thread, 'splice with UDP or random bytes', 'EINVAL');
+  const mayWait =
+    (args.flags & SPLICE_F_NONBLOCK) === 0 &&
+    [source, target].every((one) => one.isSocket || !one.isStream || one.blocks);
+  const whenReady = (side: Descriptor, direction: 'in' | 'out', go: () => void): void => {
+    const proceed = (): void => (answerError(thread, side, direction) ? undefined : go());
+    if (answerError(thread, side, direction)) return;
+    if (side.blocks && (mayWait || side.isSocket)) thread.waitUntil(streamWait(thread, side, direction, proceed));
+    else go();
+  };
+  const move = (): void => {
+    if (target.isFile && source.unreadBytes > 0) {
+      const offset = args.offsetAt === 0 ? null : thread.memory.readWord(args.offsetAt);
+      return writeFile(thread, target, offset, Math.min(args.size, source.unreadBytes));
+    }
+    const size = target.isSocket && target.blocks ? Math.min(args.size, sureBytes) : args.size;
+    thread.execute({ size, flags: args.flags | SPLICE_F_NONBLOCK });
+  };
+  whenReady(source, 'in', () => whenReady(target, 'out', move));
+}
+
 function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev sendto sendmsg'>): void {
   const { descriptor, offset = null, flags = 0, messageAt } = args;
   const { rules, streams } = thread.host;
   rules.apply(thread, () => {
     const known = offset === null ? streams.of(thread.process, descriptor) : undefined;
-    if (known !== undefined && !mayFail(known.socket)) return sendDirectly(thread, known.socket);
+    const special = flags & (MESSAGE.URGENT | MESSAGE.FAST_OPEN);
+    if (known !== undefined && !mayFail(known.socket) && special === 0) return sendDirectly(thread, known.socket);
     const target = thread.inspect(descriptor);
     if (target === null) return;
     if (target.isFile) return writeFile(thread, target, offset, lengthOf(spansOf(thread.memory, args)));
     const socket = thread.world.network.socketOf(target);
-    refuseDatagrams(thread, socket);
+    if (socket !== null && special === MESSAGE.URGENT)
+      throw thread.refusal('sends urgent data, which is not simulated');
+    if (socket !== null && special !== 0) return answerMissing(thread, 'MSG_FASTOPEN', 'EOPNOTSUPP');
+    const datagrams = datagramSocket(thread, target);
+    if (datagrams !== null) return offset === null ? sendDatagrams(thread, datagrams) : thread.answer(-ERROR.ESPIPE);
     if (!target.isStream || answerError(thread, target, 'out')) return;
     socket?.end?.noteWrite();
     if (!target.blocks) return streams.add(thread.process, descriptor, socket);
@@ -59,7 +98,7 @@ function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev se
     const spans = spansOf(thread.memory, args);
     const whenWritable = (go: () => void): void => thread.waitUntil(streamWait(thread, target, 'out', go));
     if (lengthOf(spans) <= sureBytes || target.hasDatagrams) whenWritable(() => answerError(thread, target, 'out'));
-    else if (messageAt !== undefined && thread.memory.readWord(messageAt + controlSizeAt) !== 0) {
+    else if (messageAt !== undefined && thread.memory.readWord(messageAt + HEADER.controlSize) !== 0) {
       // Only the program itself can pass its descriptors. It may get a short write.
       whenWritable(() => thread.execute({ flags: flags | MESSAGE.DONT_WAIT }));
     } else writeInParts(thread, target, spans);
@@ -68,7 +107,6 @@ function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev se
 
 /** A small write to a connection needs no kernel. */
 function sendDirectly(thread: Thread, socket: Socket | null): void {
-  refuseDatagrams(thread, socket);
   const end = socket?.end ?? null;
   if (end === null) return;
   end.noteWrite();

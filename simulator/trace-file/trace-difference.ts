@@ -27,6 +27,7 @@ function recordText(bytes: Buffer, nodes: readonly string[]): string {
     return `${time}, thread ${subject} of ${name(record.host)} calls ${callName(kind)}`;
   }
   const checksum = bytes.readUInt32LE(record.checksum).toString(16);
-  const what = subject === 0 ? packetKinds[kind] : `${subject} bytes (checksum ${checksum})`;
+  const data = `${packetKinds[kind] === 'UDP' ? 'a datagram of ' : ''}${subject} bytes (checksum ${checksum})`;
+  const what = subject === 0 ? packetKinds[kind] : data;
   return `${time}, ${what} from ${name(record.host)} to ${name(record.receiver)}`;
 }

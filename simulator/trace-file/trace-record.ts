@@ -20,5 +20,5 @@ export const record = {
 
 export const noReceiver = 255;
 
-export const packetKinds = ['SYN', 'SYN-ACK', 'DATA', 'FIN', 'RST'] as const;
+export const packetKinds = ['SYN', 'SYN-ACK', 'DATA', 'FIN', 'RST', 'UDP', 'ICMP'] as const;
 export type PacketKind = (typeof packetKinds)[number];

@@ -13,7 +13,7 @@ const signatures = {
   'preadv pwritev': 'int descriptor, ptr spansAt, long spanCount, long offset',
   pwritev2: 'int descriptor, ptr spansAt, long spanCount, long offset, long offsetHigh, int writeFlags',
   sendfile: 'int descriptor, int source, ptr offsetAt, long size',
-  'close fsync fdatasync syncfs listen shutdown': 'int descriptor',
+  'close fsync fdatasync syncfs shutdown': 'int descriptor',
   dup2: 'int source, int descriptor',
   dup3: 'int source, int descriptor, int flags',
   ioctl: 'int descriptor, int command, ptr valueAt',
@@ -39,6 +39,7 @@ const signatures = {
   msync: 'ptr memoryAt, long size, int flags',
 
   socket: 'int family, int type, int protocol',
+  listen: 'int descriptor, int backlog',
   'bind connect': 'int descriptor, ptr addressAt, int addressSize',
   'accept accept4 getsockname getpeername': 'int descriptor, ptr addressAt, ptr addressSizeAt',
   setsockopt: 'int descriptor, int level, int option, ptr valueAt, int size',
@@ -46,6 +47,8 @@ const signatures = {
   sendto: 'int descriptor, ptr bufferAt, long size, int flags, ptr addressAt, int addressSize',
   recvfrom: 'int descriptor, ptr bufferAt, long size, int flags, ptr addressAt, ptr addressSizeAt',
   'sendmsg recvmsg': 'int descriptor, ptr messageAt, int flags',
+  'sendmmsg recvmmsg': 'int descriptor, ptr listAt, int count, int flags',
+  splice: 'int source, ptr sourceOffsetAt, int descriptor, ptr offsetAt, long size, int flags',
 
   epoll_wait: 'int descriptor, ptr eventsAt, int count, int timeoutMs',
   epoll_pwait: 'int descriptor, ptr eventsAt, int count, int timeoutMs, ptr maskAt',

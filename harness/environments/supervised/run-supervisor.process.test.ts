@@ -67,9 +67,22 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
     expect(errors.mock.calls.map(([text]) => String(text)).join('')).toContain(`does not hold: ${fact}`);
   });
 
-  test('refuses UDP', async () => {
-    using run = await call(['send_datagram']);
-    expect(run.end.reason).toEqual({ kind: 'refused', sentence: expect.stringMatching(/^python\S* on n1 uses UDP/) });
+  test('keeps the loopback ports and abstract names of containers apart, and gives them their addresses', async () => {
+    const networks = { n2: { address: '172.28.0.5', ownLoopback: true }, n3: { ownLoopback: true } };
+    using run = await call(['containers'], { networks });
+    expect(run.logs).toEqual([
+      'ECONNREFUSED n2<10.0.0.1 n3<10.0.0.1\n',
+      'n2<127.0.0.1 n2<127.0.0.1 ECONNREFUSED n2<172.28.0.5\n',
+      'n3<127.0.0.1 n3<127.0.0.1 ECONNREFUSED n2<10.0.0.3\n',
+    ]);
+  });
+
+  test('refuses multicast', async () => {
+    using run = await call(['join_group']);
+    expect(run.end.reason).toEqual({
+      kind: 'refused',
+      sentence: expect.stringMatching(/^python\S* on n1 uses multicast/),
+    });
   });
 
   test('refuses a unix socket of the real machine', async () => {

@@ -62,7 +62,7 @@ def test_the_time_stamp_counter_is_virtual():
 @simulated
 def test_calls_with_a_fallback_get_an_error():
     equal([call(number, 0, 0, 0, 0) for number in [334, 425, 435]], ['ENOSYS'] * 3)  # rseq, io_uring_setup, clone3
-    equal(error_of(socket.socket, socket.AF_INET6), 'EAFNOSUPPORT')
+    equal(error_of(socket.socket, socket.AF_PACKET), 'EAFNOSUPPORT')
 
 
 @simulated

@@ -1,5 +1,5 @@
 """TCP on one node. Every port is one that the case itself has opened."""
-import select, struct
+import fcntl, select, struct
 from bed import *
 
 LARGE = bytes(range(251)) * 12000
@@ -245,6 +245,69 @@ def test_programs_can_use_their_own_unix_sockets():
     later(0.1, lambda: (client.connect('data/socket'), client.send(b'x')))
     equal(server.accept()[0].recv(1), b'x')
     os.unlink('data/socket')
+
+
+def test_a_listener_of_ipv6_takes_ipv4_unless_it_is_told_not_to():
+    for is_dual in [True, False]:
+        server = socket.create_server(('::', 0), family=socket.AF_INET6, dualstack_ipv6=is_dual)
+        port = server.getsockname()[1]
+        client = socket.create_connection(('::1', port))
+        equal(server.accept()[1], client.getsockname())
+        equal(error_of(socket.create_server, ('0.0.0.0', port)), 'EADDRINUSE' if is_dual else None)
+        for host in ['127.0.0.1', '::ffff:127.0.0.1']:
+            equal(error_of(socket.create_connection, (host, port)), None if is_dual else 'ECONNREFUSED')
+            assert not is_dual or server.accept()[1][0] == '::ffff:127.0.0.1'
+
+
+def test_a_full_backlog_delays_a_connect():
+    server = socket.create_server(('127.0.0.1', 0), backlog=1)
+    waiting = [socket.create_connection(server.getsockname()) for _ in range(2)]
+    later(0.1, server.accept)
+    with takes(1):
+        waiting.append(socket.create_connection(server.getsockname()))
+
+
+def test_a_small_buffer_makes_a_write_short():
+    client, _server = pair()
+    client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 4096)
+    assert client.send(bytes(150_000), socket.MSG_DONTWAIT) < 150_000
+
+
+def test_the_queue_of_errors_has_no_data():
+    client, server = pair()
+    client.send(b'x')
+    select.select([server], [], [])
+    equal([error_of(server.recv, 1, socket.MSG_ERRQUEUE), server.recv(1)], ['EAGAIN', b'x'])
+
+
+def test_splice_moves_data_between_sockets_and_into_a_file():
+    (client, server), (source, sink) = pair(), os.pipe()
+    later(0.05, client.send, b'abcdef')
+    equal([os.splice(server.fileno(), sink, 99), os.splice(source, server.fileno(), 2), client.recv(9)], [6, 2, b'ab'])
+    file = os.open('data' if IS_SIMULATED else '/tmp', os.O_TMPFILE | os.O_RDWR)
+    equal([os.splice(source, file, 99), os.pread(file, 9, 0)], [4, b'cdef'])
+    equal(error_of(lambda: os.splice(source, file, 1, flags=os.SPLICE_F_NONBLOCK)), 'EAGAIN')
+    equal([os.sendfile(server.fileno(), file, 1, 9), client.recv(9)], [3, b'def'])
+
+
+def test_a_unix_socket_has_a_time_limit_too():
+    one, _other = socket.socketpair()
+    one.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack('ll', 0, 100_000))
+    with takes(0.1):
+        equal(error_of(one.recv, 1), 'EAGAIN')
+
+
+@simulated
+def test_a_node_has_an_interface_with_its_address():
+    equal([socket.if_nameindex(), socket.if_nametoindex('eth0'), socket.if_indextoname(1)], [[(1, 'lo'), (2, 'eth0')], 2, 'lo'])
+    equal(fcntl.ioctl(socket.socket(), 0x8915, struct.pack('40s', b'eth0'))[20:24], socket.inet_aton('10.0.0.1'))
+    entry, found = ctypes.c_long(), []
+    libc.getifaddrs(ctypes.byref(entry))
+    while entry.value != 0:
+        entry.value, name, _, address = struct.unpack('4q', ctypes.string_at(entry.value, 32))
+        if ctypes.string_at(address, 1)[0] == socket.AF_INET:
+            found.append((ctypes.string_at(name), socket.inet_ntoa(ctypes.string_at(address + 4, 4))))
+    equal(found, [(b'lo', '127.0.0.1'), (b'eth0', '10.0.0.1')])
 
 
 run(globals())

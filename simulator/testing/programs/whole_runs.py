@@ -61,8 +61,37 @@ def dial_unix(path):
     socket.socket(socket.AF_UNIX).connect(path)
 
 
-def send_datagram():
-    socket.socket(type=socket.SOCK_DGRAM).bind(('127.0.0.1', 0))
+def join_group():
+    socket.socket(type=socket.SOCK_DGRAM).setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, bytes(8))
+
+
+def container():
+    """Listens on the same ports and the same abstract name as the other container, and says who answers where."""
+    private = socket.socket(socket.AF_UNIX)
+    private.bind('\0same')
+    for server in [socket.create_server(('127.0.0.1', 80)), socket.create_server(('0.0.0.0', 81))]:
+        thread(greet, server)
+    time.sleep(1)
+    say(*[greeting(host, port) for host in ['127.0.0.1', 'n2'] for port in [80, 81]])
+    time.sleep(9)
+
+
+def greet(server):
+    while True:
+        link, (peer, _) = server.accept()
+        link.send(f'{socket.gethostname()}<{peer}'.encode())
+
+
+def greeting(*address):
+    link = socket.socket()
+    return error_of(link.connect, address) or link.recv(99).decode()
+
+
+def containers():
+    for node in ['n2', 'n3']:
+        start(node, container)
+    time.sleep(2)
+    say(greeting('127.0.0.1', 81), greeting('172.28.0.5', 81), greeting('n3', 81))
 
 
 run(globals())

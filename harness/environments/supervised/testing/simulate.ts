@@ -4,7 +4,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
-import type { SimulationEnd } from '#simulator';
+import type { HostNetworks, SimulationEnd } from '#simulator';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
 import { missingSupervision } from '../supervised-environment.ts';
@@ -27,7 +27,13 @@ export type Simulated = Disposable &
     trace: string;
   }>;
 
-export type Options = Readonly<{ seed?: number; secrets?: Secrets; untilNs?: number; args?: readonly string[] }>;
+export type Options = Readonly<{
+  seed?: number;
+  secrets?: Secrets;
+  untilNs?: number;
+  args?: readonly string[];
+  networks?: HostNetworks;
+}>;
 
 let interpreter: string | undefined;
 
@@ -39,7 +45,7 @@ export function python(): string {
 
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
-  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [] } = options;
+  const { seed = 1, secrets = {}, untilNs = 3600e9, args = [], networks = {} } = options;
   const missing = missingSupervision();
   if (missing !== null) throw new Error(`programs cannot be simulated: ${missing}`);
   const [file = '', ...flags] = program.endsWith('.py') ? [python(), '-S'] : ['/bin/sh'];
@@ -60,6 +66,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
         seed,
         epochSeconds: Date.UTC(2027, 0) / 1000,
         nodes,
+        networks,
         directory,
         home: homedir(),
         trace: 'trace.gz',

@@ -1,0 +1,61 @@
+/** The way of a UDP datagram. Nothing repairs what a link does to it. */
+import { ERROR } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { PacketKind } from '../trace-file/trace-record.ts';
+import { type Address, isLoopback } from './addresses.ts';
+import type { Datagram } from './inbox.ts';
+import { nameAnswer, namePort } from './name-server.ts';
+import type { Socket } from './socket.ts';
+import { OPTION } from './socket-options.ts';
+
+const nothing = Buffer.alloc(0);
+
+/** @throws Refusal for an address outside the cluster */
+export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram): void {
+  const { host, world } = thread;
+  const { udp } = world.network;
+  const { from, to, data } = datagram;
+  if (to.port === namePort && (isLoopback(to.ip) ? !udp.isKnown(namePort) : udp.hostWith(to.ip) === undefined)) {
+    const answer = nameAnswer(data);
+    if (answer !== null) sender.inbox?.add({ from: to, to: from, data: answer });
+    return;
+  }
+  const target = udp.hostAt(thread, to);
+  transmit({ from: host, to: target }, 'UDP', data, () => {
+    if (deliver(target, datagram) || sender.peer === null) return;
+    transmit({ from: target, to: host }, 'ICMP', nothing, () => {
+      if (hearsFrom(sender, to)) sender.inbox?.fail(ERROR.ECONNREFUSED);
+    });
+  });
+}
+
+export function multicastRefusal(thread: Thread): Error {
+  return thread.refusal('uses multicast or broadcast, which is not simulated');
+}
+
+/** `arrive` runs for each copy that gets through. */
+function transmit(link: Readonly<{ from: Host; to: Host }>, kind: PacketKind, data: Buffer, arrive: () => void): void {
+  const { agenda, network, trace } = link.from.world;
+  const route = network.route(link.from, link.to);
+  trace.addPacket(link.from, link.to, kind, data);
+  if (!route.admits()) return;
+  for (const delayNs of route.datagramDelaysNs(data.length, agenda.nowNs))
+    agenda.after(delayNs, () => route.admits() && arrive());
+}
+
+/** Returns whether a socket is there. A connected one comes first. SO_REUSEPORT gives all datagrams of a sender to one socket. */
+function deliver(host: Host, datagram: Datagram): boolean {
+  const { from, to } = datagram;
+  const sockets = host.world.network.udp.receivers(host, to, (one) => one.peer === null || hearsFrom(one, from));
+  const connected = sockets.filter(({ peer }) => peer !== null);
+  const turn = sockets[0]?.options.isOn(OPTION.REUSE_PORT) === true ? from.port % sockets.length : -1;
+  const chosen = connected.at(-1) ?? sockets.at(turn);
+  return chosen?.inbox?.add(datagram, chosen.options.number(OPTION.RECEIVE_BUFFER)) === true;
+}
+
+/** Without a loopback interface of its own, a host may answer from its other address. */
+function hearsFrom({ peer, host }: Socket, { ip, port }: Address): boolean {
+  if (peer?.port !== port) return false;
+  return peer.ip === ip || (!host.hasOwnLoopback && isLoopback(peer.ip) !== isLoopback(ip));
+}
