@@ -146,6 +146,7 @@ export async function makeBundles() {
     }
   }
   removeOldChunks(current);
+  writeWhole(join(dist, '.npmignore'), staleBundles(current).join('\n'));
   writeWhole(join(dist, 'third-party-licenses.txt'), licensesOf(Array.from(packages, String).toSorted()));
   writeWhole(join(dist, 'commit.json'), `${JSON.stringify({ commit: commit() })}\n`);
   writeWhole(recordFile, JSON.stringify(changeTimes(sources, startedMs)));
@@ -196,6 +197,13 @@ function removeOldChunks(current) {
     const path = join(chunks, name);
     if (!current.has(path) && Date.now() - statSync(path).mtimeMs > chunkLifeMs) rmSync(path, { force: true });
   }
+}
+
+/** The bundles of earlier builds, which a package leaves out. */
+function staleBundles(current) {
+  return readdirSync(dist, { recursive: true })
+    .filter((name) => name.endsWith('.js') && name !== 'refuse-old-library.js' && !current.has(join(dist, name)))
+    .map((name) => `/${name}`);
 }
 
 /** Returns null if git is unavailable. */

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { binDirectory, projectRoot } from './run-program.mjs';
 
 /** Writes the types of the library to `dist/types`. Ends the process when the sources do not compile. */
 export function makeDeclarations() {
+  rmSync(join(projectRoot, 'dist/types'), { recursive: true, force: true });
   const options = { cwd: projectRoot, stdio: 'inherit' };
   const { status } = spawnSync(join(binDirectory, 'tsc'), ['-p', 'tsconfig.pack.json'], options);
   if (status !== 0) process.exit(1);

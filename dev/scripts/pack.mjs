@@ -13,7 +13,8 @@ if (out === null) {
   process.exit(254);
 }
 await ensureInstalled();
-rmSync(join(projectRoot, 'dist'), { recursive: true, force: true }); // may contain stale chunks
+// `prepare` then builds anew. `dist` stays, because commands of this checkout may be running.
+rmSync(join(projectRoot, 'dist/sources.json'), { force: true });
 const status = await runProgram('npm', ['pack', '--loglevel=error', '--pack-destination', out]);
 const { name, version } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
 if (status === 0) console.log(join(out, `${name}-${version}.tgz`));
