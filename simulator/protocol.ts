@@ -20,11 +20,18 @@ export type SimulationRequest = Readonly<{
   seed: number;
   /** The wall time at the start, since 1970. */
   epochSeconds: number;
+  /** The nodes, and after them the side services. */
   nodes: readonly string[];
   networks?: HostNetworks;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
   home: string;
+  /** Folders of the machine that nodes see and may write to, wherever they lie. */
+  shown: readonly string[];
+  /** The real paths of unpacked images, and of what containers mount. Programs never see them, so the controller knows only their keys. */
+  sources: Readonly<Record<string, string>>;
+  /** What the command has prepared for the controller. */
+  prepared: unknown;
   /** The file for the trace, in `directory`. */
   trace: string;
   controller: Command;
@@ -75,6 +82,7 @@ export type EndReason =
 /** A line of the controller's standard input. */
 export type ControllerEvent =
   | Readonly<{ kind: 'exited'; node: string; exit: Exit }>
+  | Readonly<{ kind: 'executed'; number: number; exit: Exit }>
   | Readonly<{ kind: 'stop' }>
   | Readonly<{ kind: 'hit'; node: string }>
   | NodeEvent;
@@ -84,6 +92,30 @@ export type SeenClocks = Readonly<{ agoNs: number; wallMs: number; monotonicMs: 
 
 export type DiskTrouble = 'full' | 'slow' | 'broken';
 
+/** The files and the user of a node that runs an image. `image` is a key of `SimulationRequest.sources`. */
+export type Container = Readonly<{
+  image: string;
+  hostname: string;
+  /** As in an image: empty, `NAME` or `NAME:GROUP`. */
+  user: string;
+  /** Where its commands begin. */
+  folder: string;
+  mounts: readonly ContainerMount[];
+  /** Texts by path. */
+  files: Readonly<Record<string, string>>;
+}>;
+
+/**
+ * `memory` is emptied at each start. The others begin with the files of `source`, a key of `SimulationRequest.sources`, or else with those of
+ * the image. A `disk` is a folder of the node's disk. All containers that name a `volume` share it.
+ */
+export type ContainerMount = Readonly<{ target: string }> &
+  (
+    | Readonly<{ kind: 'memory' }>
+    | Readonly<{ kind: 'disk'; name: string; source?: string }>
+    | Readonly<{ kind: 'volume'; name: string; source?: string; isReadOnly: boolean }>
+  );
+
 /** What the controller can ask of the supervisor. It takes no virtual time. */
 export interface Control {
   /** `ports`: those of each node. `delaysMs`: the extra delay of each link between nodes, by sender and receiver. */
@@ -92,8 +124,18 @@ export interface Control {
   tell(message: unknown): void;
   /** From now on the controller gets these events of the nodes, and no others. */
   listen(kinds: readonly NodeEvent['kind'][]): void;
+  /** `SimulationRequest.prepared`. */
+  prepared(): unknown;
+  /** Gives a node that is down a new root. Without that, it has a copy of the machine. */
+  install(node: string, container: Container): void;
   start(node: string, command: Command): void;
-  /** Sends a signal to all processes of the node. */
+  /** Runs a command beside the running node. The event `executed` with this number tells its end. */
+  execute(node: string, command: Command, number: number): void;
+  /** Kills the command if it still runs, and returns its output. */
+  endExecution(number: number): string;
+  /** The path at which the controller finds a file of the node. */
+  pathOf(node: string, path: string): string;
+  /** Sends a signal to all processes of the node. In a container, only the main process gets one that can be caught. */
   signal(node: string, signal: NodeJS.Signals): void;
   /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
   unplug(node: string): void;
@@ -130,7 +172,7 @@ export interface Control {
   announceHit(node: string): void;
   /** Returns whether a file that was written just before is lost. */
   losePower(node: string, keepsNames: boolean): boolean;
-  /** Removes all data of a node that is down. */
+  /** Removes all data and all other files of a node that is down. */
   erase(node: string): void;
   /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */
   watchRead(node: string, path: string, at: number): number;

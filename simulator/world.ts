@@ -14,6 +14,7 @@ import type { ControllerEvent, EndReason, SimulationRequest } from './protocol.t
 import { Gaps } from './refusals/gaps.ts';
 import { Spins } from './refusals/spins.ts';
 import type { Watchdog } from './refusals/watchdog.ts';
+import { FileTree } from './roots/file-tree.ts';
 import { Trace } from './trace-file/trace.ts';
 
 /** How the simulation reaches its controller. */
@@ -46,6 +47,8 @@ export class World {
   readonly clients: Host;
   /** The threads that wait in memory that processes share, by file and offset. */
   readonly sharedFutexes: Map<number | string, FutexWaiter[]> = new Map();
+  /** What containers mount, by name. */
+  readonly volumes: FileTree = new FileTree(`${places.root}/volumes`);
   /** The programs and files that are inputs of the run. */
   readonly files: Set<string> = new Set();
   /** Null while it goes on. */

@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
 import type { VersionSource } from '#interfaces';
@@ -62,6 +63,9 @@ export async function superviseRun(
       nodes: plan.nodes,
       directory: files.directory,
       home: homedir(),
+      shown: existsSync(profile.source) ? [dirname(resolve(profile.source))] : [],
+      sources: {},
+      prepared: null,
       trace: basename(files.trace),
       controller: {
         file: process.execPath,

@@ -6,12 +6,13 @@ import type { Disk } from '../disk/disk.ts';
 import { CALL, FLAG, MS, SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Route } from '../network/route.ts';
-import { nodePlaces } from '../places.ts';
 import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { Control, ControllerEvent, SupervisorMessage } from '../protocol.ts';
+import { ImageRoot } from '../roots/image-root.ts';
 import { rescheduleTimers } from '../system-calls/timers.ts';
 import type { ControlChannel, World } from '../world.ts';
+import { Executions } from './executions.ts';
 import { type BegunInterference, interfere } from './interfere.ts';
 
 const standardOutput = 1;
@@ -34,7 +35,7 @@ export class Controller implements ControlChannel {
     const pipe = new NativeBuffer(8);
     check(syscall(CALL.pipe2, pipe.address, FLAG.CLOEXEC), 'pipe2');
     this.#events = pipe.view.getInt32(4, true);
-    startProgram(world.clients, world.request.controller, null, pipe.view.getInt32(0, true));
+    startProgram(world.clients, world.request.controller, pipe.view.getInt32(0, true));
   }
 
   takeRequest(thread: Thread, { bufferAt, size }: Arguments<'write'>): void {
@@ -54,6 +55,7 @@ export class Controller implements ControlChannel {
   exited(host: Host, exit: Exit): void {
     const hasFailed = 'code' in exit ? exit.code !== 0 : !['SIGKILL', 'SIGTERM'].includes(exit.signal);
     if (hasFailed) this.#world.gaps.noteFailure(host.name);
+    if (host.root.isContainer) killProcesses([...host.processes.values()]);
     if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
     else this.#world.end ??= { kind: 'exited', exit };
   }
@@ -74,6 +76,7 @@ function controlOf(world: World): Control {
     for (const thread of world.named(node).threads()) thread.setTimer();
     rescheduleTimers(world.named(node));
   };
+  const executions = new Executions();
   const interferences: BegunInterference[] = [];
   return {
     begin: (ports, delaysMs) => {
@@ -88,12 +91,19 @@ function controlOf(world: World): Control {
       world.control.wanted.clear();
       for (const kind of kinds) world.control.wanted.add(kind);
     },
+    prepared: () => request.prepared,
+    install: (node, container) => world.named(node).replaceRoot(new ImageRoot(world.named(node), container)),
     start: (node, command) => {
       network.plugIn(world.named(node));
-      startProgram(world.named(node), command, nodePlaces(node).directory);
+      startProgram(world.named(node), command);
     },
+    execute: (node, command, number) => executions.begin(world.named(node), command, number),
+    endExecution: (number) => executions.end(number),
+    pathOf: (node, path) => world.named(node).root.outside(path, true),
     signal: (node, signal) => {
-      const processes = [...world.named(node).processes.values()];
+      const host = world.named(node);
+      const isForAll = !host.root.isContainer || ['SIGKILL', 'SIGSTOP', 'SIGCONT'].includes(signal);
+      const processes = [...host.processes.values()].filter((process) => isForAll || process === host.main);
       if (signal === 'SIGKILL') killProcesses(processes);
       else for (const process of processes) signalProcess(process, SIGNAL[signal]);
     },
@@ -122,8 +132,14 @@ function controlOf(world: World): Control {
     disarm: (node) => world.named(node).rules.disarm(),
     hits: (node) => world.named(node).rules.hits,
     announceHit: (node) => world.named(node).rules.announceHit(),
-    losePower: (node, keepsNames) => disk(node).losePower(keepsNames),
-    erase: (node) => disk(node).erase(),
+    losePower: (node, keepsNames) => {
+      world.named(node).root.loseMemory();
+      return disk(node).losePower(keepsNames);
+    },
+    erase: (node) => {
+      world.named(node).replaceRoot(null);
+      disk(node).erase();
+    },
     watchRead: (node, path, at) => world.named(node).reads.watch(path, at),
     wasRead: (node, byte) => world.named(node).reads.wasRead(byte),
     setDiskTrouble: (node, trouble) => void (disk(node).trouble = trouble),

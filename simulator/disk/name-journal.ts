@@ -1,5 +1,4 @@
-import { linkSync, lstatSync, mkdirSync, realpathSync, renameSync, rmSync, type Stats } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { linkSync, lstatSync, mkdirSync, renameSync, rmSync, type Stats } from 'node:fs';
 import { orElse } from '#foundation';
 import type { Journal } from './journal.ts';
 
@@ -73,16 +72,6 @@ export class NameJournal {
 
   #real(path: string): string {
     return `${this.#own}/data${path.slice(this.#data.length)}`;
-  }
-}
-
-/** The path without symbolic links in its folders, and with `follows` also in its last name. */
-export function withoutLinks(path: string, follows: boolean): string {
-  if (/^\/(?:proc|dev)\//.test(path)) return path; // their links would lead to the files of the supervisor
-  try {
-    return follows ? realpathSync.native(path) : join(realpathSync.native(dirname(path)), basename(path));
-  } catch {
-    return follows ? withoutLinks(path, false) : path;
   }
 }
 

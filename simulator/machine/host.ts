@@ -12,6 +12,8 @@ import { nodePlaces } from '../places.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import { MachineRoot } from '../roots/machine-root.ts';
+import { type Root, supervisorRoot } from '../roots/root.ts';
 import type { Stall } from '../stalls/stall.ts';
 import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
@@ -52,12 +54,13 @@ export class Host {
   isHalted = false;
   /** The fault that stalls its threads. */
   stall: Stall | null = null;
+  #root: Root | null = null;
   #starts = 0;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
   constructor(world: World, name: string, index: number) {
-    const { own, temporary } = nodePlaces(name);
-    mkdirSync(temporary, { recursive: true });
+    const { own } = nodePlaces(name);
+    mkdirSync(own, { recursive: true });
     this.world = world;
     this.name = name;
     this.index = index;
@@ -74,6 +77,23 @@ export class Host {
     });
     this.log = new HostLog(this);
     this.disk = this.isNode ? new Disk(this) : null;
+  }
+
+  get root(): Root {
+    this.#root ??= this.isNode ? new MachineRoot(this) : supervisorRoot(this.name);
+    return this.#root;
+  }
+
+  /** Null: a new copy of the machine. */
+  replaceRoot(root: Root | null): void {
+    this.#root?.loseMemory();
+    this.#root = root;
+  }
+
+  /** Notes that a program reads a file, on which the run may depend. */
+  noteInput(path: string): void {
+    const input = this.root.input(path);
+    if (input !== null) this.world.files.add(input);
   }
 
   /** Each start has random bytes of its own, whatever the one before has used. */

@@ -2,9 +2,9 @@
 import { hostAddress } from '../network/host-address.ts';
 import { places } from '../places.ts';
 import type { HostNetworks } from '../protocol.ts';
+import { userId } from './users.ts';
 
 export const memoryBytes: number = 4 * 2 ** 30;
-export const userId = 1000;
 
 const kilobytes = (bytes: number): string => `${bytes / 1024} kB`;
 

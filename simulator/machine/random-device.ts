@@ -3,12 +3,14 @@
  * cannot be trapped. OpenSSL mixes in addresses, which move with every path and variable. So their functions are replaced by ones that ask
  * the kernel.
  */
+import { hash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, NativeBuffer, syscall } from '#simulator/tracer';
 import { dynamicSymbols, patchCode } from '#simulator/tracer/vdso';
 import { CALL } from '../linux.ts';
 import { places } from '../places.ts';
+import type { Root } from '../roots/root.ts';
 
 /** `address`: as the ELF file has it. */
 type Patch = Readonly<{ address: number; code: Buffer }>;
@@ -39,10 +41,15 @@ const copies = new Map<string, string | null>();
 const programPatches = new Map<string, readonly Patch[]>();
 
 /** The path of the copy that replaces `path`; null: it needs none. */
-export function seededLibrary(path: string): string | null {
-  if (!library.test(path)) return null;
-  if (!copies.has(path)) copies.set(path, patchedCopy(path, `${places.staged}/${copies.size}-${basename(path)}`));
-  return copies.get(path) ?? null;
+export function seededLibrary(root: Root, path: string): string | null {
+  if (!library.test(path) || path.startsWith(`${places.staged}/`)) return null;
+  const key = `${root.origin}:${path}`;
+  if (!copies.has(key))
+    copies.set(
+      key,
+      patchedCopy(root.outside(path, true), `${places.staged}/${hash('sha1', key).slice(0, 8)}-${basename(path)}`),
+    );
+  return copies.get(key) ?? null;
 }
 
 /** Patches the program `path`, which the thread has just loaded with its entry point at `entry`. */

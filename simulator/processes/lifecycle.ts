@@ -1,8 +1,18 @@
 /** How processes and threads begin and end. */
-import { openSync } from 'node:fs';
+import { openSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
-import type { Command } from '#interfaces';
-import { check, installFilter, launch, newThreadOf, type Report, syscall, waitFor } from '#simulator/tracer';
+import type { Command, Exit } from '#interfaces';
+import {
+  check,
+  installFilter,
+  launch,
+  NoProgram,
+  newThreadOf,
+  type Program,
+  type Report,
+  syscall,
+  waitFor,
+} from '#simulator/tracer';
 import { CALL, SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { wakeRobustFutexes } from '../system-calls/futex.ts';
@@ -20,25 +30,49 @@ const PR_TSC_SIGSEGV = 2;
 const CLONE = { VM: 0x100, VFORK: 0x4000, THREAD: 0x10000 } as const;
 const noInput = openSync('/dev/null', 'r');
 
-/** Starts the main process of a host. `directory` null: that of the supervisor. */
-export function startProgram(host: Host, command: Command, directory: string | null, input: number = noInput): void {
-  const { ids } = host.world;
+/** Starts the main process of a host. */
+export function startProgram(host: Host, command: Command, input: number = noInput): void {
   const output = host.log.descriptor;
   host.beginLife();
+  host.root.beginLife(command);
+  host.main = start(host, command, [input, output, output], (exit) => host.world.control.exited(host, exit));
+}
+
+/** Starts a further process on a host. Null: it has ended already. */
+export function startBeside(
+  host: Host,
+  command: Command,
+  output: number,
+  onExit: (exit: Exit) => void,
+): Process | null {
+  return start(host, command, [noInput, output, output], onExit);
+}
+
+function start(host: Host, command: Command, stdio: Program['stdio'], onExit: (exit: Exit) => void): Process | null {
+  const { root, world } = host;
+  const env = { ...(root.user.home !== null && { HOME: root.user.home }), ...command.env };
+  const outside = (path: string): string => root.outside(path, true);
   host.sockets.enter();
-  ids.prepare(host);
-  const pid = launch(
-    { command: [command.file, ...command.args], env: command.env, stdio: [input, output, output] },
-    (injector) => {
-      if (directory !== null) check(injector.call(CALL.chdir, injector.place(Buffer.from(`${directory}\0`))), 'chdir');
+  world.ids.prepare(host);
+  let pid: number;
+  try {
+    pid = launch({ command: [command.file, ...command.args], env, stdio, outside }, (injector, placeholder) => {
+      root.enter(injector, placeholder);
       check(injector.call(CALL.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
       check(injector.call(CALL.prctl, PR_SET_TSC, PR_TSC_SIGSEGV), 'trapping rdtsc');
       installFilter(injector, host.isNode ? host.reads.filter(callFilter) : clientFilter);
-    },
-  );
-  ids.taken(host, pid);
-  host.main = new Process(pid, host, null);
-  prepareProgram(addThread(pid, host.main));
+    });
+  } catch (error) {
+    if (!(error instanceof NoProgram)) throw error;
+    writeSync(stdio[2], `${error.message}\n`);
+    onExit({ code: 127 }); // as in a shell
+    return null;
+  }
+  world.ids.taken(host, pid);
+  const process = new Process(pid, host, null);
+  process.onExit = onExit;
+  prepareProgram(addThread(pid, process));
+  return process;
 }
 
 export function addThread(tid: number, process: Process): Thread {
@@ -106,6 +140,7 @@ export function killProcesses(processes: readonly Process[]): void {
  */
 export function endProcess(process: Process, known: Ended | null, tellsOthers = true): void {
   const { host, parent } = process;
+  if (process.hasEnded) return; // it has gone with the main process of its container
   let ended = known;
   // The kernel reports the main thread only after all others.
   for (const thread of [...process.threads].toReversed()) {
@@ -119,7 +154,7 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
   for (const cleanUp of process.cleanUps) cleanUp();
   host.processes.delete(process.pid);
   host.hasNews = true;
-  if (parent === null) host.world.control.exited(host, exitOf(ended));
+  process.onExit?.(exitOf(ended));
   if (!tellsOthers) return;
   wakeRobustFutexes(host);
   tellChildren(process);
@@ -138,7 +173,7 @@ function tellChildren(parent: Process): void {
   }
 }
 
-function exitOf(ended: Ended | null): Readonly<{ code: number }> | Readonly<{ signal: string }> {
+function exitOf(ended: Ended | null): Exit {
   if (ended?.signal === 0) return { code: ended.code };
   const signal = ended?.signal ?? SIGNAL.SIGKILL;
   return {

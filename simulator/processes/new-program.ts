@@ -21,7 +21,7 @@ export function prepareProgram(thread: Thread): void {
   process.name = basename(program).replaceAll(/\p{Cc}/gu, '?');
   if (thread.registers.load().word(codeSegment.offset) !== codeSegment.of64Bits)
     throw thread.refusal('is a 32-bit program');
-  if (!process.isController) host.world.files.add(program);
+  if (!process.isController) host.noteInput(program);
 
   const injector = new Injector(tid);
   const file = check(
@@ -38,7 +38,7 @@ export function prepareProgram(thread: Thread): void {
   for (let at = 0; at < vector.length; at += 16) {
     const [kind, value] = [vector.readBigUInt64LE(at), Number(vector.readBigUInt64LE(at + 8))];
     if (kind === AT_RANDOM) thread.memory.write(value, host.randomBytes(16));
-    if (kind === AT_ENTRY) seedProgram(tid, program, value);
+    if (kind === AT_ENTRY) seedProgram(tid, `${host.root.origin}:${program}`, value);
   }
   host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map() };

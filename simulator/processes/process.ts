@@ -1,6 +1,8 @@
+import type { Exit } from '#interfaces';
 import { check, syscall } from '#simulator/tracer';
 import { CALL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
+import type { User } from '../machine/users.ts';
 import type { Thread } from './thread.ts';
 
 /** What belongs to the memory of a process. After `vfork`, parent and child share it. */
@@ -37,6 +39,9 @@ export class Process {
   /** The name of its program. */
   name: string;
   space: AddressSpace;
+  user: User;
+  /** Null: its parent is told. */
+  onExit: ((exit: Exit) => void) | null = null;
   /** Whether its parent waits for it to exec or exit. */
   holdsParent = false;
   isPaused = false;
@@ -53,6 +58,7 @@ export class Process {
     this.parent = parent;
     this.name = parent?.name ?? 'sh';
     this.space = { clockPage: parent?.space.clockPage ?? 0, futexes: new Map() };
+    this.user = parent?.user ?? host.root.user;
     host.processes.set(pid, this);
   }
 

@@ -24,6 +24,12 @@ export class Gaps {
     this.#gaps.set(sentence, { host: host.name, port: address.port });
   }
 
+  /** The thread opens a file that only the real /tmp has. */
+  noteUnseen({ host, process }: Thread, path: string): void {
+    const sentence = `${process.title} did not see ${JSON.stringify(path)}, because its /tmp has only what its command names`;
+    this.#gaps.set(sentence, { host: host.name, port: null });
+  }
+
   /** The main process of a host has ended with an error of its own. */
   noteFailure(host: string): void {
     this.#failedHosts.add(host);

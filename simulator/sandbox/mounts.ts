@@ -1,29 +1,62 @@
-import { mkdirSync } from 'node:fs';
-import { check, NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL } from '../linux.ts';
+import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { AT_FDCWD, check, NativeBuffer, syscall } from '#simulator/tracer';
+import { CALL, FLAG } from '../linux.ts';
 
-const [MS_BIND, MS_REC] = [0x1000, 0x4000];
+const MS = { RDONLY: 1, NOSUID: 2, NODEV: 4, NOEXEC: 8, REMOUNT: 32, BIND: 0x1000, REC: 0x4000 } as const;
 const MNT_DETACH = 2;
+const [OPEN_TREE_CLONE, AT_RECURSIVE] = [1, 0x8000];
+const O_PATH = 0x200000;
 const slotBytes = 4096;
 const texts = new NativeBuffer(4 * slotBytes);
 
 /** A file system in memory. Its inode numbers and the order in its directories repeat, which those of a real disk do not. */
-export function mountMemory(path: string): void {
-  mount('tmpfs', path, 0, 'size=16g,nr_inodes=1m,mode=755');
+export function mountMemory(path: string, mode: string = '755'): void {
+  mkdirSync(path, { recursive: true });
+  check(mount('tmpfs', path, 0, `size=16g,nr_inodes=1m,mode=${mode}`), `mounting ${path}`);
 }
 
 export function bindDirectory(from: string, to: string): void {
-  mount(from, to, MS_BIND | MS_REC, '');
+  mkdirSync(to, { recursive: true });
+  bind(from, to);
+}
+
+/** `to` exists, and is of the same kind as `from`. */
+export function bind(from: string, to: string): void {
+  check(mount(from, to, MS.BIND | MS.REC, ''), `mounting ${to}`);
+}
+
+export function makeReadOnly(path: string): void {
+  const flags = MS.REMOUNT | MS.BIND | MS.RDONLY | MS.NOSUID | MS.NODEV;
+  // An ordinary user must keep the flags that the machine has set.
+  if (mount('none', path, flags, '') < 0) check(mount('none', path, flags | MS.NOEXEC, ''), `protecting ${path}`);
+}
+
+/**
+ * Shows the folder `from` at `to`. Changes go to `upper` and `work` in the folder `layer`. False: the kernel refuses, for example because an
+ * ordinary user would see what lies under a mount in `from`.
+ */
+export function mountOverlay(from: string, to: string, layer: string): boolean {
+  const lower = openSync(from, O_PATH); // the options cannot have every character of a path
+  const options = `lowerdir=/proc/self/fd/${lower},upperdir=${layer}/upper,workdir=${layer}/work`;
+  const isMounted = [`${options},userxattr`, options].some((text) => mount('overlay', to, 0, text) === 0);
+  closeSync(lower);
+  return isMounted;
+}
+
+/** A copy of the mounts at `path` that hangs nowhere. So the paths of its files begin at its top, also for the supervisor. */
+export function detachedCopy(path: string): number {
+  const flags = OPEN_TREE_CLONE | AT_RECURSIVE | FLAG.CLOEXEC;
+  return check(syscall(CALL.open_tree, AT_FDCWD, textAt(0, path), flags), `copying the mounts of ${path}`);
 }
 
 export function unmount(path: string): void {
   check(syscall(CALL.umount2, textAt(0, path), MNT_DETACH), `unmounting ${path}`);
 }
 
-function mount(source: string, target: string, flags: number, options: string): void {
-  mkdirSync(target, { recursive: true });
-  const [from, to, type, data] = [source, target, 'tmpfs', options].map((text, slot) => textAt(slot, text));
-  check(syscall(CALL.mount, from, to, type, flags, data), `mounting ${target}`);
+/** A new file system has its type as its source. */
+function mount(source: string, target: string, flags: number, options: string): number {
+  const [from, to, data] = [source, target, options].map((text, slot) => textAt(slot, text));
+  return syscall(CALL.mount, from, to, from, flags, data);
 }
 
 /** The address of a C string, until the slot is used again. */

@@ -2,7 +2,7 @@
 import { constants } from 'node:fs';
 import { type Arguments, AT_FDCWD, lengthOf, pathAt, spansOf } from '#simulator/tracer';
 import { sectorBytes } from '../disk/file-content.ts';
-import { statusAt, withoutLinks } from '../disk/name-journal.ts';
+import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -25,7 +25,7 @@ export const fileWriteCalls: Handlers = handlers({
     if (file?.isFile === true && size >= 0) diskOf(thread, file)?.truncate(file, size, () => thread.execute());
   },
   truncate: (thread, { nameAt, size }) => {
-    const path = withoutLinks(pathAt(thread.tid, AT_FDCWD, nameAt), true);
+    const path = thread.host.root.outside(pathAt(thread.tid, AT_FDCWD, nameAt), true);
     const [{ disk }, file] = [thread.host, statusAt(path)];
     if (file?.isFile() === true && file.dev === disk?.device && size >= 0)
       disk.truncate({ inode: file.ino, path }, size, () => thread.execute());

@@ -5,12 +5,12 @@ import { type AnyArguments, type Arguments, AT_FDCWD, pathAt } from '#simulator/
 import { page } from '../clock/clock-code.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
-import { statusAt, withoutLinks } from '../disk/name-journal.ts';
+import { statusAt } from '../disk/name-journal.ts';
 import { ERROR, FLAG, MS } from '../linux.ts';
-import { machinePath, userId } from '../machine/machine-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
+import { temporaryEntry } from '../roots/machine-root.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
 import { touchFolderOf } from './names.ts';
 import { O_PATH } from './syncs.ts';
@@ -28,8 +28,6 @@ const lockAgainNs = 10 * MS;
 const lockWaiters = new WeakSet<Thread>();
 const realClock = new SystemClock();
 const realStartMs = realClock.wallMs();
-/** Files there are no inputs of the run. */
-const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/|\/node_modules\/))\//;
 
 export const fileCalls: Handlers = handlers({
   'open openat creat': open,
@@ -44,20 +42,29 @@ export const fileCalls: Handlers = handlers({
 });
 
 function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }: Arguments<'openat creat'>): void {
-  const { tid, host, process, world } = thread;
+  const { tid, host, process } = thread;
   const path = pathAt(tid, folder, nameAt);
-  const { disk } = host;
-  const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : withoutLinks(path, true);
+  const { disk, root } = host;
+  const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : root.outside(path, true);
   if (disk?.names.has(target) === true) return openOnDisk(thread, disk, target, flags);
   if (thread.callName !== 'creat' && isLog(thread, path)) {
     // The output is a file, but must behave as a pipe does: `>/dev/stderr` cuts nothing off.
     return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
-  const isInput = (flags & 3) === constants.O_RDONLY && !ownFiles.test(path);
-  if (isInput && !process.isController && machinePath(path) === path) world.files.add(path);
-  const changes = redirection(thread, path, (isInput ? seededLibrary(path) : null) ?? machinePath(path));
+  const isRead = (flags & 3) === constants.O_RDONLY;
+  if (isRead && !process.isController) host.noteInput(path);
+  if (isRead) noteUnseen(thread, path);
+  const changes = redirection(thread, path, (isRead ? seededLibrary(root, path) : null) ?? root.replacement(path));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
+}
+
+/** A node may miss a file that the real /tmp has. */
+function noteUnseen(thread: Thread, path: string): void {
+  const { root } = thread.host;
+  if (root.isContainer || temporaryEntry(path) === null || !existsSync(path) || existsSync(root.outside(path, true)))
+    return;
+  thread.world.gaps.noteUnseen(thread, path);
 }
 
 function openOnDisk(thread: Thread, disk: Disk, path: string, flags: number): void {
@@ -65,12 +72,11 @@ function openOnDisk(thread: Thread, disk: Disk, path: string, flags: number): vo
   if (before?.isFile() === true && (flags & constants.O_TRUNC) !== 0 && (flags & O_PATH) === 0)
     disk.truncate({ inode: before.ino, path }, 0, () => thread.execute());
   if ((flags & constants.O_CREAT) === 0 || existsSync(path) || thread.execute() < 0) return;
-  const target = withoutLinks(path, true); // a link may have led nowhere until now
-  const made = statusAt(target);
-  if (made === undefined || !disk.names.has(target)) return;
-  disk.names.recordNewFile(target, made.ino);
+  const made = statusAt(path);
+  if (made === undefined) return;
+  disk.names.recordNewFile(path, made.ino);
   disk.touch(made.ino);
-  touchFolderOf(disk, target);
+  touchFolderOf(disk, path);
 }
 
 /** Whether the path names a descriptor of the thread that leads to its log. */
@@ -81,13 +87,17 @@ function isLog(thread: Thread, path: string): boolean {
 }
 
 /** The changes that lead a call to the file that replaces `path`. Undefined: none does; null: it is hidden. */
-function redirection(thread: Thread, path: string, other = machinePath(path)): AnyArguments | undefined | null {
+function redirection(
+  thread: Thread,
+  path: string,
+  other = thread.host.root.replacement(path),
+): AnyArguments | undefined | null {
   if (other === null || other === path) return other === null ? null : undefined;
   thread.host.clock.page.bytes.write(`${other}\0`, page.path);
   return { nameAt: thread.process.space.clockPage + page.path };
 }
 
-/** Every file belongs to the one user. A file that has changed during the run shows virtual times. */
+/** Every file belongs to whoever asks. A file that has changed during the run shows virtual times. */
 function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'>): void {
   const { memory, host } = thread;
   const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
@@ -107,7 +117,8 @@ function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'
     status.setWord(at, seconds);
     status.setWord(at + 8, nanoseconds);
   }
-  for (const at of [stat.owner, stat.owner + 4]) status.view.setUint32(at, userId, true);
+  status.view.setUint32(stat.owner, thread.process.user.user[1], true);
+  status.view.setUint32(stat.owner + 4, thread.process.user.group[1], true);
   memory.write(resultAt, Buffer.from(status.bytes.subarray(0, stat.size)));
 }
 

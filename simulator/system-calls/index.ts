@@ -20,6 +20,7 @@ import { socketCalls } from './sockets.ts';
 import { syncCalls } from './syncs.ts';
 import { timeCalls } from './time.ts';
 import { timerCalls } from './timers.ts';
+import { userCalls } from './users.ts';
 import { writeCalls } from './writes.ts';
 
 /** Programs have a fallback for these, because older kernels lack them. */
@@ -35,7 +36,16 @@ const missingCalls: Handlers = {
  * Quiet calls take no time, never end a turn, and are not in the trace. So a run does not depend on how many folders a program searches,
  * or on whether it finds a cache.
  */
-const quiet = byNumber(fileCalls, mappingCalls, descriptorCalls, readCalls, execCalls, machineCalls, missingCalls);
+const quiet = byNumber(
+  fileCalls,
+  mappingCalls,
+  descriptorCalls,
+  readCalls,
+  execCalls,
+  machineCalls,
+  userCalls,
+  missingCalls,
+);
 const counted = byNumber(
   timeCalls,
   timerCalls,

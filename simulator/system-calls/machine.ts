@@ -1,7 +1,7 @@
-/** What programs ask about their machine and their user. */
+/** What programs ask about their machine. */
 import type { Arguments } from '#simulator/tracer';
 import { ERROR, MS, SECOND } from '../linux.ts';
-import { memoryBytes, userId } from '../machine/machine-files.ts';
+import { memoryBytes } from '../machine/machine-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
 
@@ -19,7 +19,7 @@ const randomBytesMax = 2 ** 25 - 1;
 export const machineCalls: Handlers = handlers({
   getrandom: (thread, { bufferAt, size }) => giveRandomBytes(thread, bufferAt, size),
   uname: (thread, { resultAt }) => {
-    const fields = ['Linux', thread.host.name, '6.1.0', '#1', 'x86_64', '(none)'];
+    const fields = ['Linux', thread.host.root.hostname, '6.1.0', '#1', 'x86_64', '(none)'];
     give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsFieldBytes, '\0')).join('')));
   },
   sysinfo: (thread, { resultAt }) => {
@@ -43,14 +43,6 @@ export const machineCalls: Handlers = handlers({
   'prlimit64 getrlimit setrlimit': giveLimit,
   getpriority: answering(20), // a nice value of 0
   'sched_setaffinity setpriority sched_setscheduler sched_setparam ioprio_set ioprio_get': answering(0),
-  'getuid geteuid getgid getegid': answering(userId),
-  'getresuid getresgid': (thread, { realAt, effectiveAt, savedAt }) => {
-    for (const address of [realAt, effectiveAt, savedAt]) thread.memory.writeInt(address, userId);
-    thread.answer(0);
-  },
-  // There is only one user.
-  'getgroups setgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid capset': answering(0),
-  'chown fchown lchown fchownat': answering(0),
   personality: (thread, { flags }) => (flags === -1 ? undefined : thread.answer(-ERROR.EPERM)),
 });
 

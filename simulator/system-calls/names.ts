@@ -2,9 +2,8 @@
 import { dirname } from 'node:path';
 import { AT_FDCWD, pathAt } from '#simulator/tracer';
 import type { Disk } from '../disk/disk.ts';
-import { statusAt, withoutLinks } from '../disk/name-journal.ts';
+import { statusAt } from '../disk/name-journal.ts';
 import { ERROR } from '../linux.ts';
-import { machinePath } from '../machine/machine-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
 
@@ -13,7 +12,7 @@ const RENAME_EXCHANGE = 2;
 export const nameCalls: Handlers = handlers({
   'mkdir mkdirat rmdir unlink unlinkat mknod mknodat link linkat symlink symlinkat': (thread, args) => {
     const path = pathAt(thread.tid, args.folder ?? AT_FDCWD, args.nameAt);
-    if (machinePath(path) !== path) thread.answer(-ERROR.EACCES);
+    if (thread.host.root.replacement(path) !== path) thread.answer(-ERROR.EACCES);
     else recordName(thread, path, null, false);
   },
   'rename renameat renameat2': (thread, { oldFolder = AT_FDCWD, oldNameAt, folder = AT_FDCWD, nameAt, flags = 0 }) =>
@@ -29,8 +28,8 @@ export function touchFolderOf(disk: Disk, path: string): void {
 }
 
 function recordName(thread: Thread, path: string, from: string | null, isExchange: boolean): void {
-  const { disk } = thread.host;
-  const [target, source] = [withoutLinks(path, false), from === null ? null : withoutLinks(from, false)];
+  const { disk, root } = thread.host;
+  const [target, source] = [root.outside(path, false), from === null ? null : root.outside(from, false)];
   if (disk?.names.has(target) !== true) return;
   if (from !== null) thread.host.announce('rename');
   const change = (): boolean => {

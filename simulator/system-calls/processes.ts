@@ -24,7 +24,7 @@ export const execCalls: Handlers = handlers({
   'execve execveat': (thread, { nameAt = 0 }) => {
     thread.mayEndOthers = true;
     // It may be a script, which the new process does not show as its program.
-    if (thread.callName === 'execve') thread.world.files.add(pathAt(thread.tid, AT_FDCWD, nameAt));
+    if (thread.callName === 'execve') thread.host.noteInput(pathAt(thread.tid, AT_FDCWD, nameAt));
   },
 });
 

@@ -29,9 +29,10 @@ export const mappingCalls: Handlers = handlers({
     else watch(thread, host.disk, file);
   },
   mprotect: (thread, { memoryAt, size }) => {
-    const { disk } = thread.host;
+    const { disk, root } = thread.host;
     if (!readingHosts.has(thread.host)) return;
-    for (const { device, inode, path } of sharedParts(thread, memoryAt, size)) {
+    for (const { device, inode, path: inside } of sharedParts(thread, memoryAt, size)) {
+      const path = root.outside(inside, false);
       if (device === disk?.device && statusAt(path)?.ino === inode) watch(thread, disk, { inode, path });
     }
   },

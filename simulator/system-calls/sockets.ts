@@ -46,7 +46,8 @@ export const socketCalls: Handlers = handlers({
     const { network } = thread.world;
     const path = unixPathAt(thread, args.addressAt, args.addressSize);
     const socket = network.socketOf(thread.inspect(args.descriptor));
-    if (socket === null && path !== null && thread.execute() === 0) network.unixPaths.add(path);
+    if (socket === null && path !== null && thread.execute() === 0)
+      network.unixPaths.add(thread.host.root.outside(path, true));
     onFreshSocket(bind)(thread, args);
   },
   listen: onFreshSocket((thread, { backlog }, socket, { copy }) =>
@@ -86,7 +87,9 @@ export const socketCalls: Handlers = handlers({
 /** @throws Refusal if the address is the path of a unix socket of the real machine */
 export function checkUnixAddress(thread: Thread, address: number, size: number): void {
   const path = unixPathAt(thread, address, size);
-  if (path === null || thread.world.network.unixPaths.has(path) || statusAt(path) === undefined) return;
+  if (path === null || thread.host.root.isContainer) return;
+  const outside = thread.host.root.outside(path, true);
+  if (thread.world.network.unixPaths.has(outside) || statusAt(outside)?.isSocket() !== true) return;
   throw thread.refusal(`connects to ${JSON.stringify(path)}, which is outside the simulated cluster`);
 }
 

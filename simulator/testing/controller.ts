@@ -1,7 +1,8 @@
 /**
  * The controller of the test programs. It starts one command on n1, and ends with it. Programs inject faults themselves: they send a
- * request as a line of JSON to `port`, and get the answer of the supervisor.
+ * request as a line of JSON to `port`, and get the answer of the supervisor. `read` gives them a file or folder of another node.
  */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { ask } from '../control/ask.ts';
@@ -15,8 +16,8 @@ const [begin, command] = JSON.parse(process.argv[2] ?? '') as [
 
 createServer((socket) => {
   createInterface({ input: socket }).once('line', (line) => {
-    const [name, ...values] = JSON.parse(line) as [keyof Control, ...Parameters<Control[keyof Control]>];
-    socket.end(JSON.stringify(ask(name, ...values)));
+    const [name, ...values] = JSON.parse(line) as [keyof Control | 'read', ...Parameters<Control[keyof Control]>];
+    socket.end(JSON.stringify(name === 'read' ? read(String(values[0])) : ask(name, ...values)));
   });
 }).listen(port, '0.0.0.0', () => {
   ask('begin', ...begin);
@@ -28,3 +29,8 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   ask('tell', event);
   if (event.kind === 'exited' && event.node === 'n1') process.exit(0);
 });
+
+function read(path: string): unknown {
+  if (statSync(path).isFile()) return readFileSync(path, 'utf8');
+  return Object.fromEntries(readdirSync(path).map((name) => [name, read(`${path}/${name}`)]));
+}

@@ -106,6 +106,10 @@ const signatures = {
   setrlimit: 'int resource',
   prlimit64: 'int pid, int resource, ptr valueAt, ptr oldAt',
   'getresuid getresgid': 'ptr realAt, ptr effectiveAt, ptr savedAt',
+  'setuid setgid': 'int id',
+  'setreuid setregid': 'int real, int effective',
+  'setresuid setresgid': 'int real, int effective, int saved',
+  'getgroups setgroups': 'int count, ptr listAt',
 } as const;
 
 type NamesIn<Signature> = Signature extends `${infer First}, ${infer Rest}`

@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import { callTable, type Words } from './call-numbers.ts';
 
 const ownCalls = `
-  read write open close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 poll epoll_create1 epoll_ctl epoll_wait
+  read write open close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 poll chroot epoll_create1 open_tree setns unshare epoll_ctl epoll_wait
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
   execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu

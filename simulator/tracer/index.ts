@@ -3,7 +3,7 @@ export { type AnyArguments, type Arguments, placeOf } from './call-arguments.ts'
 export { callName, callNumber, callNumbers } from './call-numbers.ts';
 export { ERRNO, SIGNAL, SYS } from './constants.ts';
 export { Injector } from './injector.ts';
-export { launch, type Program } from './launch.ts';
+export { launch, NoProgram, type Program } from './launch.ts';
 export { RemoteMemory } from './memory.ts';
 export { check, letSignalInterrupt, NativeBuffer, syscall } from './native.ts';
 export {

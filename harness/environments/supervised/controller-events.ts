@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import type { Exit } from '#interfaces';
+import type { Command, Exit } from '#interfaces';
 import { ask, type ControllerEvent } from '#simulator';
 import { NodeListeners } from '../node-listeners.ts';
 
@@ -9,6 +9,9 @@ export class ControllerEvents {
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
+  /** The commands beside nodes whose end has not been reported, by number. */
+  readonly #executions = new Map<number, (exit: Exit) => void>();
+  #executionCount = 0;
   /** For each node, the wait for the hit of a rule. */
   readonly #hits = new Map<string, PromiseWithResolvers<void>>();
 
@@ -17,6 +20,7 @@ export class ControllerEvents {
       const event = JSON.parse(line) as ControllerEvent;
       if (event.kind === 'stop') this.#stop.abort();
       else if (event.kind === 'exited') this.#running.get(event.node)?.shift()?.(event.exit);
+      else if (event.kind === 'executed') this.#executions.get(event.number)?.(event.exit);
       else if (event.kind === 'hit') this.#takeHit(event.node);
       else this.listeners.emit(event);
     });
@@ -30,6 +34,23 @@ export class ControllerEvents {
   /** Call it once for each start. */
   exitOf(node: string): Promise<Exit> {
     return new Promise((resolve) => this.#running.set(node, [...(this.#running.get(node) ?? []), resolve]));
+  }
+
+  /** Runs a command beside a running node. `exit` null: it was killed after `timeoutMs`. */
+  async execute(
+    node: string,
+    command: Command,
+    timeoutMs: number,
+  ): Promise<Readonly<{ exit: Exit | null; output: string }>> {
+    const number = this.#executionCount++;
+    const { promise, resolve } = Promise.withResolvers<Exit | null>();
+    const timer = setTimeout(resolve, timeoutMs, null);
+    this.#executions.set(number, resolve);
+    ask('execute', node, command, number);
+    const exit = await promise;
+    clearTimeout(timer);
+    this.#executions.delete(number);
+    return { exit, output: ask('endExecution', number) };
   }
 
   /** Resolves when the first rule of the node has a hit, or its rules are disarmed. */

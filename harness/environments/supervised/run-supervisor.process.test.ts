@@ -1,7 +1,7 @@
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -83,6 +83,14 @@ describe.skipIf(isSupervisorAbsent)('a simulation', () => {
       kind: 'refused',
       sentence: expect.stringMatching(/^python\S* on n1 uses multicast/),
     });
+  });
+
+  test('lets no write of a node reach the machine', async () => {
+    const name = `ballotproof-written-${process.pid}`;
+    const paths = ['/tmp', '/var/tmp', '/var', homedir(), programs].map((folder) => join(folder, name));
+    using run = await call(['write_files', ...paths]);
+    expect(run.logs[0]).toBe('written\n');
+    expect(paths.filter((path) => existsSync(path))).toEqual([]);
   });
 
   test('refuses a unix socket of the real machine', async () => {

@@ -56,7 +56,7 @@ def start(node, function, *arguments):
 
 def log_of(node):
     ask('saveLog', node)
-    return text_of(f'../{node}/node.log')
+    return ask('read', f'/run/ballotproof/run/nodes/{node}/node.log')
 
 
 def text_of(path):

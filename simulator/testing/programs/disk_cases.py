@@ -21,6 +21,10 @@ def contents(folder='data'):
     return found
 
 
+def data_of(node):
+    return ask('read', f'/run/ballotproof/run/nodes/{node}/data')
+
+
 def reset(**files):
     for entry in os.scandir('data'):
         shutil.rmtree(entry) if entry.is_dir(follow_symlinks=False) else os.unlink(entry)
@@ -255,9 +259,9 @@ def test_a_mapping_outlives_the_process_that_made_it():
         time.sleep(0.5)
         start('n2', write_mapped_in_child)
         time.sleep(1)
-        equal(contents('../n2/data'), {'a': 'new'})
+        equal(data_of('n2'), {'a': 'new'})
         ask('losePower', 'n2', False)
-        return contents('../n2/data')
+        return data_of('n2')
 
     assert any(left() == {'a': 'old'} for _ in range(12))
 
@@ -435,7 +439,7 @@ def test_a_node_halts_just_before_or_after_a_call():
         equal(ask('hits', 'n2')[0]['count'], 1)
         ask('signal', 'n2', 'SIGKILL')
         ask('losePower', 'n2', keeps_names)
-        equal((kind, outcome, contents('../n2/data')), (kind, outcome, left))
+        equal((kind, outcome, data_of('n2')), (kind, outcome, left))
 
 
 run(globals())

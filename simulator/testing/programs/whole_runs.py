@@ -57,6 +57,13 @@ def list_descriptors():
     say(*(descriptor for descriptor in range(1024) if error_of(os.fstat, descriptor) is None))
 
 
+def write_files(*paths):
+    for path in paths:
+        with open(path, 'w') as file:
+            file.write('text')
+    say('written')
+
+
 def dial_unix(path):
     socket.socket(socket.AF_UNIX).connect(path)
 

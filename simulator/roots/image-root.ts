@@ -1,0 +1,78 @@
+import { existsSync } from 'node:fs';
+import { invariant, pathInRoot } from '#foundation';
+import type { Host } from '../machine/host.ts';
+import { userIn } from '../machine/users.ts';
+import { nodePlaces } from '../places.ts';
+import type { Container, ContainerMount } from '../protocol.ts';
+import { Refusal } from '../refusals/refusal.ts';
+import { copyFiles } from './copy-files.ts';
+import { isInside } from './file-tree.ts';
+import { NodeRoot } from './node-root.ts';
+
+/** The root of a node that runs an image, with its volumes and its user. */
+export class ImageRoot extends NodeRoot {
+  override readonly isContainer = true;
+  override readonly origin: string;
+  /** The real files and folders that it shows, by their path inside. */
+  readonly #real = new Map<string, string>();
+
+  /** A folder that is on the disk already keeps its files. @throws Refusal */
+  constructor(host: Host, { image, hostname, user, folder, mounts, files }: Container) {
+    super(host);
+    const { tree } = this;
+    this.origin = image;
+    this.hostname = hostname;
+    this.workingFolder = folder;
+    tree.show(this.#source(image), '/');
+    try {
+      this.addKernel();
+      for (const mount of mounts.toSorted((one, other) => one.target.length - other.target.length)) this.#mount(mount);
+      this.addPlaces();
+      for (const [path, text] of Object.entries(files)) tree.write(path, text);
+    } catch (error) {
+      const why = String(error instanceof Error ? error.message : error).replaceAll(tree.top, '');
+      throw new Refusal(`the files of ${host.name} cannot be put together (${why})`);
+    }
+    this.user = userIn((path) => tree.outside(path), user, host.name);
+  }
+
+  /** The image has its own files in /etc. */
+  override replacement(path: string): string | null {
+    return path.startsWith('/etc/') ? path : super.replacement(path);
+  }
+
+  input(path: string): string | null {
+    const [at, real] = [...this.#real].findLast(([folder]) => path === folder || isInside(path, folder)) ?? [];
+    return at === undefined ? null : real + path.slice(at.length);
+  }
+
+  beginLife(): void {
+    this.loseMemory();
+  }
+
+  #mount(mount: ContainerMount): void {
+    const { tree, host } = this;
+    const at = pathInRoot(tree.top, mount.target);
+    if (mount.kind === 'memory') {
+      this.inMemory.push(at);
+      this.elsewhere = [[at, tree.top + at], ...this.elsewhere];
+      return tree.memory(at, '1777');
+    }
+    const source = mount.source === undefined ? null : this.#source(mount.source);
+    if (source !== null) this.#real.set(at, source);
+    const { volumes } = host.world;
+    const path = mount.kind === 'disk' ? `${nodePlaces(host.name).data}/${mount.name}` : volumes.outside(mount.name);
+    if (!existsSync(path)) {
+      if (mount.kind === 'volume' && source !== null) volumes.show(source, mount.name);
+      else copyFiles(source ?? tree.outside(at), path);
+    }
+    tree.bind(path, at, { isReadOnly: mount.kind === 'volume' && mount.isReadOnly });
+    this.elsewhere = [[at, path], ...this.elsewhere];
+  }
+
+  #source(key: string): string {
+    const path = this.host.world.request.sources[key];
+    invariant(path !== undefined, 'the request has each source of a container', { key });
+    return path;
+  }
+}

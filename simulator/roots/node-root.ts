@@ -1,0 +1,111 @@
+import { closeSync, existsSync, openSync, readdirSync, rmSync } from 'node:fs';
+import { orElse, pathInRoot } from '#foundation';
+import type { Command } from '#interfaces';
+import { check, type Injector } from '#simulator/tracer';
+import { CALL } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
+import { machinePath } from '../machine/machine-files.ts';
+import { type User, usualUser } from '../machine/users.ts';
+import { nodePlaces, places } from '../places.ts';
+import { detachedCopy } from '../sandbox/mounts.ts';
+import { FileTree, isInside } from './file-tree.ts';
+import { isKernelPath, type Root } from './root.ts';
+
+const CLONE_NEWIPC = 0x8000000;
+const devices = ['null', 'zero', 'full', 'random', 'urandom', 'tty'];
+const descriptorLinks = { fd: '', stdin: '/0', stdout: '/1', stderr: '/2' } as const;
+
+let roots = 0;
+
+/** The private root of a node. It lasts over restarts, and nothing in it reaches the real machine, except the node's directory in the run. */
+export abstract class NodeRoot implements Root {
+  readonly isContainer: boolean = false;
+  readonly origin: string = '';
+  hostname: string;
+  user: User = usualUser;
+  protected readonly host: Host;
+  protected readonly tree: FileTree;
+  /** The folders that the supervisor knows by another path, such as those of the disk. The innermost come first. */
+  protected elsewhere: readonly (readonly [string, string])[];
+  /** The folders that are empty after a restart of the machine. */
+  protected readonly inMemory: string[] = ['/dev/shm'];
+  protected workingFolder: string;
+  #detached: number | null = null;
+  #ipcNamespace: number | null = null;
+
+  constructor(host: Host) {
+    const { own, data, directory } = nodePlaces(host.name);
+    this.host = host;
+    this.hostname = host.name;
+    this.tree = new FileTree(`${own}/root-${roots++}`);
+    this.elsewhere = [[data, data]];
+    this.workingFolder = directory;
+  }
+
+  abstract input(path: string): string | null;
+
+  abstract beginLife(command: Command): void;
+
+  replacement(path: string): string | null {
+    return machinePath(path);
+  }
+
+  outside(path: string, follows: boolean): string {
+    if (isKernelPath(path)) return path;
+    const found = pathInRoot(this.tree.top, path, follows);
+    const [at, known] = this.elsewhere.find(([folder]) => found === folder || isInside(found, folder)) ?? [];
+    return at === undefined ? this.tree.top + found : known + found.slice(at.length);
+  }
+
+  enter(injector: Injector, pid: number): void {
+    const text = (path: string): number => injector.place(Buffer.from(`${path}\0`));
+    if (this.#ipcNamespace === null) {
+      check(injector.call(CALL.unshare, CLONE_NEWIPC), 'making a namespace for shared memory');
+      this.#ipcNamespace = openSync(`/proc/${pid}/ns/ipc`, 'r');
+    } else {
+      const namespace = check(injector.call(CALL.open, text(`/proc/1/fd/${this.#ipcNamespace}`), 0), 'open');
+      check(injector.call(CALL.setns, namespace, CLONE_NEWIPC), 'joining the namespace for shared memory');
+      injector.call(CALL.close, namespace);
+    }
+    this.#detached ??= detachedCopy(this.tree.top);
+    check(injector.call(CALL.chroot, text(`/proc/1/fd/${this.#detached}`)), 'chroot');
+    this.tree.folder(this.workingFolder); // the node may have removed it
+    check(injector.call(CALL.chdir, text(this.workingFolder)), 'chdir');
+  }
+
+  loseMemory(): void {
+    if (this.#ipcNamespace !== null) closeSync(this.#ipcNamespace);
+    this.#ipcNamespace = null;
+    for (const folder of this.inMemory.map((path) => this.tree.outside(path))) {
+      for (const name of readdirSync(folder)) {
+        // What is mounted in it stays.
+        orElse(() => rmSync(`${folder}/${name}`, { recursive: true, force: true }), undefined);
+      }
+    }
+  }
+
+  /** Call it after a new mount, while the node is down. */
+  protected noteMount(): void {
+    if (this.#detached !== null) closeSync(this.#detached);
+    this.#detached = null;
+  }
+
+  /** Adds the files of the kernel. */
+  protected addKernel(): void {
+    const { tree } = this;
+    tree.bind('/proc', '/proc');
+    tree.memory('/sys');
+    tree.memory('/dev');
+    for (const name of devices) if (existsSync(`/dev/${name}`)) tree.bind(`/dev/${name}`, `/dev/${name}`);
+    for (const [name, number] of Object.entries(descriptorLinks)) tree.link(`/dev/${name}`, `/proc/self/fd${number}`);
+    tree.memory('/dev/shm', '1777');
+  }
+
+  /** Adds what the supervisor shares with the node. */
+  protected addPlaces(): void {
+    const { tree, host } = this;
+    tree.memory(places.root);
+    for (const path of [nodePlaces(host.name).directory, host.clock.path]) tree.bind(path, path);
+    tree.bind(places.staged, places.staged, { isReadOnly: true });
+  }
+}
