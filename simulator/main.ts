@@ -3,6 +3,8 @@ import { NativeBuffer, syscall } from '#simulator/tracer';
 import { CommandInput } from './control/command-input.ts';
 import { Controller, tellCommand } from './control/control.ts';
 import { CALL, MS, SECOND } from './linux.ts';
+import { lowLimits } from './machine/limits.ts';
+import { seenProcessor, trapOwnCpuid } from './machine/processor.ts';
 import { killProcesses } from './processes/lifecycle.ts';
 import type { EndReason } from './protocol.ts';
 import { Refusal } from './refusals/refusal.ts';
@@ -29,6 +31,7 @@ const memoryBytes: number[] = [];
 
 every(lookEveryNs, lookOutside);
 every(60 * SECOND, () => memoryBytes.push(process.memoryUsage.rss()));
+trapOwnCpuid();
 const reason = run();
 for (const host of world.hosts) killProcesses([...host.processes.values()]);
 for (const host of world.hosts) host.log.save();
@@ -43,6 +46,7 @@ tellCommand({
   cpuMs: cpuMs(),
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
+  machine: { processor: seenProcessor, lowLimits },
   gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
 });
 process.exit(0);
@@ -59,6 +63,7 @@ function run(): EndReason {
 }
 
 function lookOutside(): void {
+  trapOwnCpuid();
   if (input.look().hasEnded) world.end ??= { kind: 'abandoned' };
   if (input.takeStop()) world.control.send({ kind: 'stop' });
   core.reconsider(() => world.hosts.flatMap((host) => Array.from(host.threads(), ({ tid }) => tid)));

@@ -6,12 +6,14 @@ export const supervisorProgram: URL = moduleUrl('simulator/main.ts');
 const root = '/run/ballotproof';
 
 /** The paths inside a simulation. They are the same in every run, because programs see them. */
-export const places: Readonly<Record<'root' | 'run' | 'home' | 'packages' | 'staged', string>> = {
+export const places: Readonly<Record<'root' | 'run' | 'home' | 'project' | 'packages' | 'staged', string>> = {
   root,
   /** The directory of the run. */
   run: `${root}/run`,
   /** A link to the home directory of the user. */
   home: `${root}/home`,
+  /** Shows the project of the definition. */
+  project: `${root}/project`,
   /** Shows `packagesFolder`. */
   packages: `${root}/node_modules`,
   /** Files that replace those of the machine, under their own paths. */

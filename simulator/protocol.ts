@@ -64,6 +64,8 @@ export type SimulationEnd = Readonly<{
   memoryBytes: readonly number[];
   /** The programs that ran, and the files outside the run that they opened for reading. */
   files: readonly string[];
+  /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
+  machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
 }>;
 

@@ -35,6 +35,8 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   const storedCommit = isObject(results) ? String(results['commit']) : String(commit);
   const versions = [
     ['the kernel', before.machine.kernel, now.machine.kernel],
+    ['the processor', before.machine.processor, now.machine.processor],
+    ['the list of low hard limits', ...[before, now].map(({ machine }) => machine.lowLimits?.join(' ') || 'empty')],
     ['Node', before.machine.node, now.machine.node],
     ["Ballotproof's commit", storedCommit, String(commit)],
   ];

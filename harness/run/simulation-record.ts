@@ -7,7 +7,7 @@ import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
-export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' | 'gaps'> &
+export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' | 'gaps' | 'machine'> &
   Readonly<{
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
@@ -18,7 +18,8 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. */
     variables: Readonly<Record<string, string>>;
-    machine: Readonly<{ kernel: string; node: string }>;
+    /** Runs of earlier releases lack `processor` and `lowLimits`. */
+    machine: Readonly<{ kernel: string; node: string } & Partial<SimulationEnd['machine']>>;
   }>;
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
@@ -44,7 +45,7 @@ export async function simulationRecord(
     model: simulationModel,
     ...figures,
     ...(notable.length > 0 && { gaps: notable }),
-    machine: { kernel: release(), node: process.version },
+    machine: { kernel: release(), node: process.version, ...figures.machine },
     variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)])),
     files,
   };

@@ -17,6 +17,7 @@ import { type Root, supervisorRoot } from '../roots/root.ts';
 import type { Stall } from '../stalls/stall.ts';
 import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
+import { FileIdentities } from './file-identities.ts';
 import { HostLog } from './host-log.ts';
 
 const clockStepNs = 100;
@@ -40,6 +41,7 @@ export class Host {
   readonly disk: Disk | null;
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
+  readonly identities: FileIdentities = new FileIdentities();
   readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
   readonly rng: Rng;

@@ -1,17 +1,21 @@
-import { constants, readFileSync, readlinkSync } from 'node:fs';
+import { constants, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { check, Injector, resumeUntilReturn, waitFor } from '#simulator/tracer';
 import { patchCode, readVdso } from '#simulator/tracer/vdso';
 import { page, virtualVdso } from '../clock/clock-code.ts';
 import { MAP_SHARED, READ_AND_WRITE } from '../clock/host-clock.ts';
 import { CALL } from '../linux.ts';
+import { trapCpuid } from '../machine/processor.ts';
 import { seedProgram } from '../machine/random-device.ts';
+import { fixFirstStack } from './first-stack.ts';
 import type { Thread } from './thread.ts';
 
-const [AT_ENTRY, AT_RANDOM] = [9n, 25n];
+/** The clock page lies at such an address, and its mapping fills the gap up to the vDSO. So the size of that does not move the libraries. */
+const roundAddress = 2 ** 20;
+const vdsoDataBytesMax = 2 ** 16;
 const codeSegment = { offset: 136, of64Bits: 0x33 } as const;
 
-/** At an exec event: gives the new program the virtual clocks, and random bytes from the seed. */
+/** At an exec event: gives the new program the virtual clocks and processor, and random bytes from the seed. */
 export function prepareProgram(thread: Thread): void {
   const { tid, process, host } = thread;
   resumeUntilReturn(tid);
@@ -28,18 +32,15 @@ export function prepareProgram(thread: Thread): void {
     injector.call(CALL.open, injector.place(Buffer.from(`${host.clock.path}\0`)), constants.O_RDWR),
     'open',
   );
-  const clockPage = check(injector.call(CALL.mmap, 0, page.size, READ_AND_WRITE, MAP_SHARED, file, 0), 'mmap');
-  injector.call(CALL.close, file);
-  injector.restore();
   const vdso = readVdso(tid);
+  const round = Math.floor((vdso.address - vdsoDataBytesMax) / roundAddress) * roundAddress;
+  const size = Math.max(page.size, vdso.dataAddress - round);
+  const clockPage = check(injector.call(CALL.mmap, 0, size, READ_AND_WRITE, MAP_SHARED, file, 0), 'mmap');
+  injector.call(CALL.close, file);
+  trapCpuid(injector);
+  injector.restore();
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));
-
-  const vector = readFileSync(`/proc/${tid}/auxv`);
-  for (let at = 0; at < vector.length; at += 16) {
-    const [kind, value] = [vector.readBigUInt64LE(at), Number(vector.readBigUInt64LE(at + 8))];
-    if (kind === AT_RANDOM) thread.memory.write(value, host.randomBytes(16));
-    if (kind === AT_ENTRY) seedProgram(tid, `${host.root.origin}:${program}`, value);
-  }
+  seedProgram(tid, `${host.root.origin}:${program}`, fixFirstStack(thread));
   host.streams.forgetAll();
   process.space = { clockPage, futexes: new Map() };
   process.wakeParent();

@@ -1,13 +1,13 @@
 import { closeSync, mkdirSync, openSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { NativeBuffer, syscall } from '#simulator/tracer';
+import { syscall } from '#simulator/tracer';
 import { CALL } from '../linux.ts';
+import { resetLimits } from '../machine/limits.ts';
 import { machineFiles } from '../machine/machine-files.ts';
 import { packagesFolder, places } from '../places.ts';
 import type { SimulationRequest } from '../protocol.ts';
 import { bindDirectory, mountMemory } from './mounts.ts';
 
-const RLIMIT = { STACK: 3, CORE: 4 } as const;
 const F_SETFD = 2;
 const FD_CLOEXEC = 1;
 
@@ -28,19 +28,11 @@ export function prepareSandbox({ directory, home, nodes, networks }: SimulationR
   }
   withholdDescriptors();
   process.umask(0o022);
-  setSoftLimit(RLIMIT.STACK, 8 * 2 ** 20); // it decides where libraries are mapped
-  setSoftLimit(RLIMIT.CORE, 0);
+  resetLimits();
 }
 
 /** The user's shell may leave descriptors open. A node could reach the real machine through them. */
 function withholdDescriptors(): void {
   for (const descriptor of readdirSync('/proc/self/fd').map(Number))
     if (descriptor > 2) syscall(CALL.fcntl, descriptor, F_SETFD, FD_CLOEXEC);
-}
-
-function setSoftLimit(resource: number, value: number): void {
-  const limits = new NativeBuffer(16);
-  syscall(CALL.prlimit64, 0, resource, 0, limits.address);
-  limits.setWord(0, value);
-  syscall(CALL.prlimit64, 0, resource, limits.address, 0);
 }

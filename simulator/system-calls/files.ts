@@ -1,7 +1,7 @@
 /** Opening files, asking about them, and locking them. */
 import { constants, existsSync } from 'node:fs';
 import { SystemClock } from '#foundation';
-import { type AnyArguments, type Arguments, AT_FDCWD, pathAt } from '#simulator/tracer';
+import { type AnyArguments, type Arguments, AT_FDCWD, NativeBuffer, pathAt } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
@@ -16,6 +16,7 @@ import { touchFolderOf } from './names.ts';
 import { O_PATH } from './syncs.ts';
 
 const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], size: 144 } as const;
+const status = new NativeBuffer(stat.size);
 /** The real number depends on the other mounts of the machine. This one is of a range for local use. */
 const diskDevice = 240 * 256;
 const LOCK_NB = 4;
@@ -103,12 +104,15 @@ function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'
   const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
   if (changes === null) return thread.answer(-ERROR.ENOENT);
   if (thread.execute(changes) < 0) return;
-  const status = memory.peek(resultAt, stat.size);
+  status.bytes.set(memory.read(resultAt, stat.size));
   const isOnDisk = status.word(stat.device) === host.disk?.device;
   const writtenAtNs = isOnDisk ? host.disk?.writtenAtNs.get(status.word(stat.inode)) : 0;
   if (isOnDisk) {
     status.setWord(stat.device, diskDevice);
     status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
+  } else {
+    const changedMs = status.word(stat.times[2]) * 1000 + status.word(stat.times[2] + 8) / MS;
+    host.identities.disguise(thread, status, changedMs < realStartMs - 20);
   }
   const [seconds, nanoseconds] = timeWords(writtenAtNs ?? 0, 1, host.clock.epochSeconds);
   for (const at of stat.times) {

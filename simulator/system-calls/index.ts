@@ -5,6 +5,7 @@ import { countCall } from './count-call.ts';
 import { descriptorCalls } from './descriptors.ts';
 import { fileWriteCalls } from './file-writes.ts';
 import { fileCalls } from './files.ts';
+import { folderCalls } from './folders.ts';
 import { futexCalls } from './futex.ts';
 import { answering, answerMissing, type Handler, type Handlers } from './handlers.ts';
 import { ipcCalls } from './ipc.ts';
@@ -38,6 +39,7 @@ const missingCalls: Handlers = {
  */
 const quiet = byNumber(
   fileCalls,
+  folderCalls,
   mappingCalls,
   descriptorCalls,
   readCalls,

@@ -1,18 +1,10 @@
 /** What programs ask about their machine. */
-import type { Arguments } from '#simulator/tracer';
 import { ERROR, MS, SECOND } from '../linux.ts';
+import { giveLimit } from '../machine/limits.ts';
 import { memoryBytes } from '../machine/machine-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { answering, type Handlers, handlers } from './handlers.ts';
 
-const RLIMIT_NOFILE = 7;
-/** The limits that are settings of the machine, with their values here. The real ones stay as they are. */
-const limits: ReadonlyMap<number, number> = new Map([
-  [RLIMIT_NOFILE, 65_536],
-  [6, 65_536], // processes
-  [8, 8 * 2 ** 20], // locked memory
-  [11, 65_536], // pending signals
-]);
 const utsFieldBytes = 65;
 const randomBytesMax = 2 ** 25 - 1;
 
@@ -54,12 +46,5 @@ export function giveRandomBytes(thread: Thread, address: number, wanted: number)
 
 function give(thread: Thread, address: number, bytes: Buffer): void {
   if (address !== 0) thread.memory.write(address, bytes);
-  thread.answer(0);
-}
-
-function giveLimit(thread: Thread, { resource, oldAt = 0 }: Arguments<'getrlimit setrlimit'>): void {
-  const limit = limits.get(resource);
-  if (limit === undefined) return;
-  if (oldAt !== 0) thread.memory.writeWords(oldAt, limit, limit);
   thread.answer(0);
 }

@@ -1,5 +1,5 @@
 /** Reading. A read of a file is quiet; one of a stream counts, and may wait. */
-import type { Arguments } from '#simulator/tracer';
+import { type AnyArguments, type Arguments, spansOf } from '#simulator/tracer';
 import { controlDescriptor } from '../control/ask.ts';
 import { watchedCalls } from '../disk/read-watch.ts';
 import { ERROR, MESSAGE, POLL, pollNow } from '../linux.ts';
@@ -24,6 +24,9 @@ export const readCalls: Handlers = handlers({
   },
   readv: read,
   [watchedCalls]: runInKernel, // `ReadWatch.note` has seen them
+  'pread64 preadv': (thread, args) => {
+    if (thread.inspect(args.descriptor)?.isRandom === true) readRandom(thread, args);
+  },
   recvfrom: (thread, args) => receive(thread, args, args.addressAt === 0 ? 0 : args.addressSizeAt),
   recvmsg: (thread, args) =>
     receive(thread, args, thread.memory.readWord(args.messageAt) === 0 ? 0 : args.messageAt + 8),
@@ -48,16 +51,12 @@ function receive(thread: Thread, args: Arguments<'recvfrom recvmsg recvmmsg'>, s
 }
 
 function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg recvmmsg'>): void {
-  const { descriptor, bufferAt = 0, size = 0, flags = 0 } = args;
+  const { descriptor, size = 0, flags = 0 } = args;
   const { streams } = thread.host;
   const known = streams.of(thread.process, descriptor);
   if (known !== undefined && !mayFail(known.socket)) return countRead(thread);
   const stream = thread.inspect(descriptor);
-  if (stream?.isRandom === true) {
-    if (thread.callName !== 'read')
-      throw thread.refusal(`reads random bytes with ${thread.callName}, which is not simulated`);
-    return giveRandomBytes(thread, bufferAt, size);
-  }
+  if (stream?.isRandom === true) return readRandom(thread, args);
   if (stream === null || !stream.isStream) return;
   countRead(thread);
   const signals = stream.isSocket ? undefined : signalFiles.of(stream.copy);
@@ -73,6 +72,11 @@ function read(thread: Thread, args: Arguments<'read readv recvfrom recvmsg recvm
     throw thread.refusal('uses MSG_WAITALL in a way that is not simulated');
   const hasEnded = (): boolean => pollNow([{ descriptor: stream.copy, events: POLL.READ_HANG_UP }]) > 0;
   thread.waitUntil({ ...wait, isReady: () => stream.unreadBytes >= size || hasEnded() });
+}
+
+function readRandom(thread: Thread, args: AnyArguments): void {
+  const [first = { address: 0, length: 0 }] = spansOf(thread.memory, args).filter(({ length }) => length > 0);
+  giveRandomBytes(thread, first.address, first.length); // a read may be short
 }
 
 function countRead(thread: Thread): void {

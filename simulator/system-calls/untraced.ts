@@ -7,7 +7,7 @@ const untraced = callNumbers(`
   munmap madvise mremap brk mincore mlock mlock2 munlock mlockall munlockall membarrier
   mbind get_mempolicy set_mempolicy memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmctl shmdt
   dup pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl
-  lseek pread64 preadv getdents getdents64 readlink readlinkat access faccessat faccessat2 getcwd chdir fchdir statfs fstatfs
+  lseek pread64 preadv readlink readlinkat access faccessat faccessat2 getcwd chdir fchdir
   fadvise64 readahead umask chmod fchmod fchmodat fchmodat2 utime utimes utimensat futimesat
   getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr
   arch_prctl prctl set_tid_address set_robust_list get_robust_list seccomp clock_getres capget
@@ -24,7 +24,10 @@ const mappings = [
   { call: callNumber('mprotect'), argument: 'protection', bits: PROT_WRITE },
 ] as const;
 
-export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings] };
+/** These may read /dev/urandom. Programs that read their data in this way would be slowed by a stop at every offset. */
+const firstBytes = callNumbers('pread64 preadv').map((call) => ({ call, argument: 'offset' }) as const);
+
+export const callFilter: Filter = { untraced, untracedWithZero: [...looks, ...mappings], tracedWithZero: firstBytes };
 
 /** Only files take `pwrite64`, and the clients have no simulated disk. The controller writes the history with it. */
 export const clientFilter: Filter = { ...callFilter, untraced: [...untraced, callNumber('pwrite64')] };

@@ -5,11 +5,15 @@ import { check } from './native.ts';
 
 /**
  * The system calls that stop a thread for the tracer: those in `traced`, or all but `untraced`. Without the tracer they fail with ENOSYS.
- * `untracedWithZero`: calls that also pass if an `int` argument is 0, or has none of the `bits`.
+ * `untracedWithZero`: calls that also pass if an `int` argument is 0, or has none of the `bits`. `tracedWithZero`: calls that stop only then.
  */
 export type Filter =
   | Readonly<{ traced: readonly number[] }>
-  | Readonly<{ untraced: readonly number[]; untracedWithZero?: readonly CallArgument[] }>;
+  | Readonly<{
+      untraced: readonly number[];
+      untracedWithZero?: readonly CallArgument[];
+      tracedWithZero?: readonly CallArgument[];
+    }>;
 
 export type CallArgument = Readonly<{ call: number; argument: ArgumentName; bits?: number }>;
 
@@ -26,7 +30,10 @@ export function installFilter(injector: Injector, filter: Filter): void {
     ...('traced' in filter
       ? [...filter.traced.flatMap((call) => rule(call, VERDICT.TRACE)), instruction(BPF.RETURN, VERDICT.ALLOW)]
       : [
-          ...(filter.untracedWithZero ?? []).flatMap(ruleWithZero),
+          ...(filter.untracedWithZero ?? []).flatMap((one) => ruleWithZero(one, VERDICT.ALLOW, VERDICT.TRACE)),
+          ...(filter.tracedWithZero ?? [])
+            .filter(({ call }) => filter.untraced.includes(call))
+            .flatMap((one) => ruleWithZero(one, VERDICT.TRACE, VERDICT.ALLOW)),
           ...filter.untraced.flatMap((call) => rule(call, VERDICT.ALLOW)),
           instruction(BPF.RETURN, VERDICT.TRACE),
         ]),
@@ -41,13 +48,17 @@ function rule(call: number, verdict: number): Buffer[] {
   return [instruction(BPF.JUMP_IF_EQUAL, call, 1), instruction(BPF.RETURN, verdict)];
 }
 
-function ruleWithZero({ call, argument, bits = 0xffff_ffff }: CallArgument): Buffer[] {
+function ruleWithZero(
+  { call, argument, bits = 0xffff_ffff }: CallArgument,
+  ifZero: number,
+  otherwise: number,
+): Buffer[] {
   return [
     instruction(BPF.JUMP_IF_EQUAL, call, 5),
     instruction(BPF.LOAD_WORD, 16 + 8 * placeOf(call, argument).index),
     instruction(BPF.AND, bits),
-    ...rule(0, VERDICT.ALLOW),
-    instruction(BPF.RETURN, VERDICT.TRACE),
+    ...rule(0, ifZero),
+    instruction(BPF.RETURN, otherwise),
   ];
 }
 

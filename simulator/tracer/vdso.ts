@@ -3,6 +3,8 @@ import { closeSync, openSync, readFileSync, readSync, writeSync } from 'node:fs'
 
 export type Vdso = Readonly<{
   address: number;
+  /** Where the pages of its data begin, which lie before it. */
+  dataAddress: number;
   image: Buffer;
   /** The offsets of its functions, such as `__vdso_clock_gettime`. */
   functions: ReadonlyMap<string, number>;
@@ -16,7 +18,8 @@ const SYMBOL_BYTES = 24;
 
 /** @throws if the process has ended, has no vDSO, or belongs to somebody else */
 export function readVdso(pid: number): Vdso {
-  const range = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(readFileSync(`/proc/${pid}/maps`, 'latin1'));
+  const maps = readFileSync(`/proc/${pid}/maps`, 'latin1');
+  const range = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(maps);
   if (range === null) throw new Error(`process ${pid} has no vDSO`);
   const address = Number(`0x${range[1]}`);
   const image = Buffer.alloc(Number(`0x${range[2]}`) - address);
@@ -24,7 +27,8 @@ export function readVdso(pid: number): Vdso {
   const sectionsAt = Number(image.readBigUInt64LE(40));
   const sections = image.readUInt16LE(60);
   const freeFrom = Math.ceil((sectionsAt + SECTION_BYTES * sections) / 16) * 16;
-  return { address, image, functions: dynamicSymbols(image), freeFrom };
+  const dataAddress = Number(`0x${/^(\w+)-.*\[vvar\]$/m.exec(maps)?.[1] ?? range[1]}`);
+  return { address, dataAddress, image, functions: dynamicSymbols(image), freeFrom };
 }
 
 /** Writes to pages that are read-only, which only procfs allows. The process gets a private copy of them. */

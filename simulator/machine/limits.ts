@@ -1,0 +1,77 @@
+/** The resource limits that programs see. They are those of a usual server, whatever the user's shell has set. */
+import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
+import { page } from '../clock/clock-code.ts';
+import { CALL } from '../linux.ts';
+import type { Thread } from '../processes/thread.ts';
+
+/** In the order of their numbers. */
+const names =
+  `cpu fsize data stack core rss nproc nofile memlock as locks sigpending msgqueue nice rtprio rttime`.split(' ');
+const unlimited = -1;
+const stackBytes = 8 * 2 ** 20;
+/** Programs cannot change these. */
+const constant: Readonly<Record<string, number>> = {
+  nproc: 65_536,
+  nofile: 65_536,
+  memlock: 8 * 2 ** 20,
+  sigpending: 65_536,
+  msgqueue: 819_200,
+  nice: 0,
+  rtprio: 0,
+};
+/** Below these real limits a run may differ. */
+const needed: Readonly<Record<string, number>> = {
+  ...Object.fromEntries(['cpu', 'fsize', 'data', 'as'].map((name) => [name, Number.POSITIVE_INFINITY])),
+  stack: stackBytes,
+  nproc: 4096,
+  nofile: 4096,
+};
+/** The soft limits at the start, unless they are the hard ones. That of the stack decides where libraries are mapped. */
+const soft: Readonly<Record<string, number>> = { stack: stackBytes, core: 0 };
+
+const pair = new NativeBuffer(16);
+const realHard: readonly number[] = names.map((_, resource) => {
+  syscall(CALL.prlimit64, 0, resource, 0, pair.address);
+  return pair.word(8);
+});
+
+/** The real hard limits that are too low, such as `nofile=256`. */
+export const lowLimits: readonly string[] = names.flatMap((name, resource) => {
+  const hard = realHard[resource] ?? unlimited;
+  return hard !== unlimited && hard < (needed[name] ?? 0) ? [`${name}=${hard}`] : [];
+});
+
+/** Sets the soft limits of the supervisor, which all programs inherit. */
+export function resetLimits(): void {
+  for (const [resource, name] of names.entries()) {
+    pair.setWord(0, withinHard(resource, soft[name] ?? unlimited));
+    pair.setWord(8, withinHard(resource, unlimited));
+    syscall(CALL.prlimit64, 0, resource, pair.address, 0);
+  }
+}
+
+/** For a limit that is not constant, the real hard limit stands for none. */
+export function giveLimit(
+  thread: Thread,
+  { resource, valueAt = 0, oldAt = 0 }: Arguments<'getrlimit setrlimit'>,
+): void {
+  const { memory, process } = thread;
+  const [limit, hard = unlimited] = [constant[names[resource] ?? ''], realHard[resource]];
+  if (limit !== undefined) {
+    if (oldAt !== 0) memory.writeWords(oldAt, limit, limit);
+    return thread.answer(0);
+  }
+  if (hard === unlimited) return;
+  const pairAt = (address: number): readonly number[] => [memory.readWord(address), memory.readWord(address + 8)];
+  const copyAt = process.space.clockPage + page.path;
+  if (valueAt !== 0) memory.writeWords(copyAt, ...pairAt(valueAt).map((value) => withinHard(resource, value)));
+  if (thread.execute(valueAt === 0 ? undefined : { valueAt: copyAt }) < 0 || oldAt === 0) return;
+  const [oldSoft = 0, oldHard = 0] = pairAt(oldAt);
+  const isUsual = oldSoft === soft[names[resource] ?? ''];
+  memory.writeWords(oldAt, oldSoft === hard && !isUsual ? unlimited : oldSoft, oldHard === hard ? unlimited : oldHard);
+}
+
+function withinHard(resource: number, value: number): number {
+  const hard = realHard[resource] ?? unlimited;
+  return hard !== unlimited && (value < 0 || value > hard) ? hard : value;
+}
