@@ -81,7 +81,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   const unsupported = 'uses the system call modify_ldt, which is not simulated';
 
   test.each([
-    ['spin', 'thread', 'spins: .* without a system call'],
+    ['spin', 'thread', 'spins: its thread \\d+ \\(python\\S*, in \\S+ of \\S+\\) .* without a system call'],
     ['watch', 'middle', 'spins: .* reads the clock in a loop'],
     ['give_way', 'thread', 'spins: .* calls sched_yield in a loop'],
     ['count_ticks', 'start', 'spins: .* reads the time stamp counter in a loop'],
@@ -94,6 +94,14 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     const definition = { process: server(folder, `${deed} ${moment} 0`), register };
     const ended = await simulateDefined(folder, definition, `${calm} 4`).ended;
     expectRefusal(folder, ended, `python\\S* on n1 ${sentence}`);
+  });
+
+  test('a server that spins at its last stop is killed, and gets a verdict with a note', async () => {
+    const folder = newFolder();
+    const definition = { process: server(folder, 'watch sigterm 0'), register };
+    const { stdout } = await simulateDefined(folder, definition, `${calm} 0.2`).ended;
+    expect(stdout).toMatch(/- python\S* on n1 spun after the last SIGTERM, and was killed/);
+    expect(existsSync(join(folder, 'latest/results.json'))).toBe(true);
   });
 
   test('a server that dials a closed port and carries on gets a verdict with a note', async () => {

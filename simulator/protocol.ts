@@ -139,6 +139,8 @@ export interface Control {
   pathOf(node: string, path: string): string;
   /** Sends a signal to all processes of the node. In a container, only the main process gets one that can be caught. */
   signal(node: string, signal: NodeJS.Signals): void;
+  /** Comes before the last stop of a node. From then on, a spin only kills it. */
+  beginEnd(node: string): void;
   /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
   unplug(node: string): void;
   /** The process that `start` made; null: it has ended. */

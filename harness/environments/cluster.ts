@@ -136,6 +136,7 @@ class NodeCluster implements Cluster {
   }
 
   async collect(): Promise<readonly CollectedNode[]> {
+    for (const { driver } of this.#members) driver.beginEnd?.();
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
     for (const files of this.#assertionFiles) files.read({ renews: false });
     const { system, runDirectory } = this.#parts;

@@ -57,6 +57,8 @@ export interface NodeDriver
   listening?: NonNullable<Cluster['listening']>;
   /** Opens a client (default: the client of the system, at `address`). */
   connect?(address: () => NodeAddress): Endpoint;
+  /** Called before the stop at the end of the run. */
+  beginEnd?(): void;
   /** Asks the node to end, and kills it after `timeoutMs` (default: with SIGTERM). */
   stop?(timeoutMs: number): Promise<void>;
   /** Brings `files.log` up to date, without secrets. */

@@ -107,6 +107,7 @@ function controlOf(world: World): Control {
       if (signal === 'SIGKILL') killProcesses(processes);
       else for (const process of processes) signalProcess(process, SIGNAL[signal]);
     },
+    beginEnd: (node) => void (world.named(node).isEnding = true),
     unplug: (node) => network.unplug(world.named(node)),
     life: (node) => {
       const { main } = world.named(node);

@@ -48,12 +48,16 @@ export class Host {
   readonly processes: Map<number, Process> = new Map();
   /** The threads that wait for a descriptor. */
   readonly watching: Set<Thread> = new Set();
+  /** The requests of asynchronous I/O that have not ended. */
+  readonly asyncCalls: Set<Thread> = new Set();
   /** The process that the supervisor started last. */
   main: Process | null = null;
   /** Whether a descriptor may have become ready. */
   hasNews = false;
   /** Whether it has crashed at a system call, and waits to be killed. */
   isHalted = false;
+  /** Whether the run is over, and only waits for its programs to end. */
+  isEnding = false;
   /** The fault that stalls its threads. */
   stall: Stall | null = null;
   #root: Root | null = null;
@@ -101,6 +105,7 @@ export class Host {
   /** Each start has random bytes of its own, whatever the one before has used. */
   beginLife(): void {
     this.isHalted = false;
+    this.isEnding = false;
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.#starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
   }

@@ -68,6 +68,8 @@ export class Thread {
   signal = 0;
   /** How much it has done since it last waited. */
   busyness = 0;
+  /** The closed loop in which its last step has ended. `length` is in instructions. */
+  loop: Readonly<{ length: number; sleepNs: number }> | null = null;
   /** Runs when its call is complete, before it goes on. */
   afterCall: (() => void) | null = null;
   /** For `execute`, which leaves `registers` as they were at the entry of the call. */

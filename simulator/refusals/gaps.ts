@@ -30,6 +30,12 @@ export class Gaps {
     this.#gaps.set(sentence, { host: host.name, port: null });
   }
 
+  /** The thread has spun at the end of the run. */
+  noteKill({ host, process }: Thread): void {
+    this.#gaps.set(`${process.title} spun after the last SIGTERM, and was killed`, { host: host.name, port: null });
+    this.noteFailure(host.name);
+  }
+
   /** The main process of a host has ended with an error of its own. */
   noteFailure(host: string): void {
     this.#failedHosts.add(host);

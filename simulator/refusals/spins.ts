@@ -1,6 +1,7 @@
 import { callNumbers } from '#simulator/tracer';
 import { MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
+import { Spin } from './spin.ts';
 
 /** `ns`: the time that one round stands for. `usual`: so many rounds in a row are no sign of a loop. */
 type Loop = Readonly<{ deed: string; ns: number; usual: number }>;
@@ -82,7 +83,6 @@ export class Spins {
     this.#shares.set(thread, share);
     this.#spunNs += ns;
     const isMainPart = share * this.#shares.size >= this.#spunNs;
-    if (this.#spunNs >= spinNs && isMainPart)
-      throw thread.refusal(`spins: its thread ${thread.tid} ${deed} in a loop, without a pause`);
+    if (this.#spunNs >= spinNs && isMainPart) throw new Spin(thread, `${deed} in a loop, without a pause`);
   }
 }

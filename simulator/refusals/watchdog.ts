@@ -1,9 +1,25 @@
 import { readFileSync } from 'node:fs';
-import { callName, letSignalInterrupt, NativeBuffer, type Report, syscall, waitFor } from '#simulator/tracer';
+import {
+  callName,
+  EVENT,
+  interrupt,
+  letSignalInterrupt,
+  NativeBuffer,
+  REGISTER,
+  type Report,
+  resume,
+  syscall,
+  waitFor,
+} from '#simulator/tracer';
 import { CALL, SECOND, SIGNAL } from '../linux.ts';
+import { findClosedLoop, type LoopSearch } from '../processes/closed-loop.ts';
 import type { Thread } from '../processes/thread.ts';
+import { Spin } from './spin.ts';
 
-const tickMs = 250;
+const tickMs = 100;
+/** After so much processor time in one step, the watchdog looks for a closed loop. It looks again, and further, each time that has doubled. */
+const search = { firstMs: 40, instructionsPerMs: 8 } as const;
+const ERESTARTNOINTR = 513;
 /** The processor time of one step. The limit is not in real time, so that a busy machine does not end a run. */
 const spinMs = 5000;
 /** The processor time of one thread in one simulated second. A program may need much for its start. */
@@ -19,6 +35,13 @@ export class Watchdog {
   #ticks = 0;
   #sleepingTicks = 0;
   #firstCpuMs = 0;
+  #firstUserMs = 0;
+  /** When the next search is due in this step. */
+  #searchMs = 0;
+  /** How far the search may go for which the thread has been interrupted; 0: it has not been. */
+  #lengthMax = 0;
+  /** A loop that was found once is likely to come again. */
+  #longestLoop = 0;
   /** The current simulated second, with the processor times of threads at their first and last ticks in it. */
   #second = { untilNs: 0, pollingMs: 0, cpuMs: new Map<Thread, Readonly<{ first: number; last: number }>>() };
 
@@ -36,7 +59,32 @@ export class Watchdog {
   waitFor(thread: Thread, target: number): Report | undefined {
     this.#thread = thread;
     this.#ticks = 0;
+    this.#searchMs = Number.POSITIVE_INFINITY;
     return waitFor(target, this.#tick);
+  }
+
+  /** The same while it runs its own code, where it may be found in a closed loop. @throws Refusal */
+  waitForStep(thread: Thread, target: number): Exclude<LoopSearch, { kind: 'open' }> | undefined {
+    const { tid, registers } = thread;
+    this.#thread = thread;
+    this.#ticks = 0;
+    this.#searchMs = search.firstMs;
+    this.#lengthMax = 0;
+    let isRestarting = false;
+    for (; ; resume(tid)) {
+      const report = waitFor(target, this.#tick);
+      if (report?.kind !== 'stopped' || report.tid !== tid) return report;
+      if (report.event === EVENT.SECCOMP && isRestarting) isRestarting = false;
+      else if (report.event !== EVENT.STOP) return report;
+      // An interrupt that came too late for its step makes the kernel restart a `fork`, which must not count twice.
+      else if (this.#lengthMax === 0) isRestarting = registers.load().word(REGISTER.rax) === -ERESTARTNOINTR;
+      else {
+        const found = findClosedLoop(thread, this.#lengthMax);
+        this.#lengthMax = 0;
+        if (found.kind === 'closed') this.#longestLoop = Math.max(this.#longestLoop, found.length);
+        if (found.kind !== 'open') return found;
+      }
+    }
   }
 
   readonly #tick = (): void => {
@@ -45,17 +93,24 @@ export class Watchdog {
     if (thread === null) return;
     const stat = readFileSync(`/proc/${thread.process.pid}/task/${thread.tid}/stat`, 'latin1');
     const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    const cpuMs = (Number(fields[10]) + Number(fields[11])) * msPerJiffy;
-    if (this.#ticks++ === 0) [this.#firstCpuMs, this.#sleepingTicks] = [cpuMs, 0];
+    const userMs = Number(fields[10]) * msPerJiffy;
+    const cpuMs = userMs + Number(fields[11]) * msPerJiffy;
+    if (this.#ticks++ === 0) [this.#firstCpuMs, this.#firstUserMs, this.#sleepingTicks] = [cpuMs, userMs, 0];
     this.#sleepingTicks = state === 'S' || state === 'Z' ? this.#sleepingTicks + 1 : 0;
     if (cpuMs - this.#firstCpuMs >= spinMs) {
       const advice =
         thread.host.stall?.isHolding === true ? '. It may wait for a stalled thread; leave out the fault "stall"' : '';
-      throw thread.refusal(
-        `spins: its thread ${thread.tid} has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one${advice}`,
+      throw new Spin(
+        thread,
+        `has computed for ${spinMs / 1000} s without a system call, and no other thread runs until it makes one${advice}`,
       );
     }
     this.#checkPace(thread, cpuMs);
+    if (state === 'R' && userMs - this.#firstUserMs >= this.#searchMs) {
+      this.#lengthMax = Math.max(this.#longestLoop, this.#searchMs * search.instructionsPerMs);
+      this.#searchMs *= 2;
+      interrupt(thread.tid);
+    }
     if (this.#sleepingTicks * tickMs < blockedMs && this.#ticks * tickMs < stuckMs) return;
     if (state === 'Z') throw thread.refusal('was killed from outside');
     const call = Number.parseInt(readFileSync(`/proc/${thread.tid}/syscall`, 'latin1'), 10);
@@ -72,8 +127,6 @@ export class Watchdog {
     second.cpuMs.set(thread, { first, last: cpuMs });
     if (spins.isPolling(thread)) second.pollingMs += cpuMs - last;
     if (second.pollingMs >= spinMs || cpuMs - first >= crawlMs)
-      throw thread.refusal(
-        `spins: its thread ${thread.tid} computes without a pause, so that simulated time stands still`,
-      );
+      throw new Spin(thread, 'computes without a pause, so that simulated time stands still');
   }
 }

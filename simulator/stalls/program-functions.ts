@@ -1,11 +1,12 @@
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 
 /** `address`: counted from the entry point of the program, so it holds wherever the program is loaded. */
 export type ProgramFunction = Readonly<{ name: string; address: number }>;
 
 export type ProgramFunctions = Readonly<{ functions: readonly ProgramFunction[]; isGo: boolean }>;
 
-type Section = Readonly<{ address: number; size: number; isCode: boolean; bytes: () => Buffer }>;
+/** `at`: its offset in the file. */
+type Section = Readonly<{ address: number; at: number; size: number; isCode: boolean; bytes: () => Buffer }>;
 type Sections = ReadonlyMap<string, Section>;
 
 const [SECTION_BYTES, SYMBOL_BYTES] = [64, 24];
@@ -26,6 +27,35 @@ const goLibrary = new RegExp(
  * table of Go, or else from the table for unwinding, which has no names. A file with none of these has none.
  */
 export function programFunctions(path: string): ProgramFunctions {
+  const found = withSections(path, (sections, entry) => {
+    const isGo = sections.has('.go.buildinfo');
+    const code = [...sections.values()].filter(({ isCode }) => isCode);
+    const functions = allFunctions(sections)
+      .filter(({ address }) => code.some((part) => address >= part.address && address < part.address + part.size))
+      // V8 copies its built-in functions, and would copy a breakpoint with them.
+      .filter(({ name }) => !(isGo ? goLibrary : /^Builtins_/).test(name))
+      .map(({ name, address }) => ({ name, address: address - entry }));
+    return { functions, isGo };
+  });
+  return found ?? { functions: [], isGo: false };
+}
+
+/** The name of the function at an offset of a program or library; null: its tables do not tell. */
+export function functionAt(path: string, offset: number): string | null {
+  if (!existsSync(path)) return null;
+  return withSections(path, (sections) => {
+    const code = [...sections.values()].find(({ isCode, at, size }) => isCode && offset >= at && offset < at + size);
+    if (code === undefined) return null;
+    // Of two names for one address, the exported one comes last.
+    const before = [...allFunctions(sections), ...(symbols(sections, '.dynsym', '.dynstr') ?? [])].filter(
+      ({ address }) => address >= code.address && address <= code.address + offset - code.at,
+    );
+    return before.toSorted((a, b) => a.address - b.address).at(-1)?.name ?? null;
+  });
+}
+
+/** Null: the tables are damaged. The kernel runs a program whatever they say. */
+function withSections<Result>(path: string, use: (sections: Sections, entry: number) => Result): Result | null {
   const file = openSync(path, 'r');
   const read = (at: number, size: number): Buffer => {
     const bytes = Buffer.alloc(size);
@@ -33,21 +63,18 @@ export function programFunctions(path: string): ProgramFunctions {
   };
   try {
     const header = read(0, 64);
-    const sections = sectionsOf(header, read);
-    const isGo = sections.has('.go.buildinfo');
-    const code = [...sections.values()].filter(({ isCode }) => isCode);
-    const functions = (symbols(sections) ?? (isGo ? goFunctions(sections) : unwoundFunctions(sections)))
-      .filter(({ address }) => code.some((part) => address >= part.address && address < part.address + part.size))
-      // V8 copies its built-in functions, and would copy a breakpoint with them.
-      .filter(({ name }) => !(isGo ? goLibrary : /^Builtins_/).test(name))
-      .map(({ name, address }) => ({ name, address: address - word(header, 24) }));
-    return { functions, isGo };
+    return use(sectionsOf(header, read), word(header, 24));
   } catch (error) {
-    if (error instanceof RangeError) return { functions: [], isGo: false }; // the kernel runs a program whatever its tables say
+    if (error instanceof RangeError) return null;
     throw error;
   } finally {
     closeSync(file);
   }
+}
+
+function allFunctions(sections: Sections): readonly ProgramFunction[] {
+  const named = symbols(sections, '.symtab', '.strtab');
+  return named ?? (sections.has('.go.buildinfo') ? goFunctions(sections) : unwoundFunctions(sections));
 }
 
 function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer): Sections {
@@ -56,6 +83,7 @@ function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer):
     nameAt: row.readUInt32LE(0),
     isCode: (word(row, 8) & SHF_EXECINSTR) !== 0,
     address: word(row, 16),
+    at: word(row, 24),
     size: word(row, 32),
     bytes: () => read(word(row, 24), word(row, 32)),
   }));
@@ -64,8 +92,8 @@ function sectionsOf(header: Buffer, read: (at: number, size: number) => Buffer):
 }
 
 /** Null: the program is stripped. */
-function symbols(sections: Sections): readonly ProgramFunction[] | null {
-  const [table, names] = [sections.get('.symtab')?.bytes(), sections.get('.strtab')?.bytes()];
+function symbols(sections: Sections, tableName: string, namesName: string): readonly ProgramFunction[] | null {
+  const [table, names] = [sections.get(tableName)?.bytes(), sections.get(namesName)?.bytes()];
   if (table === undefined || names === undefined) return null;
   return rows(table, SYMBOL_BYTES)
     .filter((row) => (row.readUInt8(4) & 0xf) === STT_FUNC && word(row, 16) > 0)

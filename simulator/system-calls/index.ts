@@ -1,6 +1,7 @@
 import { callNumbers } from '#simulator/tracer';
 import { ERROR, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
+import { asyncIoCalls } from './async-io.ts';
 import { countCall } from './count-call.ts';
 import { descriptorCalls } from './descriptors.ts';
 import { fileWriteCalls } from './file-writes.ts';
@@ -28,7 +29,7 @@ import { writeCalls } from './writes.ts';
 const missingCalls: Handlers = {
   // The C library tries these two in every program.
   'rseq clone3': answering(-ERROR.ENOSYS),
-  [`io_uring_setup io_setup futex_waitv openat2 statx userfaultfd
+  [`io_uring_setup io_pgetevents futex_waitv openat2 statx userfaultfd
     copy_file_range preadv2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
     answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
 };
@@ -62,6 +63,7 @@ const counted = byNumber(
   fileWriteCalls,
   nameCalls,
   syncCalls,
+  asyncIoCalls,
 );
 
 const turnEndChance = 1 / 4;

@@ -19,6 +19,10 @@ const signatures = {
   ioctl: 'int descriptor, int command, ptr valueAt',
   fcntl: 'int descriptor, int command, int value',
   flock: 'int descriptor, int operation',
+  io_setup: 'int count, ptr resultAt',
+  io_destroy: 'ptr contextAt',
+  io_submit: 'ptr contextAt, long count, ptr listAt',
+  io_getevents: 'ptr contextAt, long countMin, long count, ptr eventsAt, ptr timeoutAt',
 
   open: 'ptr nameAt, int flags',
   openat: 'int folder, ptr nameAt, int flags',
@@ -35,7 +39,8 @@ const signatures = {
   truncate: 'ptr nameAt, long size',
   ftruncate: 'int descriptor, long size',
   fallocate: 'int descriptor, int mode, long offset, long size',
-  mmap: 'ptr memoryAt, long size, int protection, int flags, int descriptor',
+  mmap: 'ptr memoryAt, long size, int protection, int flags, int descriptor, long offset',
+  munmap: 'ptr memoryAt, long size',
   mprotect: 'ptr memoryAt, long size, int protection',
   msync: 'ptr memoryAt, long size, int flags',
 

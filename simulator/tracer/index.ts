@@ -5,8 +5,10 @@ export { ERRNO, SIGNAL, SYS } from './constants.ts';
 export { Injector } from './injector.ts';
 export { launch, NoProgram, type Program } from './launch.ts';
 export { RemoteMemory } from './memory.ts';
+export { memoryUse } from './memory-use.ts';
 export { check, letSignalInterrupt, NativeBuffer, syscall } from './native.ts';
 export {
+  blockedSignals,
   EVENT,
   interrupt,
   isStopped,
@@ -19,6 +21,8 @@ export {
   resume,
   resumeUntilReturn,
   seize,
+  stepOneInstruction,
+  vectorRegisters,
   waitFor,
 } from './ptrace.ts';
 export { type Filter, installFilter } from './seccomp.ts';

@@ -1,4 +1,3 @@
-import { argumentOffsets } from './call-arguments.ts';
 import { SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
@@ -37,7 +36,7 @@ export class Injector {
     registers.setWord(REGISTER.rax, call);
     // Otherwise the kernel would move `rip` back, to restart a call that the stop has interrupted.
     registers.setWord(REGISTER.call, -1);
-    for (const [index, offset] of argumentOffsets.entries()) registers.setWord(offset, values[index] ?? 0);
+    registers.setArguments(values);
     registers.store();
     for (;;) {
       stepOneInstruction(this.#tid);

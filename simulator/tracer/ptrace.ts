@@ -2,7 +2,7 @@
  * Thin wrappers of `ptrace` and `wait4`. The tracer is a thread, not a process: all calls for one tracee must come
  * from the thread that seized it. That may be a worker, but never the thread pool of an asynchronous FFI call.
  */
-import { type AnyArguments, argumentsIn } from './call-arguments.ts';
+import { type AnyArguments, argumentOffsets, argumentsIn } from './call-arguments.ts';
 import { ERRNO, SIGNAL, SYS } from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
 
@@ -13,9 +13,12 @@ const REQUEST = {
   SETREGS: 13,
   SYSCALL: 24,
   GETEVENTMSG: 0x4201,
+  GETREGSET: 0x4204,
   SEIZE: 0x4206,
   INTERRUPT: 0x4207,
   LISTEN: 0x4208,
+  GETSIGMASK: 0x420a,
+  SETSIGMASK: 0x420b,
 } as const;
 const OPTION = { SYSGOOD: 1, FORK: 2, VFORK: 4, CLONE: 8, EXEC: 0x10, SECCOMP: 0x80, EXITKILL: 0x100000 } as const;
 const WAIT = { UNTRACED: 2, NOTHREAD: 0x20000000, ALL: 0x40000000 } as const;
@@ -47,6 +50,11 @@ export class Registers extends NativeBuffer {
 
   store(): void {
     syscall(SYS.ptrace, REQUEST.SETREGS, this.#tid, 0, this.address);
+  }
+
+  /** Those that are left out become 0. */
+  setArguments(values: readonly number[]): void {
+    for (const [index, offset] of argumentOffsets.entries()) this.setWord(offset, values[index] ?? 0);
   }
 
   /** The number of the system call at which the thread stands. */
@@ -113,6 +121,25 @@ export function passOn({ tid, event, signal }: Report & Readonly<{ kind: 'stoppe
 
 export function stepOneInstruction(tid: number): void {
   syscall(SYS.ptrace, REQUEST.SINGLESTEP, tid);
+}
+
+/** The signals that a stopped thread blocks. `next` replaces them. */
+export function blockedSignals(tid: number, next?: bigint): bigint {
+  if (next !== undefined) answer.view.setBigUint64(0, next, true);
+  syscall(SYS.ptrace, next === undefined ? REQUEST.GETSIGMASK : REQUEST.SETSIGMASK, tid, 8, answer.address);
+  return answer.view.getBigUint64(0, true);
+}
+
+const NT_X86_XSTATE = 0x202;
+/** An `iovec`, and the room that it describes. */
+const extended = new NativeBuffer(16 + 16_384);
+
+/** The floating-point and vector registers of a stopped thread. */
+export function vectorRegisters(tid: number): Buffer {
+  extended.setWord(0, extended.address + 16);
+  extended.setWord(8, extended.bytes.length - 16);
+  check(syscall(SYS.ptrace, REQUEST.GETREGSET, tid, NT_X86_XSTATE, extended.address), 'PTRACE_GETREGSET');
+  return Buffer.from(extended.bytes.subarray(16, 16 + extended.word(8)));
 }
 
 /** Leaves a thread paused by SIGSTOP until SIGCONT comes, as if it were not traced. */

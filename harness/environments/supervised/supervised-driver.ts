@@ -99,6 +99,10 @@ export class SupervisedDriver implements NodeDriver {
     ask('signal', this.node, name);
   }
 
+  beginEnd(): void {
+    ask('beginEnd', this.node);
+  }
+
   unplug(): void {
     ask('unplug', this.node);
   }

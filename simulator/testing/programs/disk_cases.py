@@ -1,5 +1,5 @@
 """The disk: power failures, troubles, and faults at system calls."""
-import fcntl, itertools, mmap, random, shutil
+import fcntl, itertools, mmap, random, select, shutil, struct
 from bed import *
 
 
@@ -411,6 +411,68 @@ def test_a_delay_holds_one_thread_until_its_end_or_the_disarm():
         later(1, ask, 'disarm', 'n1')
         put('data/a', b'y')
     equal(contents(), {'a': 'y'})
+
+
+class Aio:
+    """A context of the kernel's asynchronous I/O. Each request signals `done`."""
+
+    READ, WRITE, SYNC, WRITE_SPANS = 0, 1, 2, 8
+
+    def __init__(self):
+        self.context, self.done = words(0), os.eventfd(0)
+        equal(call(206, 8, self.context), 0)
+
+    def submit(self, opcode, file, buffer=None, size=0, offset=0, flags=0):
+        address = 0 if buffer is None else ctypes.addressof(buffer)
+        self.kept = buffer, ctypes.create_string_buffer(struct.pack('QIIHhIQQqQII', 77, 0, flags, opcode, 0, file, address, size, offset, 0, 1, self.done))
+        return call(209, self.context[0], 1, words(ctypes.addressof(self.kept[1])))
+
+    def result(self, seconds=10):
+        event = words(0, 0, 0, 0)
+        if call(208, self.context[0], 1, 1, event, timespec(seconds)) == 1:
+            equal([event[0], event[1], os.eventfd_read(self.done)], [77, ctypes.addressof(self.kept[1]), 1])
+            return errno.errorcode[-event[2]] if event[2] < 0 else event[2]
+
+    def write(self, file, data, flags=0):
+        equal(self.submit(Aio.WRITE, file, ctypes.create_string_buffer(data), len(data), 0, flags), 1)
+        return self.result()
+
+
+def test_asynchronous_requests_read_write_and_signal_their_eventfd():
+    aio, file, text = Aio(), os.memfd_create('aio'), ctypes.create_string_buffer(b'abcdef')
+    with takes(0.1):
+        equal(aio.result(0.1), None)
+    equal(aio.submit(Aio.WRITE_SPANS, file, words(ctypes.addressof(text) + 4, 2, ctypes.addressof(text), 1), 2, 1), 1)
+    equal([select.select([aio.done], [], [], 5)[0], aio.result()], [[aio.done], 3])
+    equal([aio.submit(Aio.READ, file, text, 6), aio.result(), text.raw], [1, 4, b'\0efaef\0'])
+    equal([aio.submit(Aio.SYNC, 999), call(207, aio.context[0]), aio.submit(Aio.SYNC, file)], ['EBADF', 0, 'EINVAL'])
+
+
+@simulated
+def test_an_asynchronous_write_is_durable_only_with_a_sync():
+    aio = Aio()
+    assert 'old' in texts(lambda file: aio.write(file, b'new'), 'old')
+    equal(set(texts(lambda file: aio.write(file, b'new', os.RWF_DSYNC | os.RWF_NOWAIT), 'old')), {'new'})
+    equal(set(texts(lambda file: (aio.write(file, b'new'), aio.submit(Aio.SYNC, file), aio.result()), 'old')), {'new'})
+
+
+@simulated
+def test_faults_hit_an_asynchronous_write_and_not_its_thread():
+    reset(a='old')
+    aio, file = Aio(), os.open('data/a', os.O_RDWR | os.O_DSYNC)
+    for trouble, error in [('full', 'ENOSPC'), ('broken', 'EIO')]:
+        ask('setDiskTrouble', 'n1', trouble)
+        equal(aio.write(file, bytes(8192)), error)
+    ask('setDiskTrouble', 'n1', None)
+    ask('arm', 'n1', [rule('sync', 'EIO', delay_ms=3000)])
+    with takes(3):
+        with takes(0):
+            aio.submit(Aio.WRITE, file, words(0), 8)
+        equal(aio.result(), 'EIO')
+    with takes(1, 0.2):
+        later(1, ask, 'disarm', 'n1')
+        equal(aio.write(file, b'new'), 3)
+    equal([ask('hits', 'n1')[0]['first']['path'], contents()], ['data/a', {'a': 'new'}])
 
 
 def store():

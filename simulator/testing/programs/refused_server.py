@@ -13,7 +13,7 @@ def mark():
 
 def spin():
     mark()
-    while True:
+    for _ in itertools.count():
         pass
 
 

@@ -121,4 +121,39 @@ def test_any_thread_can_end_all():
         equal(status_of(fork(crowd)), 3)
 
 
+def machine_code(text):
+    code = mmap.mmap(-1, 4096, prot=7)
+    code.write(bytes.fromhex(text))
+    return ctypes.CFUNCTYPE(ctypes.c_long, ctypes.c_void_p)(ctypes.addressof(ctypes.c_char.from_buffer(code))), code
+
+
+def test_a_thread_that_spins_on_a_word_lets_the_others_run():
+    # It counts its rounds while it holds a lock: inc [rdi+8]; lock add qword [rdi+16],3; pause; dec [rdi+8]; cmp [rdi],0; je 0; ret
+    (spin, _code), shared = machine_code('ff4708' 'f04883471003' 'f390' 'ff4f08' '833f00' '74ed' 'c3'), words(0, 0, 0)
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTRAP])
+
+    def release():
+        while shared[1] != 0:
+            time.sleep(0.001)
+        shared[0] = 1
+
+    later(0.05, release)
+    spin(shared)
+    say(time.monotonic_ns(), shared[2])  # a second run has to print the same
+    equal(signal.pthread_sigmask(signal.SIG_BLOCK, []), {signal.SIGTRAP})
+
+
+@simulated
+def test_a_loop_that_reads_its_counter_is_not_preempted():
+    # The registers are the same in each round.
+    for text, start in [
+        ('48832f01' '7404' '31c0' 'ebf6' 'c3', 600_000_000),  # sub qword [rdi],1; jz a; xor eax,eax; jmp 0; ret
+        ('48ff07' '48813f0046c323' '7404' '31c0' 'ebf0' 'c3', 0),  # inc qword [rdi]; cmp qword [rdi],600000000; je 10; and so on
+    ]:
+        (count, _code), counter = machine_code(text), words(start)
+        with takes(0, 0.0005):
+            count(counter)
+        equal(counter[0], 600_000_000 - start)
+
+
 run(globals())

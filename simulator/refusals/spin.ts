@@ -1,0 +1,36 @@
+import { basename } from 'node:path';
+import { fileTextOrNull } from '#foundation';
+import { interrupt, isStopped, REGISTER, waitFor } from '#simulator/tracer';
+import type { Thread } from '../processes/thread.ts';
+import { functionAt } from '../stalls/program-functions.ts';
+import { Refusal } from './refusal.ts';
+
+/** A thread spins in a way that cannot be simulated. */
+export class Spin extends Refusal {
+  /** `deed` continues a sentence that begins with the thread. */
+  constructor(thread: Thread, deed: string) {
+    const { tid, process } = thread;
+    const name = fileTextOrNull(`/proc/${tid}/comm`)?.trim();
+    // The node chose the names, and they end up in a terminal.
+    super(
+      `${process.title} spins: its thread ${tid} (${name}, in ${placeOf(thread)}) ${deed}`.replaceAll(/\p{Cc}/gu, '?'),
+    );
+  }
+}
+
+/** Stops the thread, and returns for example `main.wait of etcd`. */
+function placeOf({ tid, registers }: Thread): string {
+  if (!isStopped(tid)) {
+    interrupt(tid);
+    waitFor(tid);
+  }
+  const address = registers.load().word(REGISTER.rip);
+  const maps = fileTextOrNull(`/proc/${tid}/maps`) ?? '';
+  for (const [, ...fields] of maps.matchAll(/^(\w+)-(\w+) \S+ (\w+) \S+ \d+ +(\S.*)/gm)) {
+    const [start = 0, end = 0, offset = 0] = fields.map((field) => Number.parseInt(field, 16));
+    const [path = '', at] = [fields[3], address - start + offset];
+    if (address < start || address >= end) continue;
+    return path.startsWith('/') ? `${functionAt(path, at) ?? `0x${at.toString(16)}`} of ${basename(path)}` : path;
+  }
+  return 'generated code';
+}
