@@ -43,7 +43,7 @@ export async function auditDefined(
     findings: [...logs.findings, ...claims.findings],
     promisesRecovery: system.promisesRecovery === true,
     isExitViolation: true,
-    linkUnit: traitsOf(plan.environment).isVirtual ? 'simulated TCP packets' : 'IP packets, in a relay',
+    linkUnit: traitsOf(plan.environment).isVirtual ? 'simulated packets' : 'IP packets, in a relay',
     hasDigests: false,
     countsLeaseReads: false,
     witness: null,
