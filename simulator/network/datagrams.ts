@@ -17,7 +17,7 @@ export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram)
   const { udp } = world.network;
   const { from, to, data } = datagram;
   if (to.port === namePort && (isLoopback(to.ip) ? !udp.isKnown(namePort) : udp.hostWith(to.ip) === undefined)) {
-    const answer = nameAnswer(data);
+    const answer = nameAnswer(host, data);
     if (answer !== null) sender.inbox?.add({ from: to, to: from, data: answer });
     return;
   }

@@ -1,4 +1,4 @@
-/** `setsockopt` and `getsockopt` on the sockets that the supervisor simulates. */
+/** `setsockopt` and `getsockopt`. */
 import type { Arguments } from '#simulator/tracer';
 import { ERROR, FAMILY } from '../linux.ts';
 import { multicastRefusal } from '../network/datagrams.ts';
@@ -50,6 +50,16 @@ export function getOption(thread: Thread, args: Arguments<'getsockopt'>, socket:
   memory.write(args.valueAt, value);
   memory.writeInt(args.sizeAt, value.length);
   thread.answer(0);
+}
+
+/** For SO_PEERCRED of a unix socket. The kernel knows the process at the other end, but only the supervisor knows its user. */
+export function givePeerUser(thread: Thread, { level, option, valueAt, sizeAt }: Arguments<'getsockopt'>): void {
+  const { memory, world, process } = thread;
+  if (`${level}/${option}` !== OPTION.PEER || thread.execute() < 0 || memory.readInt(sizeAt) < 12) return;
+  const pid = memory.readInt(valueAt);
+  if (pid === 0) return; // it is not connected
+  const { user, group } = (world.hosts.map(({ processes }) => processes.get(pid)).find(Boolean) ?? process).user;
+  memory.write(valueAt + 4, new Uint8Array(Uint32Array.of(user[1], group[1]).buffer));
 }
 
 /** Null: the socket has no such option, and the call has its answer. */

@@ -13,7 +13,7 @@ import { connectDatagrams } from './datagram-calls.ts';
 import { answerMissing, type Handler, type Handlers, handlers } from './handlers.ts';
 import { addressAt, destinationAt } from './socket-addresses.ts';
 import { takeError } from './socket-errors.ts';
-import { getOption, setOption } from './socket-option-calls.ts';
+import { getOption, givePeerUser, setOption } from './socket-option-calls.ts';
 import { streamWait } from './stream-wait.ts';
 
 const NETLINK_ROUTE = 0;
@@ -81,7 +81,10 @@ export const socketCalls: Handlers = handlers({
     thread.answer(0);
   }),
   setsockopt: onSocket(setOption),
-  getsockopt: onSocket(getOption),
+  getsockopt: (thread, args) => {
+    onSocket(getOption)(thread, args);
+    if (!thread.isCallDone) givePeerUser(thread, args);
+  },
 });
 
 /** @throws Refusal if the address is the path of a unix socket of the real machine */

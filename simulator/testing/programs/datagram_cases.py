@@ -189,4 +189,12 @@ def test_an_unknown_name_fails_at_once():
         equal(error_of(socket.getaddrinfo, 'unknown.invalid', 80), '[Errno -2] Name or service not known')
 
 
+@simulated
+def test_the_name_server_knows_the_hosts():
+    client, question = bound(), b'\2N2\0\0\1\0\1'
+    client.sendto(struct.pack('>6H', 7, 0x100, 1, 0, 0, 0) + question, ('127.0.0.1', 53))
+    answer = client.recv(512)
+    equal([answer[:20], answer[-4:]], [struct.pack('>6H', 7, 0x8180, 1, 1, 0, 0) + question, socket.inet_aton(ECHO[0])])
+
+
 run(globals())

@@ -297,6 +297,11 @@ def test_a_unix_socket_has_a_time_limit_too():
         equal(error_of(one.recv, 1), 'EAGAIN')
 
 
+def test_a_unix_socket_tells_the_user_of_its_peer():
+    one, _other = socket.socketpair()
+    equal(struct.unpack('3i', one.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12)), (os.getpid(), os.geteuid(), os.getegid()))
+
+
 @simulated
 def test_a_node_has_an_interface_with_its_address():
     equal([socket.if_nameindex(), socket.if_nametoindex('eth0'), socket.if_indextoname(1)], [[(1, 'lo'), (2, 'eth0')], 2, 'lo'])
