@@ -8,7 +8,7 @@ import { testedDefinition } from './tested-definition.ts';
 /** The system that a definition describes. Looks up the names of nodes that are defined elsewhere, and starts nothing. @throws UsageError */
 export async function systemOf(loaded: LoadedDefinition): Promise<TestedSystem> {
   const external = externalNodes(loaded.definition);
-  const nodes =
+  const found =
     external === null ? null : await externalNodeNames(external, readSecrets(loaded.name, loaded.definition));
-  return testedDefinition({ ...loaded, nodes });
+  return testedDefinition({ ...loaded, ...found });
 }

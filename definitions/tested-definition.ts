@@ -1,6 +1,7 @@
 import { oneOf, suggestion, UsageError, wholeNumber } from '#foundation';
 import {
   type AskedRun,
+  imageIn,
   type NodeForm,
   type OptionHelp,
   type RunPlan,
@@ -46,8 +47,8 @@ export type DefinitionOptions = Readonly<{
   changeTo: string;
 }>;
 
-/** `nodes`: the names of nodes that are defined elsewhere. */
-export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null }>;
+/** `nodes`: the names of nodes that are defined elsewhere. `hasVolumes`: a Compose file gives each a volume for its state. */
+export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly string[] | null; hasVolumes?: boolean }>;
 
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
@@ -89,11 +90,11 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
       const { system, nodes, workload } = plan;
       const settings = { ...defaultSettings(definition), ...system.set };
       const { isVirtual } = traitsOf(plan.environment);
-      const unpackedVersion = isVirtual ? system.set['version'] : undefined;
+      const form = nodeForm(definition, plan.environment, system.image);
+      const unpackedVersion = isVirtual && form === 'program' ? system.set['version'] : undefined;
       // Only a run with an upgrade fetches its version.
       const hasUpgrade =
         !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule));
-      const form = nodeForm(definition, plan.environment);
       return {
         plan,
         system: definedSystem({
@@ -103,6 +104,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
           nodes,
           workload,
           image: system.image,
+          runsImage: isVirtual && form === 'image',
           unpackedVersion,
           quorums: declaredQuorums(system),
           upgrade: hasUpgrade ? definedUpgrade(definition, settings, { form, isVirtual }) : null,
@@ -141,17 +143,20 @@ export function capabilitiesOf(
   definition: SystemDefinition,
   environment: string,
   settings: Settings = definition.settings ?? {},
+  { image, hasVolumes = false }: Readonly<{ image?: string | undefined; hasVolumes?: boolean }> = {},
 ): ReadonlySet<Capability> {
   const { process, start, leader, quorums, needs } = definition;
   const { isVirtual, hasContainers } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
-  const form = nodeForm(definition, environment);
-  const hasData = keepsData(definition, form, settings);
-  const isOwn = isVirtual || externalNodes(definition) === null;
+  const form = nodeForm(definition, environment, image);
+  const hasData = keepsData(definition, form, settings) || (isVirtual && hasVolumes);
+  // Whether the definition decides how a node starts, and whether the run owns its disks and links.
+  const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
+  const hasMachines = isVirtual || isOwn;
   const hasProcess = process !== undefined && start !== 'first-alone';
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
-    simulation: hasProcess,
+    simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
     container: canRunInContainers(definition),
     leader: leader !== undefined,
     quorums: quorums !== undefined,
@@ -162,45 +167,53 @@ export function capabilitiesOf(
     deduplication: definition.deduplicates === true,
     data: hasData,
     persistence: hasData,
-    disks: isOwn,
+    disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,
-    shell: isInContainers,
+    shell: isInContainers || (isVirtual && form === 'image'),
     // Claims are checked against fixed quorums.
     members: definition.members !== undefined && definition.claims === undefined && isOwn,
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     supervision: isVirtual,
-    'link-delay': isOwn,
+    'link-delay': hasMachines,
     cues: true,
   };
   return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
 }
 
-/** Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. */
-function nodeForm(definition: SystemDefinition, environment: string): NodeForm {
-  const has = { image: canRunInContainers(definition), program: definition.process !== undefined };
+/**
+ * Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. `image`: the
+ * value of `--image`.
+ */
+function nodeForm(definition: SystemDefinition, environment: string, image: string | null = null): NodeForm {
+  const prefersImage = canRunInContainers(definition) && (image !== null || definition.start === 'first-alone');
+  const has = { image: canRunInContainers(definition), program: definition.process !== undefined && !prefersImage };
   const { starts } = traitsOf(environment);
   return starts.find((form) => has[form]) ?? starts[0];
 }
 
 function planned(
   given: Given,
-  { name, source, definition, isBundled = false, nodes: external = null }: DefinitionToRun,
+  { name, source, definition, isBundled = false, nodes: external = null, hasVolumes = false }: DefinitionToRun,
   certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], leader, workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
   const set = chosenSettings(given.set ?? [], definition, name);
   const { isVirtual } = traitsOf(given.environment);
-  const form = nodeForm(definition, given.environment);
+  const form = nodeForm(definition, given.environment, given.image);
   refuseVersion(definition, set, { image: given.image, form, isVirtual });
   // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
   const ignoresImage = !isVirtual && !isBundled;
   if (given.image !== undefined && form !== 'image' && !ignoresImage) {
-    throw new UsageError('--image needs containers; use --environment docker.');
+    throw new UsageError(
+      isVirtual
+        ? `--image replaces the image of a definition, and ${name} has none.`
+        : '--image needs containers; use --environment docker or sim.',
+    );
   }
   const settings = { ...defaultSettings(definition), ...set };
-  const can = capabilitiesOf(definition, given.environment, settings);
+  const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, hasVolumes });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
   const nodes = nodesOfRun(given, definition, quorums, external);
   const changeTo = planRollingChange(given, quorums, { name, can }, definition);
@@ -213,7 +226,7 @@ function planned(
     name,
     source,
     set,
-    image: given.image ?? null,
+    image: given.image === undefined ? null : imageIn('.', given.image),
     ...(external !== null && { isForeign: true }),
     needs: needs ?? null,
     ...(quorums !== null && { quorums: systemJson(quorums) }),

@@ -143,8 +143,8 @@ export interface Control {
   beginEnd(node: string): void;
   /** Comes before the kill of a power failure. If the seed says so, other nodes hear nothing of the node until it starts again. */
   unplug(node: string): void;
-  /** The process that `start` made; null: it has ended. */
-  life(node: string): Readonly<{ pid: number; isPaused: boolean }> | null;
+  /** The process that `start` made, and the number of that start; null: it has ended. */
+  life(node: string): Readonly<{ pid: number; start: number; isPaused: boolean }> | null;
   openPorts(node: string): readonly number[];
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];

@@ -38,6 +38,8 @@ export type DefinedSystemParts = Readonly<{
   workload: string;
   /** Overrides the image of the definition; null: no override. */
   image: string | null;
+  /** Whether the nodes run the image, although the environment could start the program (default: false). */
+  runsImage?: boolean;
   /** The value of `--set version`, if the nodes run its unpacked programs (default: they do not). */
   unpackedVersion?: string | undefined;
   /** The declared quorums with which the nodes start (default: none). */
@@ -165,9 +167,10 @@ export function definedSystem(given: DefinedSystemParts): System {
       assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
     }),
     ...(canRunInContainers(definition) && { container: containerSetup(parts, secrets, chosenOf) }),
-    ...(definition.process !== undefined && {
-      process: processSetup(parts, secrets, chosenOf, (at) => (advertised = at.advertised)),
-    }),
+    ...(definition.process !== undefined &&
+      given.runsImage !== true && {
+        process: processSetup(parts, secrets, chosenOf, (at) => (advertised = at.advertised)),
+      }),
   };
 }
 

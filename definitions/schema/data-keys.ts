@@ -22,7 +22,11 @@ const fraction = is.scalar((given) => decimalNumber(keyName, given, { min: 0, ma
 /** The keys whose values are plain data, and the same in YAML and in a module. After a change, run `npm run schemas`. */
 export const dataKeys: is.Shape = {
   packages: optional(list(text), 'The Debian packages of the image.'),
-  image: optional(text, 'Or the name of an image.', 'It may contain settings: `postgres:{tag}`.'),
+  image: optional(
+    text,
+    'Or the name of an image, or its archive `FILE.tar`.',
+    'It may contain settings: `postgres:{tag}`.',
+  ),
   dockerfile: optional(text, 'Or the folder of a Dockerfile.'),
   versions: optional(
     fields({

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { UsageError } from '#foundation';
+import { imageIn } from '#harness/plan';
 import { checkedQuorums } from '../quorums/declared-quorums.ts';
 import { dataKeys } from './data-keys.ts';
 import { isExternal, nodesDefault } from './key-rules.ts';
@@ -13,13 +14,14 @@ const huntedSizes = [nodesDefault, 5];
  * @throws UsageError for wrong quorums, which begins with `place`
  */
 export function resolvedData(keys: DefinitionData, folder: string, place: string): DefinitionData {
-  const { dockerfile, compose, quorums, nodes = nodesDefault } = keys;
+  const { image, dockerfile, compose, quorums, nodes = nodesDefault } = keys;
   const beside = (path: string): string => resolve(folder, path);
   try {
     const declared = quorums === undefined ? undefined : checkedQuorums(quorums, folder, keys);
     const hasFreeSize = [keys.nodes, quorums, keys.zones].every((key) => key === undefined) && !isExternal(keys);
     return {
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => Object.hasOwn(dataKeys, key))),
+      ...(image !== undefined && { image: imageIn(folder, image) }),
       ...(dockerfile !== undefined && { dockerfile: beside(dockerfile) }),
       ...(compose !== undefined && { compose: typeof compose === 'string' ? beside(compose) : compose.map(beside) }),
       ...(declared !== undefined && { quorums: declared.quorums }),

@@ -13,7 +13,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   simulation: [
     'cannot be simulated',
-    'Add "process" to its definition, without "start: first-alone", or use --environment docker',
+    'Add an image, "compose" or "process" to its definition, or use --environment docker',
   ],
   leader: ['does not report its leader', 'Add "leader" to its definition'],
   rounds: ['does not report its rounds', null],

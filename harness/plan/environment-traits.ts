@@ -21,7 +21,13 @@ export type EnvironmentTraits = Readonly<{
 const table = {
   docker: { isVirtual: false, hasContainers: true, starts: ['image'], needs: 'container', where: 'in containers' },
   process: { isVirtual: false, hasContainers: false, starts: ['program'], needs: 'process', where: 'as processes' },
-  sim: { isVirtual: true, hasContainers: false, starts: ['program'], needs: 'simulation', where: 'in the simulator' },
+  sim: {
+    isVirtual: true,
+    hasContainers: false,
+    starts: ['program', 'image'],
+    needs: 'simulation',
+    where: 'in the simulator',
+  },
 } as const satisfies Record<string, EnvironmentTraits>;
 
 /** The traits of an environment. An unknown name counts as plain processes, until the parser of `--environment` refuses it. */

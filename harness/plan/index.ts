@@ -7,6 +7,7 @@ export {
   traitsOf,
   usualEnvironment,
 } from './environment-traits.ts';
+export { imageIn } from './image-name.ts';
 export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';

@@ -1,7 +1,6 @@
-import { createHash, hash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { hash } from 'node:crypto';
 import { homedir, release } from 'node:os';
+import { fileHash } from '#foundation';
 import { packagesFolder, places, type SimulationEnd } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
@@ -24,9 +23,6 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
 export const simulationModel = 2;
-
-/** By path, size and time of change, because a hunt would read the same files for each run. */
-const knownHashes = new Map<string, Promise<string>>();
 
 export async function simulationRecord(
   { kind: _kind, reason: _reason, files: paths, gaps, ...figures }: SimulationEnd,
@@ -62,19 +58,4 @@ export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord
 /** The `simulationModel` of a run. The first one was not recorded. */
 export function modelOf({ model = 1 }: SimulationRecord): number {
   return model;
-}
-
-async function fileHash(path: string): Promise<string | null> {
-  const status = await stat(path);
-  if (!status.isFile()) return null;
-  const key = `${path} ${status.size} ${status.ctimeMs}`;
-  const digest = knownHashes.get(key) ?? contentHash(path);
-  knownHashes.set(key, digest);
-  return digest;
-}
-
-async function contentHash(path: string): Promise<string> {
-  const digest = createHash('sha256');
-  for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 })) digest.update(chunk);
-  return digest.digest('hex');
 }

@@ -15,6 +15,7 @@ import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
 import { simulationRecord } from '../run/simulation-record.ts';
+import { simulatedHosts } from './simulated-hosts.ts';
 import type { RunExecution } from './test-cluster.ts';
 
 /** What the controller of a simulation tells the command. `failed`: its error. */
@@ -60,12 +61,10 @@ export async function superviseRun(
     {
       seed: plan.seed,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
-      nodes: plan.nodes,
+      ...(await simulatedHosts(system, { files, repeats: undefined, signal: AbortSignal.any([stop, abandon]) })),
       directory: files.directory,
       home: homedir(),
       shown: existsSync(profile.source) ? [dirname(resolve(profile.source))] : [],
-      sources: {},
-      prepared: null,
       trace: basename(files.trace),
       controller: {
         file: process.execPath,

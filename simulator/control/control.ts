@@ -110,8 +110,8 @@ function controlOf(world: World): Control {
     beginEnd: (node) => void (world.named(node).isEnding = true),
     unplug: (node) => network.unplug(world.named(node)),
     life: (node) => {
-      const { main } = world.named(node);
-      return main === null || main.hasEnded ? null : { pid: main.pid, isPaused: main.isPaused };
+      const { main, starts } = world.named(node);
+      return main === null || main.hasEnded ? null : { pid: main.pid, start: starts, isPaused: main.isPaused };
     },
     openPorts: (node) => network.tcp.openAt(world.named(node)),
     saveLog: (node) => world.named(node).log.save(),

@@ -60,8 +60,8 @@ export class Host {
   isEnding = false;
   /** The fault that stalls its threads. */
   stall: Stall | null = null;
+  starts = 0;
   #root: Root | null = null;
-  #starts = 0;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
   constructor(world: World, name: string, index: number) {
@@ -106,7 +106,7 @@ export class Host {
   beginLife(): void {
     this.isHalted = false;
     this.isEnding = false;
-    const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.#starts++}`, 'buffer');
+    const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
   }
 

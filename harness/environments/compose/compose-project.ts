@@ -5,11 +5,11 @@ import { removeContainer } from '../docker/remove-cluster.ts';
 import { createRunNetwork } from '../docker/run-network.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
-import { type ComposeFile, networksOf } from './compose-file.ts';
+import { type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
 import { createFixedNetwork } from './fixed-network.ts';
 import { type PathKind, writableFolders } from './mounts.ts';
-import { ownProject, type ProjectNetwork } from './own-project.ts';
+import { ownProject, type ProjectNetwork, withOwnImage } from './own-project.ts';
 import { projectAddresses } from './project-addresses.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
 
@@ -64,6 +64,26 @@ export async function startProject(start: ProjectStart): Promise<void> {
   announce(`${builders.length > 0 ? 'building and starting' : 'starting'} the services of ${path} ...`);
   if (builders.length > 0) await buildImages(builders, perform).catch(complainAbout(path));
   await perform(['up', '--detach']).catch(complainAbout(path));
+}
+
+/** Builds the image `ownImage(build)`, and starts nothing. @throws UsageError */
+export async function buildImage(
+  build: NonNullable<ComposeService['build']>,
+  { compose, file, folder, path }: UserProject,
+  { variables, secrets, signal }: Pick<ProjectStart, 'variables' | 'secrets' | 'signal'>,
+): Promise<void> {
+  const input = composeText({ secrets: file['secrets'], services: { image: withOwnImage({ build }, file) } });
+  const perform: Perform = (args, environment = {}) =>
+    runCompose(compose, {
+      args: ['--project-name', 'ballotproof', '-f', '-', ...args],
+      environment: { ...variables, ...environment },
+      timeoutMs: startTimeoutMs,
+      input,
+      folder,
+      secrets,
+      signal,
+    });
+  await buildImages(['image'], perform).catch(complainAbout(path));
 }
 
 type Perform = (args: readonly string[], environment?: Readonly<Record<string, string>>) => Promise<string>;

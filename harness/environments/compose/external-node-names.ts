@@ -4,13 +4,21 @@ import { engineOrThrow } from '../docker/engine.ts';
 import { containersLabelled } from './external-containers.ts';
 import { projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
+import { stateVolumes } from './state-volumes.ts';
 
 /**
- * The names of externally defined nodes. Starts nothing.
+ * The names of externally defined nodes, and whether a Compose file gives each a volume for its state. Starts nothing.
  * @throws UsageError, without `secrets`, when they cannot be determined or used
  */
-export async function externalNodeNames(source: ExternalNodes, secrets: Secrets = {}): Promise<readonly string[]> {
-  if ('compose' in source) return projectNodes(await readProject(source, secrets), source);
+export async function externalNodeNames(
+  source: ExternalNodes,
+  secrets: Secrets = {},
+): Promise<Readonly<{ nodes: readonly string[]; hasVolumes: boolean }>> {
+  if ('compose' in source) {
+    const project = await readProject(source, secrets);
+    const nodes = projectNodes(project, source);
+    return { nodes, hasVolumes: nodes.every((node) => stateVolumes(project.file, node).length > 0) };
+  }
   const { docker } = await engineOrThrow();
-  return [...(await containersLabelled(docker, source)).keys()];
+  return { nodes: [...(await containersLabelled(docker, source)).keys()], hasVolumes: false };
 }

@@ -115,7 +115,7 @@ function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume
 }
 
 /** An image that the file builds gets only Ballotproof's name, and is never pulled. */
-function withOwnImage(service: ComposeService, file: ComposeFile): ComposeService {
+export function withOwnImage(service: ComposeService, file: ComposeFile): ComposeService {
   const source = buildOf(service, file);
   if (source === undefined) return service;
   const { pull_policy: _policy, build, ...others } = service;

@@ -1,8 +1,12 @@
 import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
-import { shellQuoted, UsageError } from '#foundation';
+import { text } from 'node:stream/consumers';
+import { errorMessage, shellQuoted, UsageError } from '#foundation';
 import type { ImageSource } from '#interfaces';
+import { isArchive } from '../../plan/image-name.ts';
+import { readArchive } from '../images/image-archive.ts';
 import { buildImage, imageId } from './build-image.ts';
 import { dockerCommand, noDockerCommand } from './docker-command.ts';
 import type { Engine } from './engine.ts';
@@ -50,6 +54,7 @@ export async function pulledImage(
   name: string,
   { announce, signal }: Readonly<{ announce?: (line: string) => void; signal?: AbortSignal }> = {},
 ): Promise<string> {
+  if (isArchive(name)) return loadedImage(engine, name);
   if (!/^[a-z\d[][\w.:/@[\]-]*$/i.test(name)) {
     throw new UsageError(`"${name}" is not the name of an image. A name looks like registry.example/team/app:1.2.`);
   }
@@ -66,6 +71,18 @@ export async function pulledImage(
       : 'Check the name, run "docker login" if the image is private, or use "packages" or "dockerfile".';
   throw new UsageError(
     `there is no image ${name} on this machine, and it cannot be pulled: ${cause ?? elsewhere}. ${remedy}`,
+  );
+}
+
+/** @throws UsageError */
+async function loadedImage({ docker }: Engine, path: string): Promise<string> {
+  await readArchive(path);
+  const answer = await docker.loadImage(createReadStream(path), { quiet: true }).then(text).catch(errorMessage);
+  const loaded = /Loaded image(?: ID)?: ([^\\\s]+)/.exec(answer)?.[1];
+  const id = loaded === undefined ? null : await imageId(docker, loaded);
+  if (id !== null) return id;
+  throw new UsageError(
+    `the engine cannot load ${path}: ${answer.replaceAll(/\s+/g, ' ').trim()}. Make the archive with "docker save".`,
   );
 }
 

@@ -2,13 +2,18 @@ import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
 import { ask } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
+import { createAssertionFiles } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
 import type { ClusterResources } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { linkDelays } from '../links/link-delays.ts';
+import { composeUp, settle } from './compose-up.ts';
 import type { ControllerEvents } from './controller-events.ts';
+import { ImageDriver } from './image-driver.ts';
 import { namespaces } from './namespaces.ts';
-import { SupervisedDriver, type SupervisedPorts } from './supervised-driver.ts';
+import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
+import type { PreparedServices } from './service.ts';
+import { SupervisedContainer } from './supervised-container.ts';
 import { supervisedBadLinks, supervisedInterferences, supervisedLinks } from './supervised-faults.ts';
 
 /** Node n1 has port 20100, and its named ports follow. Adding 10000, as Redis Cluster does, gives no other node's port. */
@@ -21,7 +26,7 @@ export function missingSupervision(): string | null {
   return typeof found === 'string' ? found : 'missing' in found ? found.missing : null;
 }
 
-/** The environment `sim` of a definition: its own programs in virtual time. Only a controller that is supervised itself can start them. */
+/** The environment `sim` of a definition: its own programs or images in virtual time. Only a controller that is supervised itself can start them. */
 export class SupervisedEnvironment implements Environment {
   readonly name = 'sim';
   readonly #events: ControllerEvents | null;
@@ -47,8 +52,7 @@ export class SupervisedEnvironment implements Environment {
     const [events, { process: setup, nodes, readyTimeoutMs = 20_000 }] = [this.#events, system];
     if (events === null)
       throw new UsageError(`this command cannot simulate ${system.name}; use --environment process or docker.`);
-    invariant(setup !== undefined, 'the plan has checked that the system runs as processes');
-    const ports = new Map(nodes.map((node, index) => [node, portsOf(index, setup.portNames ?? [])]));
+    const ports = new Map(setup && nodes.map((node, index) => [node, portsOf(index, setup.portNames ?? [])]));
     const delays = linkDelays(nodes, place);
     const create = async (): Promise<ClusterResources> => {
       const all = [...ports].map(([node, { port, named }]) => [node, [port, ...Object.values(named)]] as const);
@@ -58,7 +62,11 @@ export class SupervisedEnvironment implements Environment {
         nodes.map((from) => nodes.map((to) => (from === to ? 0 : delays({ from, to })))),
       );
       return {
-        drivers: nodes.map((node) => new SupervisedDriver({ node, setup, ports, events, upgrade: system.upgrade })),
+        ...(setup === undefined
+          ? await imageNodes(system, { events, readyTimeoutMs }, signal)
+          : {
+              drivers: nodes.map((node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade })),
+            }),
         links: supervisedLinks(),
         listeners: events.listeners,
         interferences: supervisedInterferences,
@@ -69,6 +77,27 @@ export class SupervisedEnvironment implements Environment {
     const driver = { create, remove: async (): Promise<void> => undefined };
     return startCluster({ driver, system, runDirectory: place.directory, readyTimeoutMs }, signal);
   }
+}
+
+/** The services of a Compose file start here, as in Docker. @throws UsageError */
+async function imageNodes(
+  system: System,
+  { events, readyTimeoutMs }: Readonly<{ events: ControllerEvents; readyTimeoutMs: number }>,
+  signal: AbortSignal,
+): Promise<Pick<ClusterResources, 'drivers' | 'startsFirstAlone'>> {
+  const { container: setup, nodes } = system;
+  invariant(setup !== undefined, 'the plan has checked that the system has a program or an image');
+  const { services, upgrade } = ask('prepared') as PreparedServices;
+  const containers = services.map((service) => new SupervisedContainer(service, events));
+  const drivers = containers
+    .slice(0, nodes.length)
+    .map((container) => new ImageDriver({ container, system, setup, upgrade, events }));
+  if ('compose' in setup.image) {
+    for (const { files } of drivers) createAssertionFiles(files.assertions);
+    await composeUp(containers, signal);
+    await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
+  }
+  return { drivers, startsFirstAlone: setup.startsFirstAlone };
 }
 
 function portsOf(index: number, names: readonly string[]): SupervisedPorts {

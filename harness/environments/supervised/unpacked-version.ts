@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, realpath, rename, rm, stat, utimes } from 'node:fs/promises';
-import { homedir } from 'node:os';
+import { mkdtemp, rename, rm, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { VersionUnavailable } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import { condaInstall } from '../docker/versions/conda-build.ts';
+import { cachePath, madeFolder, removeOldest } from '../user-cache.ts';
 import { debianUnpack } from './debian-unpack.ts';
 
 /** `programs`: the folders in `folder` that have its programs. */
@@ -18,7 +18,6 @@ export type UnpackRequest = Readonly<{
   signal: AbortSignal;
 }>;
 
-const keptMax = 20;
 /** The runs of a hunt begin together, and share one download. */
 const underWay = new Map<string, Promise<void>>();
 
@@ -28,9 +27,7 @@ const underWay = new Map<string, Promise<void>>();
  */
 export async function unpackedVersion(request: UnpackRequest): Promise<UnpackedVersion> {
   const { source } = request;
-  const place = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'ballotproof', 'versions');
-  await mkdir(place, { recursive: true });
-  const cache = await realpath(place);
+  const cache = await madeFolder(cachePath('versions'));
   const { version, conda = [], debian = [] } = source;
   const name = `${conda[0] ?? debian[0]}-${version}-${hash('sha256', JSON.stringify([conda, debian])).slice(0, 8)}`;
   const folder = join(cache, name);
@@ -77,11 +74,4 @@ async function unpack(
     await rm(temporary, { recursive: true, force: true });
   }
   throw new VersionUnavailable(`${system} ${version} is not available: ${reasons.join('; ')}. Choose another version.`);
-}
-
-async function removeOldest(cache: string): Promise<void> {
-  const folders = (await readdir(cache)).filter((name) => !name.startsWith('.')).map((name) => join(cache, name));
-  const used = await Promise.all(folders.map(async (path) => ({ path, atMs: (await stat(path)).ctimeMs })));
-  const oldest = used.toSorted((one, other) => other.atMs - one.atMs).slice(keptMax);
-  for (const { path } of oldest) await rm(path, { recursive: true, force: true });
 }

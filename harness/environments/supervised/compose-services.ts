@@ -1,0 +1,146 @@
+/** The services of a Compose file as containers of a simulation. Compose only reads the file and builds its images. */
+import { isAbsolute, resolve } from 'node:path';
+import { fileHash, UsageError } from '#foundation';
+import type { System } from '#interfaces';
+import { hostAddress } from '#simulator';
+import { buildOf, ownImage } from '../compose/built-images.ts';
+import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
+import { buildImage } from '../compose/compose-project.ts';
+import { listedMappings } from '../compose/ports.ts';
+import { projectAddresses } from '../compose/project-addresses.ts';
+import { type ProjectSource, readProject, type UserProject } from '../compose/read-project.ts';
+import { imageId } from '../docker/build-image.ts';
+import { contextDigest } from '../images/context-digest.ts';
+import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
+import type { UnpackedImage } from '../images/image-cache.ts';
+import { ProjectMounts } from './compose-mounts.ts';
+import { neededServices, objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+import type { Prepared, PrepareRequest } from './prepare-services.ts';
+import { nameFiles, type Service } from './service.ts';
+
+type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>;
+
+/** @throws UsageError */
+export async function composeServices(
+  system: System,
+  source: ProjectSource,
+  request: PrepareRequest,
+): Promise<Prepared> {
+  const { nodes, secrets = {}, container } = system;
+  const project = await readProject(source, secrets);
+  const { file, path } = project;
+  const others = Object.keys(file.services).filter(
+    (name) => !nodes.includes(name) && instancesOf(file.services[name] ?? {}) > 0,
+  );
+  const all = [...nodes, ...others.toSorted()].map((name) => [name, file.services[name] ?? {}] as const);
+  for (const [name, service] of all) {
+    const objection = name in file.services ? objectionTo(name, service) : 'it is no longer in the file';
+    if (objection !== null)
+      throw new UsageError(
+        `${path}: the service ${name} cannot be simulated: ${objection}. Change that, or use --environment docker.`,
+      );
+  }
+  const hosts = hostsOf(project, all);
+  const mounts = new ProjectMounts(project, { nodes, data: container?.data ?? [] });
+  const [services, roots]: [Service[], Record<string, string>] = [[], {}];
+  for (const [index, [name, service]] of all.entries()) {
+    const { root, ...image } = await imageOf(service, project, {
+      ...request,
+      system: name,
+      pinned: request.pinned[name],
+      secrets,
+    });
+    const host = hosts[index] as Host;
+    roots[image.id] = root;
+    services.push({
+      ...host,
+      image: { ...image, settings: serviceSettings(service, image.settings) },
+      mounts: mounts.of(name, image.settings.volumes),
+      files: { ...nameFiles(host, hosts, givenNames(service, hosts)), ...mounts.textsOf(name) },
+      needs: neededServices(
+        service,
+        hosts.map((other) => other.name),
+      ),
+      restart: restartRule(service),
+      published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
+    });
+  }
+  return { services, upgrade: null, sources: { ...roots, ...mounts.sources } };
+}
+
+/** All services share one network, in which each has one address. */
+function hostsOf({ file, path }: UserProject, all: readonly (readonly [string, ComposeService])[]): readonly Host[] {
+  const inSubnets = Object.entries(file.networks ?? {}).flatMap(([key, network]) => {
+    const subnet = network?.ipam?.config?.find((range) => range.subnet?.includes('.'))?.subnet;
+    return subnet === undefined ? [] : [projectAddresses(file, { key, pool: { subnet }, path }).fixed];
+  });
+  const fixed = Object.fromEntries(
+    all.flatMap(([name, service]) => {
+      const given = Object.values(networksOf(service)).map((network) => network?.ipv4_address);
+      const address = [...given, ...inSubnets.map((addresses) => addresses[name])].find((one) => one !== undefined);
+      return address === undefined ? [] : [[name, { address, ownLoopback: true }]];
+    }),
+  );
+  // The name of the project is that of its folder. So only a file that uses it depends on it.
+  const words = new Set(JSON.stringify(all).match(/[\w.-]+/g));
+  return all.map(([name, service], index) => {
+    const { container_name: container, hostname = name, domainname: domain } = service;
+    const networks = Object.entries(networksOf(service));
+    const numbered = [`${file.name}-${name}-1`, `${file.name}_${name}_1`];
+    const inNetworks = networks.flatMap(([key]) =>
+      [name, container, ...numbered].map((host) => `${host}.${file.networks?.[key]?.name ?? `${file.name}_${key}`}`),
+    );
+    const aliases = [
+      ...(container === undefined ? [] : [container]),
+      ...(typeof domain === 'string' ? [`${String(hostname)}.${domain}`] : []),
+      ...networks.flatMap(([, network]) => network?.aliases ?? []),
+      ...[...numbered, ...inNetworks].filter((alias) => words.has(alias)),
+    ];
+    return { name, hostname: String(hostname), address: hostAddress(name, index, fixed), aliases };
+  });
+}
+
+/** The lines of /etc/hosts for `links` and `extra_hosts`. */
+function givenNames(
+  { links = [], extra_hosts: extra = [] }: ComposeService,
+  hosts: readonly Host[],
+): readonly string[] {
+  const linked = (links as readonly string[]).flatMap((link) => {
+    const [name, alias] = link.split(':');
+    return alias === undefined ? [] : [[alias, hosts.find((host) => host.name === name)?.address]];
+  });
+  const given = Array.isArray(extra)
+    ? extra.map((line) => String(line).split(/[:=](.*)/))
+    : Object.entries(extra as object);
+  return [...linked, ...given].flatMap(([alias, address]) =>
+    /^[\d.]+$/.test(String(address)) ? `${address} ${alias}` : [],
+  );
+}
+
+async function imageOf(
+  service: ComposeService,
+  project: UserProject,
+  request: ExportRequest & Pick<Required<System>, 'secrets'>,
+): Promise<UnpackedImage> {
+  const build = buildOf(service, project.file);
+  if (build === undefined) return exportedImage({ name: service.image ?? '' }, request);
+  const {
+    context = '.',
+    dockerfile = 'Dockerfile',
+    ...options
+  } = typeof build === 'string' ? { context: build } : build;
+  const files = isAbsolute(context)
+    ? [await contextDigest(context, request.store), await fileHash(resolve(context, dockerfile)).catch(() => null)]
+    : [context, dockerfile];
+  return madeImage(
+    {
+      source: JSON.stringify([files, options]),
+      make: async ({ docker, variables }) => {
+        request.announce(`building the image of ${request.system} ...`);
+        await buildImage(build, project, { ...request, variables });
+        return { id: (await imageId(docker, ownImage(build))) ?? '', [Symbol.asyncDispose]: async () => undefined };
+      },
+    },
+    request,
+  );
+}

@@ -1,0 +1,117 @@
+/** What the keys of a Compose service mean in a simulation. */
+import { clientsSender } from '#nemesis';
+import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
+import { listedPorts } from '../compose/ports.ts';
+import { type HealthSettings, type ImageSettings, variablesIn } from '../images/image-settings.ts';
+import type { Service, StartCondition } from './service.ts';
+
+const honoured = `image build command entrypoint environment env_file user working_dir hostname domainname container_name networks
+  network_mode links extra_hosts ports expose volumes tmpfs configs secrets depends_on healthcheck restart stop_signal profiles deploy scale`;
+/** Limits, rights and notes for the engine. A program that needs a right makes a system call that is refused. */
+const withoutEffect = `annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares
+  cpus cpuset develop dns dns_opt dns_search extends group_add init labels label_file logging mac_address mem_limit mem_reservation mem_swappiness
+  memswap_limit oom_kill_disable oom_score_adj pids_limit platform privileged pull_policy read_only runtime security_opt shm_size stdin_open
+  stop_grace_period storage_opt sysctls tty ulimits userns_mode`;
+const knownKeys = new Set(`${honoured} ${withoutEffect}`.split(/\s+/));
+const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, us: 0.001 };
+
+type GivenHealth = Readonly<{
+  test?: string | readonly string[];
+  disable?: boolean;
+  interval?: string;
+  timeout?: string;
+  start_period?: string;
+  retries?: number | string;
+}>;
+
+/** Why a service cannot be simulated; null: it can. */
+export function objectionTo(name: string, service: ComposeService): string | null {
+  const unknown = Object.keys(service).find((key) => !knownKeys.has(key) && !key.startsWith('x-'));
+  if (unknown !== undefined) return `the simulator has no "${unknown}"`;
+  if (name === clientsSender) return 'its name is that of the clients';
+  const { network_mode: mode = 'bridge' } = service;
+  if (mode !== 'bridge') return `the simulator has no "network_mode: ${mode}"`;
+  if (instancesOf(service) > 1) return 'it has replicas';
+  const fixed = Object.values(networksOf(service)).filter((network) => network?.ipv4_address !== undefined);
+  return fixed.length > 1 ? 'it has several fixed addresses, and the simulator has one network' : null;
+}
+
+/** The settings of the image, with those that the service replaces. */
+export function serviceSettings(service: ComposeService, image: ImageSettings): ImageSettings {
+  const {
+    entrypoint = null,
+    command = null,
+    environment = {},
+    user,
+    working_dir: folder,
+    stop_signal: signal,
+  } = service;
+  const given = Object.entries(environment ?? {}).flatMap(([name, value]) =>
+    value === null ? [] : [[name, String(value)]],
+  );
+  return {
+    ...image,
+    entrypoint: entrypoint === null ? image.entrypoint : wordsOf(entrypoint),
+    command: command === null ? (entrypoint === null ? image.command : []) : wordsOf(command),
+    variables: {
+      ...image.variables,
+      ...(Array.isArray(environment) ? variablesIn(environment) : Object.fromEntries(given)),
+    },
+    user: String((user as string | number | undefined) ?? image.user),
+    folder: (folder as string | undefined) ?? image.folder,
+    ports: [...new Set([...listedPorts(service), ...image.ports])],
+    stopSignal: (signal as string | undefined) ?? image.stopSignal,
+    health: healthSettings((service['healthcheck'] ?? {}) as GivenHealth, image.health),
+  };
+}
+
+/** `running`: the services that start. */
+export function neededServices(
+  { depends_on: needed = {}, links = [] }: ComposeService,
+  running: readonly string[],
+): Service['needs'] {
+  const linked = (links as readonly string[]).map((link) => [link.replace(/:.*/, ''), 'service_started'] as const);
+  const named = Object.entries(needed).map(
+    ([name, { condition = 'service_started' }]) => [name, condition as StartCondition] as const,
+  );
+  return Object.fromEntries([...linked, ...named].filter(([name]) => running.includes(name)));
+}
+
+export function restartRule({ restart, deploy }: ComposeService): Service['restart'] {
+  const policy = deploy?.['restart_policy'] as Readonly<{ condition?: string; max_attempts?: number }> | undefined;
+  const [condition, times] =
+    policy === undefined ? String(restart).split(':') : [policy.condition ?? 'any', policy.max_attempts];
+  if (condition === 'on-failure') return { after: 'failure', times: Number(times) || null };
+  return ['always', 'unless-stopped', 'any'].includes(String(condition)) ? { after: 'any', times: null } : null;
+}
+
+function healthSettings(
+  { test, disable, interval, timeout, start_period, retries }: GivenHealth,
+  image: HealthSettings,
+): HealthSettings {
+  const msOf = (text = ''): number =>
+    [...text.matchAll(/([\d.]+)([a-z]+)/g)].reduce(
+      (sum, [, count, unit = '']) => sum + Number(count) * (unitsMs[unit] ?? 0),
+      0,
+    );
+  return {
+    test: disable === true ? [] : typeof test === 'string' ? ['CMD-SHELL', test] : (test ?? image.test),
+    intervalMs: msOf(interval) || image.intervalMs,
+    timeoutMs: msOf(timeout) || image.timeoutMs,
+    startMs: msOf(start_period) || image.startMs,
+    retries: Number(retries) || image.retries,
+  };
+}
+
+/** Compose 1 leaves a command as one text. It is split as by a shell, but nothing is expanded. */
+function wordsOf(command: unknown): readonly string[] {
+  if (Array.isArray(command)) return command.map(String);
+  const part = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)/gs;
+  return Array.from(String(command).matchAll(/(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/gs), ([word]) =>
+    word.replaceAll(
+      part,
+      (_, single?: string, double?: string, escaped?: string) =>
+        single ?? double?.replaceAll(/\\(["\\])/g, '$1') ?? escaped ?? '',
+    ),
+  );
+}

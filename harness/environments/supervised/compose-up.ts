@@ -1,0 +1,95 @@
+import { errorMessage, invariant, UsageError, waitUntil } from '#foundation';
+import type { System } from '#interfaces';
+import { ask, nodePlaces } from '#simulator';
+import { exitText } from '../exit.ts';
+import { healthCheck } from '../images/image-settings.ts';
+import { logTail } from '../log-file.ts';
+import { savedLogTail } from '../node.ts';
+import type { ImageDriver } from './image-driver.ts';
+import type { StartCondition } from './service.ts';
+import type { SupervisedContainer } from './supervised-container.ts';
+
+const jobTimeoutMs = 600_000;
+const checkEveryMs = 500;
+
+/** Starts each container when what it needs is there, as `compose up` does. A health check runs only while somebody waits. @throws UsageError */
+export async function composeUp(containers: readonly SupervisedContainer[], signal: AbortSignal): Promise<void> {
+  const reached = new Map<string, Promise<void>>();
+  const reach = (name: string, condition: StartCondition): Promise<void> => {
+    const container = containers.find(({ service }) => service.name === name);
+    invariant(container !== undefined, 'a service needs only services that start', { name });
+    const key = `${name} ${condition}`;
+    const reaching =
+      reached.get(key) ??
+      (condition === 'service_started'
+        ? start(container)
+        : reach(name, 'service_started').then(() =>
+            (condition === 'service_healthy' ? beHealthy : complete)(container, signal),
+          ));
+    reached.set(key, reaching);
+    return reaching;
+  };
+  const start = async (container: SupervisedContainer): Promise<void> => {
+    await Promise.all(Object.entries(container.service.needs).map(([name, condition]) => reach(name, condition)));
+    signal.throwIfAborted();
+    container.install();
+    void container.start(null);
+  };
+  await Promise.all(containers.map(({ service }) => reach(service.name, 'service_started')));
+}
+
+/** Waits until a node serves clients for the first time. Until then it may exit, if it has a restart policy. @throws UsageError */
+export async function settle(
+  driver: ImageDriver,
+  { system, all, readyTimeoutMs }: Readonly<{ system: System; all: readonly ImageDriver[]; readyTimeoutMs: number }>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { node, container, files } = driver;
+  const at = { ...driver.address, cluster: all.map(({ address }) => address) };
+  const patience = { timeoutMs: readyTimeoutMs, pauseShare: 1 / 25, signal };
+  if (
+    (await waitUntil(async () => container.end !== null || (await system.isReady(at)), patience)) &&
+    container.end === null
+  )
+    return;
+  const exit = container.end === null ? null : exitText(container.end);
+  const log = { path: files.log, tail: await savedLogTail(driver) };
+  const failure = { node, driver: driver.kind, exit, restarts: container.restarts, readyTimeoutMs, ports: null, log };
+  throw system.failedStart?.(failure) ?? new UsageError(`${node} did not start. Read ${log.path}.`);
+}
+
+async function beHealthy(container: SupervisedContainer, signal: AbortSignal): Promise<void> {
+  const check = healthCheck(container.image.settings.health);
+  if (check === null) return fail(container, 'has no health check');
+  let last = 'it never ran';
+  const isOver = async (): Promise<boolean> => {
+    if (container.end !== null) return true;
+    if (ask('life', container.service.name) === null) return false;
+    return container.run(check.command, check.timeoutMs, 'its health check').then(
+      () => true,
+      (error: unknown) => {
+        last = errorMessage(error).replaceAll(/\s+/g, ' ').slice(0, 300);
+        return false;
+      },
+    );
+  };
+  if (!(await waitUntil(isOver, { timeoutMs: check.patienceMs, everyMs: checkEveryMs, signal })))
+    return fail(container, `is not healthy (${last})`);
+  if (container.end !== null) return fail(container, exitText(container.end));
+}
+
+async function complete(container: SupervisedContainer, signal: AbortSignal): Promise<void> {
+  await waitUntil(() => container.end !== null, { timeoutMs: jobTimeoutMs, everyMs: 100, signal });
+  const { end } = container;
+  if (end === null) return fail(container, `has not ended after ${jobTimeoutMs / 1000} s`);
+  if (!('code' in end) || end.code !== 0) return fail(container, exitText(end));
+}
+
+async function fail({ service: { name } }: SupervisedContainer, what: string): Promise<never> {
+  ask('saveLog', name);
+  const { log } = nodePlaces(name);
+  const tail = (await logTail(log, 5).catch(() => '')).replaceAll('\n', ' / ');
+  throw new UsageError(
+    `the service ${name}, on which another depends, ${what}. ${tail === '' ? 'Its log is empty' : `Its log ends with: ${tail}`} (${log})`,
+  );
+}

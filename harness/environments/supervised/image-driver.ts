@@ -1,0 +1,144 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { constants } from 'node:os';
+import { OperatingError, UsageError } from '#foundation';
+import type { ClusterNode, ContainerSetup, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
+import { ask } from '#simulator';
+import { assertionVariables } from '../assertion-files.ts';
+import type { Started } from '../drivers.ts';
+import { progressIn } from '../revival.ts';
+import type { ControllerEvents } from './controller-events.ts';
+import type { ServiceImage } from './service.ts';
+import type { Additions, SupervisedContainer } from './supervised-container.ts';
+import { SupervisedDriver } from './supervised-driver.ts';
+
+export type ImageDriverParts = Readonly<{
+  container: SupervisedContainer;
+  system: System;
+  setup: ContainerSetup;
+  /** The image of upgraded nodes; null: it is the same. */
+  upgrade: ServiceImage | null;
+  events: ControllerEvents;
+}>;
+
+const scriptTimeoutMs = 30_000;
+
+/** A simulated node that runs an image, as its definition or its Compose file says. */
+export class ImageDriver extends SupervisedDriver {
+  readonly kind: 'container' | 'external';
+  readonly container: SupervisedContainer;
+  readonly address: NodeAddress;
+  readonly restartTimeoutMs?: number;
+  readonly #parts: ImageDriverParts;
+  readonly #place: ClusterNode;
+
+  constructor(parts: ImageDriverParts) {
+    const { container, system, setup, events } = parts;
+    const { name, address, hostname, aliases, published, image, restart } = container.service;
+    super(name, events);
+    this.#parts = parts;
+    this.container = container;
+    this.kind = 'compose' in setup.image ? 'external' : 'container';
+    const ofCompose = { ports: image.settings.ports, aliases: [hostname, ...aliases], published };
+    this.address = {
+      node: name,
+      client: { host: address, port: 0 },
+      adminPort: null,
+      ...(this.kind === 'external' && ofCompose),
+    };
+    this.#place = { name, index: system.nodes.indexOf(name), address, all: system.nodes, hasShell: image.hasShell };
+    if (restart !== null) this.restartTimeoutMs = 15_000;
+    container.install(this.#additions());
+  }
+
+  /** A service of a Compose file runs already at its first start, and after a restart by its policy. */
+  async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
+    const { container } = this;
+    const why = await occasion();
+    if (container.exited !== null && (why === 'first' || ask('life', this.node) !== null))
+      return { exited: container.exited };
+    const start = {
+      node: this.node,
+      installation: { node: '', sources: '' },
+      ...this.files.forStart,
+      mayEndFile: this.files.mayEnd,
+      peers: {},
+    };
+    const script = this.kind === 'external' ? null : this.#parts.setup.script(this.#place, why, start);
+    return {
+      exited: container.start(typeof script === 'string' ? this.#inShell(script, '"command" is one string') : script),
+    };
+  }
+
+  override signal(name: NodeJS.Signals): void {
+    if (name === 'SIGKILL') this.container.hold();
+    super.signal(name);
+  }
+
+  /** Compose stops a service with the signal of its image. */
+  async stop(): Promise<void> {
+    const { stopSignal } = this.container.image.settings;
+    const own = Object.entries(constants.signals).find(([name, number]) =>
+      [name, name.slice(3), String(number)].includes(stopSignal),
+    );
+    this.container.hold();
+    this.signal(this.kind === 'external' && own !== undefined ? (own[0] as NodeJS.Signals) : 'SIGTERM');
+  }
+
+  async reconfigure(): Promise<void> {
+    this.container.install(this.#additions());
+  }
+
+  override async erase(): Promise<void> {
+    await super.erase();
+    this.container.install(this.#additions(), { isNew: true });
+  }
+
+  async hasFirstImage(): Promise<boolean> {
+    return this.container.image.id === this.container.service.image.id;
+  }
+
+  /** Tells the launchers of the node's named processes. */
+  expectEnd(isExpected: boolean): void {
+    if (isExpected) writeFileSync(this.files.mayEnd, '');
+    else rmSync(this.files.mayEnd, { force: true });
+  }
+
+  async runBeside(script: string): Promise<string> {
+    if (ask('life', this.node) === null)
+      throw new OperatingError('SCRIPT_FAILED', `a script cannot run in ${this.node}, which is down.`);
+    return this.container.run(this.#inShell(script, 'a fault runs a script'), scriptTimeoutMs, 'a fault script');
+  }
+
+  async progress(timeoutMs: number): Promise<number | null> {
+    const script = this.#parts.setup.progressScript(this.#place);
+    if (script === null) return null;
+    const words = this.#inShell(`{ ${script}\n} 2>/dev/null; true`, '"progress" is a script');
+    return progressIn(await this.container.run(words, timeoutMs, '"progress"').catch(() => ''));
+  }
+
+  async listening(): Promise<Readonly<{ host: string; ports: readonly number[] }>> {
+    return { host: this.address.client.host, ports: await this.openPorts() };
+  }
+
+  readFile({ inContainer }: NodeFile): Promise<Buffer> {
+    return readFile(ask('pathOf', this.node, inContainer));
+  }
+
+  #additions(): Additions {
+    const { system, setup, upgrade, container } = this.#parts;
+    const image = (system.upgrade?.nodes.has(this.node) === true ? upgrade : null) ?? container.service.image;
+    const assertions = assertionVariables(this.files.assertions);
+    if (this.kind === 'external')
+      return { image, files: {}, variables: { ...assertions, ...image.settings.variables } };
+    return { image, files: setup.files(this.#place), variables: { ...assertions, ...setup.environment(this.#place) } };
+  }
+
+  /** @throws UsageError */
+  #inShell(script: string, why: string): readonly string[] {
+    if (this.container.image.hasShell) return ['/bin/sh', '-c', script];
+    throw new UsageError(
+      `${this.#parts.system.name}: ${why}, but the image of ${this.node} has no /bin/sh. Use a list, or an image with a shell.`,
+    );
+  }
+}

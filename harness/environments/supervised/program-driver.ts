@@ -1,0 +1,71 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { programRoot } from '#foundation';
+import type { Address, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
+import { ask } from '#simulator';
+import { assertionVariables } from '../assertion-files.ts';
+import type { Started } from '../drivers.ts';
+import type { ControllerEvents } from './controller-events.ts';
+import { nodeVariables } from './fixed-variables.ts';
+import { SupervisedDriver } from './supervised-driver.ts';
+
+/** The ports of a node: that of its clients and peers, and those that its definition names. */
+export type SupervisedPorts = Readonly<{ port: number; named: Readonly<Record<string, number>> }>;
+
+export type ProgramDriverParts = Readonly<{
+  node: string;
+  setup: ProcessSetup;
+  /** Of all nodes. */
+  ports: ReadonlyMap<string, SupervisedPorts>;
+  events: ControllerEvents;
+  upgrade?: Upgrade | undefined;
+}>;
+
+const host = '127.0.0.1';
+
+/** A simulated node that runs the command of a local process, with the same ports at each start, and without proxies. */
+export class ProgramDriver extends SupervisedDriver {
+  readonly kind = 'program';
+  readonly address: NodeAddress;
+  readonly #parts: ProgramDriverParts;
+  #starts = 0;
+
+  constructor(parts: ProgramDriverParts) {
+    const { node, ports, events } = parts;
+    super(node, events);
+    const { port, named } = ports.get(node) as SupervisedPorts;
+    this.#parts = parts;
+    const published = { [port]: port };
+    this.address = { node, client: { host, port }, adminPort: null, hasGivenPort: true, published, namedPorts: named };
+  }
+
+  async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {
+    const { node, setup, ports, events, upgrade } = this.#parts;
+    const byNode = <Value>(valueOf: (own: SupervisedPorts) => Value): Record<string, Value> =>
+      Object.fromEntries([...ports].map(([name, own]) => [name, valueOf(own)]));
+    const { [node]: _, ...peers } = byNode(({ port }): Address => ({ host, port }));
+    const { client, namedPorts = {} } = this.address;
+    const command = setup.command({
+      node,
+      installation: { node: process.execPath, sources: fileURLToPath(programRoot) },
+      ...this.files.forStart,
+      peers,
+      isFirst: this.#starts++ === 0,
+      as,
+      listen: client,
+      namedPorts,
+      advertised: Object.fromEntries(
+        Object.keys(namedPorts).map((name) => [name, byNode(({ named }) => `${host}:${named[name]}`)]),
+      ),
+    });
+    const isUpgraded = upgrade?.version !== undefined && upgrade.nodes.has(node);
+    const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command, isUpgraded) };
+    ask('start', node, { ...command, env });
+    return { exited: events.exitOf(node) };
+  }
+
+  readFile({ inData }: NodeFile): Promise<Buffer> {
+    return readFile(join(this.dataDirectory, inData));
+  }
+}

@@ -1,0 +1,46 @@
+import type { ContainerMount } from '#simulator';
+import type { ImageSettings } from '../images/image-settings.ts';
+
+/** An image as the controller knows it. `id` is also its key among the sources of the simulation. */
+export type ServiceImage = Readonly<{ id: string; settings: ImageSettings; hasShell: boolean }>;
+
+export type StartCondition = 'service_started' | 'service_healthy' | 'service_completed_successfully';
+
+/** A container of a simulated run: a node, or a side service of a Compose file. It has no path of the real machine. */
+export type Service = Readonly<{
+  name: string;
+  /** Its settings are those of the service. */
+  image: ServiceImage;
+  hostname: string;
+  address: string;
+  /** Its other host names. */
+  aliases: readonly string[];
+  mounts: readonly ContainerMount[];
+  /** Texts by path, such as /etc/hosts. */
+  files: Readonly<Record<string, string>>;
+  /** What it waits for, by service. */
+  needs: Readonly<Record<string, StartCondition>>;
+  /** After which exits it starts again by itself, and how often. */
+  restart: Readonly<{ after: 'failure' | 'any'; times: number | null }> | null;
+  /** Port on the host → its port. */
+  published: Readonly<Record<number, number>>;
+}>;
+
+/** What the command prepares for the controller of nodes that run images. The nodes come first, in their order. */
+export type PreparedServices = Readonly<{ services: readonly Service[]; upgrade: ServiceImage | null }>;
+
+/** The files with which a container finds the others. `more`: further lines of /etc/hosts. */
+export function nameFiles(
+  own: Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>,
+  all: readonly Pick<Service, 'name' | 'hostname' | 'address' | 'aliases'>[],
+  more: readonly string[] = [],
+): Readonly<Record<string, string>> {
+  const lines = [own, ...all.filter(({ name }) => name !== own.name)].map(
+    ({ name, hostname, address, aliases }) => `${address} ${[...new Set([hostname, name, ...aliases])].join(' ')}`,
+  );
+  return {
+    '/etc/hosts': `${['127.0.0.1 localhost', '::1 localhost ip6-localhost', ...more, ...lines].join('\n')}\n`,
+    '/etc/hostname': `${own.hostname}\n`,
+    '/etc/resolv.conf': '',
+  };
+}

@@ -1,0 +1,106 @@
+import { OperatingError } from '#foundation';
+import type { Command, Exit } from '#interfaces';
+import { ask } from '#simulator';
+import { exitText } from '../exit.ts';
+import type { ControllerEvents } from './controller-events.ts';
+import type { Service, ServiceImage } from './service.ts';
+
+/** What a definition adds to a service. */
+export type Additions = Readonly<{
+  image: ServiceImage;
+  files: Readonly<Record<string, string>>;
+  variables: Readonly<Record<string, string>>;
+}>;
+
+/** As in Docker: the pause before a restart doubles, until the container has run for a while. */
+const restartMs = { first: 100, last: 60_000, calm: 10_000 } as const;
+
+/** One container in a simulation: its root, its starts, and its restarts by policy. */
+export class SupervisedContainer {
+  readonly service: Service;
+  /** The end of its latest start; null: it has never started. */
+  exited: Promise<Exit> | null = null;
+  /** How it has ended for good; null: it runs, will start again, or has never started. */
+  end: Exit | null = null;
+  restarts = 0;
+  readonly #events: ControllerEvents;
+  #additions: Additions;
+  #installed = '';
+  #isHeld = false;
+  #pauseMs: number = restartMs.first;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(service: Service, events: ControllerEvents) {
+    this.service = service;
+    this.#events = events;
+    this.#additions = { image: service.image, files: {}, variables: {} };
+  }
+
+  get image(): ServiceImage {
+    return this.#additions.image;
+  }
+
+  /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
+  install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
+    const { name, hostname, mounts, files } = this.service;
+    const { id, settings } = additions.image;
+    const container = {
+      image: id,
+      hostname,
+      user: settings.user,
+      folder: settings.folder,
+      mounts,
+      files: { ...files, ...additions.files },
+    };
+    if (isNew || JSON.stringify(container) !== this.#installed) ask('install', name, container);
+    [this.#additions, this.#installed] = [additions, JSON.stringify(container)];
+  }
+
+  /** `words` null: the command of the image. */
+  start(words: readonly string[] | null): Promise<Exit> {
+    const { name } = this.service;
+    const { entrypoint, command } = this.image.settings;
+    const startedMs = performance.now();
+    clearTimeout(this.#timer);
+    [this.#isHeld, this.end] = [false, null];
+    const exited = this.#events.exitOf(name);
+    this.exited = exited;
+    ask('start', name, this.#command(words ?? [...entrypoint, ...command]));
+    void exited.then((exit) => {
+      if (this.exited !== exited) return;
+      if (!this.#restartsAfter(exit)) return void (this.end = exit);
+      this.#pauseMs =
+        performance.now() - startedMs > restartMs.calm || this.restarts === 0
+          ? restartMs.first
+          : Math.min(2 * this.#pauseMs, restartMs.last);
+      this.restarts += 1;
+      this.#timer = setTimeout(() => void this.start(words), this.#pauseMs);
+    });
+    return exited;
+  }
+
+  /** Somebody is about to end it, so it does not start again by itself. */
+  hold(): void {
+    this.#isHeld = true;
+    clearTimeout(this.#timer);
+  }
+
+  /** Runs a command in its root, and returns the output. @throws OperatingError unless it ends with status 0 in time */
+  async run(words: readonly string[], timeoutMs: number, what: string): Promise<string> {
+    const { exit, output } = await this.#events.execute(this.service.name, this.#command(words), timeoutMs);
+    if (exit !== null && 'code' in exit && exit.code === 0) return output;
+    const how = exit === null ? `did not end within ${timeoutMs / 1000} s` : exitText(exit);
+    throw new OperatingError('SCRIPT_FAILED', `${what} ${how}: ${output.trim()}`);
+  }
+
+  #restartsAfter(exit: Exit): boolean {
+    const { restart } = this.service;
+    if (restart === null || this.#isHeld || this.restarts === restart.times) return false;
+    return restart.after === 'any' || !('code' in exit && exit.code === 0);
+  }
+
+  #command([file = '(no command)', ...args]: readonly string[]): Command {
+    const { image, variables } = this.#additions;
+    return { file, args, env: { HOSTNAME: this.service.hostname, ...image.settings.variables, ...variables } };
+  }
+}

@@ -1,0 +1,35 @@
+import { dirname, join } from 'node:path';
+import type { System } from '#interfaces';
+import type { SimulationRequest } from '#simulator';
+import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
+
+type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared'>;
+
+/**
+ * The hosts of a simulation. For nodes that run images it exports those, and records their ids in the run. `repeats`: the directory of the
+ * run that this one repeats, whose images come first.
+ * @throws UsageError
+ */
+export async function simulatedHosts(
+  system: System,
+  { files, repeats, signal }: Readonly<{ files: RunFiles; repeats: string | undefined; signal: AbortSignal }>,
+): Promise<HostParts> {
+  if (system.process !== undefined) return { nodes: system.nodes, sources: {}, prepared: null };
+  const { prepareServices, upgradeName } = await import('../environments/supervised/prepare-services.ts'); // it loads the engine's client
+  const stored = repeats === undefined ? undefined : readJson(join(repeats, 'images.json'));
+  const { sources, ...prepared } = await prepareServices(system, {
+    store: dirname(dirname(files.directory)),
+    pinned: (stored ?? {}) as Readonly<Record<string, string>>,
+    announce: (line) => void process.stderr.write(`${line}\n`),
+    signal,
+  });
+  const { services, upgrade } = prepared;
+  const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));
+  writeJson(join(files.directory, 'images.json'), { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
+  return {
+    nodes: services.map(({ name }) => name),
+    networks: Object.fromEntries(services.map(({ name, address }) => [name, { address, ownLoopback: true }])),
+    sources,
+    prepared,
+  };
+}
