@@ -118,13 +118,14 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   });
 
   test.each([
-    ['dial', outside],
-    ['make_ring', 'got ENOSYS for the system call io_uring_setup, which is not simulated'],
+    ['dial', `python\\S* on n1 ${outside}`],
+    ['read_hidden', 'n1 did not find "/proc/interrupts", which the simulator hides'],
+    ['make_ring', 'python\\S* on n1 got ENOSYS for the system call io_uring_setup, which is not simulated'],
   ])('a server that exits after "%s" is told the cause', async (deed, sentence) => {
     const [folder, { port, connections }] = [newFolder(), await outsidePort()];
     const definition = { process: server(folder, `${deed} exit ${port}`), register };
     const ended = await simulateDefined(folder, definition, `${calm} 1`).ended;
-    expectCause(ended, `python\\S* on n1 ${sentence.replace('PORT', String(port))}`);
+    expectCause(ended, sentence.replace('PORT', String(port)));
     expect(connections()).toBe(0);
   });
 

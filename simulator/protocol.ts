@@ -92,6 +92,9 @@ export type ControllerEvent =
 /** What a program got when it read its clocks, compared with the true time. `reader` null: the clocks are right. */
 export type SeenClocks = Readonly<{ agoNs: number; wallMs: number; monotonicMs: number; reader: string | null }>;
 
+/** The limit of open files of a process, and its lowest free descriptor. */
+export type FileTable = Readonly<{ limit: number; nextFree: number }>;
+
 export type DiskTrouble = 'full' | 'slow' | 'broken';
 
 /** The files and the user of a node that runs an image. `image` is a key of `SimulationRequest.sources`. */
@@ -145,6 +148,9 @@ export interface Control {
   unplug(node: string): void;
   /** The process that `start` made, and the number of that start; null: it has ended. */
   life(node: string): Readonly<{ pid: number; start: number; isPaused: boolean }> | null;
+  /** Of a process of the node; null: it has ended. */
+  fileTable(node: string, pid: number): FileTable | null;
+  limitFiles(node: string, pid: number, limit: number): void;
   openPorts(node: string): readonly number[];
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];

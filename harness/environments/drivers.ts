@@ -22,6 +22,7 @@ export interface NodeDriver
     | 'calls'
     | 'dataDirectory'
     | 'pid'
+    | 'fileTables'
     | 'runBeside'
     | 'hasFirstImage'
     | 'reconfigure'

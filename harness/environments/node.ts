@@ -57,6 +57,7 @@ export class Node implements FaultyNode, StatedNode {
   readonly calls?: NodeCalls;
   readonly journal?: string;
   readonly pid?: NonNullable<FaultyNode['pid']>;
+  readonly fileTables?: NonNullable<FaultyNode['fileTables']>;
   readonly runBeside?: NonNullable<FaultyNode['runBeside']>;
   readonly hasFirstImage?: NonNullable<FaultyNode['hasFirstImage']>;
   readonly replaceImage?: NonNullable<FaultyNode['replaceImage']>;
@@ -86,6 +87,7 @@ export class Node implements FaultyNode, StatedNode {
     const journal = parts.system.records?.journal;
     if (journal !== undefined) this.journal = join(driver.files.directory, journal);
     if (driver.pid !== undefined) this.pid = driver.pid.bind(driver);
+    if (driver.fileTables !== undefined) this.fileTables = driver.fileTables;
     const processes = driver.processes?.bind(driver);
     if (processes !== undefined)
       this.#traced = new TracedCalls({

@@ -4,6 +4,7 @@ import type { Link } from '#nemesis';
 import { type Arguments, check, NativeBuffer, syscall } from '#simulator/tracer';
 import type { Disk } from '../disk/disk.ts';
 import { CALL, FLAG, MS, SIGNAL } from '../linux.ts';
+import { fileTableOf, limitFiles } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { Route } from '../network/route.ts';
 import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
@@ -54,7 +55,7 @@ export class Controller implements ControlChannel {
 
   exited(host: Host, exit: Exit): void {
     const hasFailed = 'code' in exit ? exit.code !== 0 : !['SIGKILL', 'SIGTERM'].includes(exit.signal);
-    if (hasFailed) this.#world.gaps.noteFailure(host.name);
+    if (hasFailed) this.#world.gaps.noteFailure(host);
     if (host.root.isContainer) killProcesses([...host.processes.values()]);
     if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
     else this.#world.end ??= { kind: 'exited', exit };
@@ -113,6 +114,11 @@ function controlOf(world: World): Control {
       const { main, starts } = world.named(node);
       return main === null || main.hasEnded ? null : { pid: main.pid, start: starts, isPaused: main.isPaused };
     },
+    fileTable: (node, pid) => {
+      const process = world.named(node).processes.get(pid);
+      return process === undefined ? null : fileTableOf(process);
+    },
+    limitFiles: (node, pid, limit) => void (world.named(node).processes.has(pid) && limitFiles(pid, limit)),
     openPorts: (node) => network.tcp.openAt(world.named(node)),
     saveLog: (node) => world.named(node).log.save(),
     cut: (links) => routes(links).forEach((route) => route.cut()),

@@ -32,6 +32,7 @@ export class Disk {
   /** The node's wall time at the last change of each inode. */
   readonly writtenAtNs: Map<number, number> = new Map();
   trouble: DiskTrouble | null = null;
+  powerFailures = 0;
   readonly #host: Host;
   readonly #rng: Rng;
   readonly #own: string;
@@ -100,6 +101,7 @@ export class Disk {
 
   /** With `keepsNames` the journal is written first, as it may be at any time. Returns whether an unsynced file was really lost. */
   losePower(keepsNames: boolean): boolean {
+    this.powerFailures += 1;
     if (keepsNames) this.#commit();
     this.cache.losePower(this.#drawLoss());
     // The drawn loss may spare any file, so the proof has a loss of its own.

@@ -43,10 +43,10 @@ export class ReadWatch {
     if (this.#unread.size === 0) return;
     const { callName, memory, args } = thread;
     if (callName === 'munmap' || callName === 'exit_group') return this.#noteMappings(thread.tid);
-    if (!/^p?read(?:v|64)?$/.test(callName)) return;
+    if (!/^p?read(?:v2?|64)?$/.test(callName)) return;
     const file = thread.inspect(args.descriptor ?? -1);
     if (file?.isFile !== true) return;
-    const from = args.offset ?? file.offset;
+    const from = args.offset === undefined || args.offset === -1 ? file.offset : args.offset;
     const to = from + lengthOf(spansOf(memory, args));
     this.#mark(({ device, inode, at }) => device === file.device && inode === file.inode && from <= at && at < to);
   }

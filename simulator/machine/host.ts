@@ -62,6 +62,8 @@ export class Host {
   stall: Stall | null = null;
   starts = 0;
   #root: Root | null = null;
+  /** The wall time at the last change of each file outside its disk. */
+  readonly #touchedAtNs = new Map<string, number>();
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
   constructor(world: World, name: string, index: number) {
@@ -108,6 +110,18 @@ export class Host {
     this.isEnding = false;
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.starts++}`, 'buffer');
     this.#random = createCipheriv('aes-256-ctr', key, Buffer.alloc(16));
+  }
+
+  /** Sets the time of the last change of a file. */
+  touch(device: number, inode: number): void {
+    if (device === this.disk?.device) this.disk.touch(inode);
+    else this.#touchedAtNs.set(`${device} ${inode}`, this.clock.wallNs);
+  }
+
+  touchedAtNs(device: number, inode: number): number | undefined {
+    return device === this.disk?.device
+      ? this.disk.writtenAtNs.get(inode)
+      : this.#touchedAtNs.get(`${device} ${inode}`);
   }
 
   randomBytes(count: number): Buffer {

@@ -1,8 +1,11 @@
 /** The resource limits that programs see. They are those of a usual server, whatever the user's shell has set. */
+import { readFileSync } from 'node:fs';
 import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { CALL } from '../linux.ts';
+import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import { giveFileLimit, RLIMIT_NOFILE } from './file-limit.ts';
 
 /** In the order of their numbers. */
 const names =
@@ -12,7 +15,6 @@ const stackBytes = 8 * 2 ** 20;
 /** Programs cannot change these. */
 const constant: Readonly<Record<string, number>> = {
   nproc: 65_536,
-  nofile: 65_536,
   memlock: 8 * 2 ** 20,
   sigpending: 65_536,
   msgqueue: 819_200,
@@ -51,10 +53,9 @@ export function resetLimits(): void {
 }
 
 /** For a limit that is not constant, the real hard limit stands for none. */
-export function giveLimit(
-  thread: Thread,
-  { resource, valueAt = 0, oldAt = 0 }: Arguments<'getrlimit setrlimit'>,
-): void {
+export function giveLimit(thread: Thread, args: Arguments<'getrlimit setrlimit prlimit64'>): void {
+  const { resource, valueAt = 0, oldAt = 0 } = args;
+  if (resource === RLIMIT_NOFILE) return giveFileLimit(thread, args);
   const { memory, process } = thread;
   const [limit, hard = unlimited] = [constant[names[resource] ?? ''], realHard[resource]];
   if (limit !== undefined) {
@@ -69,6 +70,17 @@ export function giveLimit(
   const [oldSoft = 0, oldHard = 0] = pairAt(oldAt);
   const isUsual = oldSoft === soft[names[resource] ?? ''];
   memory.writeWords(oldAt, oldSoft === hard && !isUsual ? unlimited : oldSoft, oldHard === hard ? unlimited : oldHard);
+}
+
+/** The text of /proc/self/limits. It has the limits at the start, and the current one of open files. */
+export function limitsText({ fileLimits }: Process): string {
+  const [header = '', ...lines] = readFileSync('/proc/self/limits', 'latin1').split('\n');
+  const rows = names.map((name, resource) => {
+    const limits = resource === RLIMIT_NOFILE ? fileLimits : [constant[name] ?? soft[name], constant[name]];
+    const line = lines[resource] ?? '';
+    return line.slice(0, 26) + limits.map((limit) => String(limit ?? 'unlimited').padEnd(21)).join('') + line.slice(68);
+  });
+  return `${[header, ...rows].join('\n')}\n`;
 }
 
 function withinHard(resource: number, value: number): number {

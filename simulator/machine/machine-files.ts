@@ -2,42 +2,48 @@
 import { hostAddress } from '../network/host-address.ts';
 import { places } from '../places.ts';
 import type { HostNetworks } from '../protocol.ts';
+import { kernelFiles } from './kernel-files.ts';
 import { userId } from './users.ts';
 
-export const memoryBytes: number = 4 * 2 ** 30;
+/** As in `processor.ts`. Scripts look at the flags before they start a server. */
+const cpuinfo = `processor\t: 0
+vendor_id\t: GenuineIntel
+cpu family\t: 6
+model\t\t: 60
+model name\t: simulated
+cpu MHz\t\t: 1000.000
+physical id\t: 0
+siblings\t: 1
+core id\t\t: 0
+cpu cores\t: 1
+flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 lm pni pclmulqdq ssse3 fma cx16 sse4_1 sse4_2 movbe popcnt aes xsave avx f16c lahf_lm abm bmi1 avx2 bmi2 erms
 
-const kilobytes = (bytes: number): string => `${bytes / 1024} kB`;
+`;
 
 /** The replaced files by path. `/proc/self` stands for any process. */
 export function machineFiles(nodes: readonly string[], networks?: HostNetworks): Readonly<Record<string, string>> {
   const hosts = nodes.map((node, index) => `${hostAddress(node, index, networks)} ${node}\n`);
-  const [all, half] = [kilobytes(memoryBytes), kilobytes(memoryBytes / 2)];
   return {
+    ...kernelFiles,
     '/etc/hosts': `127.0.0.1 localhost clients\n${hosts.join('')}`,
     '/etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files\n',
     '/etc/resolv.conf': '',
     '/etc/passwd': `root:x:0:0::/root:/bin/sh\nballotproof:x:${userId}:${userId}::${places.home}:/bin/sh\n`,
     '/etc/group': `root:x:0:\nballotproof:x:${userId}:\n`,
-    '/proc/cpuinfo': 'processor\t: 0\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\ncpu cores\t: 1\n\n',
-    '/proc/meminfo': `MemTotal: ${all}\nMemFree: ${half}\nMemAvailable: ${half}\nSwapTotal: 0 kB\nSwapFree: 0 kB\n`,
-    '/proc/stat': 'cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 0\n',
-    '/proc/loadavg': '0.00 0.00 0.00 1/1 1\n',
-    '/proc/uptime': '1000.00 1000.00\n',
+    '/proc/cpuinfo': cpuinfo,
     '/proc/net/if_inet6': `${'1'.padStart(32, '0')} 01 80 10 80       lo\n`,
-    '/proc/sys/net/core/somaxconn': '4096\n',
-    '/proc/sys/vm/overcommit_memory': '1\n',
-    '/proc/self/stat': `1 (program) R${' 0'.repeat(19)} 67108864 4096${' 0'.repeat(28)}\n`,
-    '/proc/self/statm': '16384 4096 0 0 0 0 0\n',
-    '/proc/self/status': 'Name:\tprogram\nVmSize:\t65536 kB\nVmRSS:\t16384 kB\nThreads:\t1\n',
-    '/sys/devices/system/cpu/online': '0\n',
-    '/sys/devices/system/cpu/possible': '0\n',
-    '/sys/devices/system/cpu/present': '0\n',
   };
 }
 
-const replaced: ReadonlySet<string> = new Set(Object.keys(machineFiles([])));
+/** With the folders of /sys and /proc/sys, which programs list. */
+const replaced: ReadonlySet<string> = new Set(
+  Object.keys(machineFiles([])).flatMap((path) => {
+    const folders = path.split('/').map((_, at, names) => names.slice(0, at).join('/'));
+    return [path, ...folders.filter((folder) => /^(?:\/proc)?\/sys/.test(folder))];
+  }),
+);
 /** The parts of procfs that are the same in equal runs. */
-const shown = /^\/proc\/self(?:\/(?:exe|cwd|root|fd|maps|cmdline|environ|auxv|comm|task)(?:\/.*)?)?$/;
+const shown = /^\/proc(?:\/self(?:\/(?:exe|cwd|root|fd|maps|cmdline|environ|auxv|comm|task)(?:\/.*)?)?)?$/;
 /** A JVM would share its statistics there with JVMs of other runs that have the same process id. */
 const hidden = /^\/(?:proc(?:\/|$)|sys(?:\/|$)|tmp\/hsperfdata_|etc\/(?:localtime|timezone|machine-id|hostname)$)/;
 

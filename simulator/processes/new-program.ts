@@ -5,6 +5,7 @@ import { patchCode, readVdso } from '#simulator/tracer/vdso';
 import { page, virtualVdso } from '../clock/clock-code.ts';
 import { MAP_SHARED, READ_AND_WRITE } from '../clock/host-clock.ts';
 import { CALL } from '../linux.ts';
+import { filesMax, limitFiles } from '../machine/file-limit.ts';
 import { trapCpuid } from '../machine/processor.ts';
 import { seedProgram } from '../machine/random-device.ts';
 import { fixFirstStack } from './first-stack.ts';
@@ -28,6 +29,7 @@ export function prepareProgram(thread: Thread): void {
   if (!process.isController) host.noteInput(program);
 
   const injector = new Injector(tid);
+  const limit = limitFiles(tid, filesMax); // its own may leave no room for the clock
   const file = check(
     injector.call(CALL.open, injector.place(Buffer.from(`${host.clock.path}\0`)), constants.O_RDWR),
     'open',
@@ -37,6 +39,7 @@ export function prepareProgram(thread: Thread): void {
   const size = Math.max(page.size, vdso.dataAddress - round);
   const clockPage = check(injector.call(CALL.mmap, 0, size, READ_AND_WRITE, MAP_SHARED, file, 0), 'mmap');
   injector.call(CALL.close, file);
+  limitFiles(tid, limit);
   trapCpuid(injector);
   injector.restore();
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));

@@ -1,6 +1,7 @@
 import type { Exit } from '#interfaces';
 import { check, syscall } from '#simulator/tracer';
 import { CALL } from '../linux.ts';
+import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
 import type { Thread } from './thread.ts';
@@ -40,6 +41,8 @@ export class Process {
   name: string;
   space: AddressSpace;
   user: User;
+  /** The soft and the hard limit of open files. */
+  fileLimits: readonly [number, number];
   /** Null: its parent is told. */
   onExit: ((exit: Exit) => void) | null = null;
   /** Whether its parent waits for it to exec or exit. */
@@ -59,6 +62,7 @@ export class Process {
     this.name = parent?.name ?? 'sh';
     this.space = { clockPage: parent?.space.clockPage ?? 0, futexes: new Map() };
     this.user = parent?.user ?? host.root.user;
+    this.fileLimits = parent?.fileLimits ?? [filesMax, filesMax];
     host.processes.set(pid, this);
   }
 

@@ -42,6 +42,14 @@ export abstract class NodeRoot implements Root {
     this.workingFolder = directory;
   }
 
+  get diskFolders(): readonly string[] {
+    const { data } = nodePlaces(this.host.name);
+    return this.elsewhere
+      .filter(([, known]) => known === data || isInside(known, data))
+      .map(([at]) => at)
+      .toSorted();
+  }
+
   abstract input(path: string): string | null;
 
   abstract beginLife(command: Command): void;

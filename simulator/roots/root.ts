@@ -12,6 +12,8 @@ export interface Root {
   /** Roots with the same origin have the same programs. */
   readonly origin: string;
   readonly hostname: string;
+  /** Where programs see the disk. */
+  readonly diskFolders: readonly string[];
   /** Of a process that the supervisor starts. */
   readonly user: User;
   /** The supervisor's path, without links in its folders, and with `follows` also in its last name. On the disk it is below the data directory. */
@@ -47,6 +49,7 @@ export function supervisorRoot(hostname: string): Root {
     isContainer: false,
     origin: '',
     hostname,
+    diskFolders: [],
     user: usualUser,
     outside: withoutLinks,
     replacement: machinePath,

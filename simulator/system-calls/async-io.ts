@@ -3,6 +3,7 @@ import { type Arguments, lengthOf, NativeBuffer, type Span, spansOf, syscall } f
 import { READ_AND_WRITE } from '../clock/host-clock.ts';
 import { readDuration } from '../clock/time-values.ts';
 import { CALL, ERROR } from '../linux.ts';
+import { asyncRequestsMax } from '../machine/kernel-files.ts';
 import { AsyncCall } from '../processes/async-call.ts';
 import { Descriptor } from '../processes/descriptor.ts';
 import { addEvent } from '../processes/event-files.ts';
@@ -35,8 +36,6 @@ const hints = 1 | 8;
 const PRIVATE_AND_ANONYMOUS = 0x22;
 const O_ACCMODE = 3;
 const contextBytes = 4096;
-/** As `/proc/sys/fs/aio-max-nr` says. */
-export const asyncRequestsMax = 65_536;
 /** Linux has room for more requests than a program asks for. */
 const roomMin = 127;
 

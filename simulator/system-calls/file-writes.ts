@@ -31,13 +31,14 @@ export const fileWriteCalls: Handlers = handlers({
       disk.truncate({ inode: file.ino, path }, size, () => thread.execute());
   },
   fallocate: allocate,
+  copy_file_range: copyRange,
 });
 
 /** A write of `length` bytes to a regular file. `offset` null: at the position of the descriptor. */
 export function writeFile(thread: Thread, file: Descriptor, offset: number | null, length: number): void {
   thread.host.log.noteWrite(file);
   const disk = diskOf(thread, file);
-  if (disk === null) return;
+  if (disk === null) return thread.host.touch(file.device, file.inode);
   const flags = flagsOfWrite(file, thread.args.writeFlags);
   if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
   const from = (flags & FLAG.APPEND) === 0 ? (offset ?? file.offset) : file.size;
@@ -54,6 +55,19 @@ export function writeFile(thread: Thread, file: Descriptor, offset: number | nul
   if ((flags & FLAG.DSYNC) === 0) return;
   const parts = [{ inode: file.inode, range: { from, to: from + written } }];
   sync(thread, disk, { parts, isDataOnly: (flags & constants.O_SYNC) !== constants.O_SYNC }, written);
+}
+
+/** Whether the kernel copies between two file systems depends on its version. Here it never does. */
+function copyRange(
+  thread: Thread,
+  { source, sourceOffsetAt, descriptor, offsetAt, size }: Arguments<'copy_file_range'>,
+): void {
+  const [from, to] = [thread.inspect(source), thread.inspect(descriptor)];
+  if (from?.isFile !== true || to?.isFile !== true) return;
+  const { memory, host } = thread;
+  if (from.device !== to.device || to.device !== host.disk?.device) return thread.answer(-ERROR.EXDEV);
+  const left = from.size - (sourceOffsetAt === 0 ? from.offset : memory.readWord(sourceOffsetAt));
+  writeFile(thread, to, offsetAt === 0 ? null : memory.readWord(offsetAt), size < 0 ? left : Math.min(size, left));
 }
 
 /** The flags of the descriptor, with those that `pwritev2` gives for one write. */

@@ -1,21 +1,47 @@
 /** Opening files, asking about them, and locking them. */
 import { constants, existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { SystemClock } from '#foundation';
 import { type AnyArguments, type Arguments, AT_FDCWD, NativeBuffer, pathAt } from '#simulator/tracer';
 import { page } from '../clock/clock-code.ts';
 import { timeWords } from '../clock/time-values.ts';
 import type { Disk } from '../disk/disk.ts';
 import { statusAt } from '../disk/name-journal.ts';
-import { ERROR, FLAG, MS } from '../linux.ts';
+import { CALL, ERROR, FLAG, MS } from '../linux.ts';
+import { pathFor } from '../machine/process-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
-import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { temporaryEntry } from '../roots/machine-root.ts';
-import { type Handlers, handlers, runInKernel } from './handlers.ts';
-import { touchFolderOf } from './names.ts';
+import { isKernelPath } from '../roots/root.ts';
+import { openFifo } from './fifos.ts';
+import { type Handlers, handlers } from './handlers.ts';
+import { lock } from './locks.ts';
+import { touchPath } from './names.ts';
 import { O_PATH } from './syncs.ts';
 
 const stat = { device: 0, inode: 8, links: 16, owner: 28, times: [72, 88, 104], size: 144 } as const;
+/** For each field, its offset in `struct stat` and in `struct statx`, and its size. A device number becomes two. */
+const statx = {
+  fields: [
+    [56, 4, 4],
+    [16, 16, 4],
+    [28, 20, 8],
+    [24, 28, 2],
+    [8, 32, 8],
+    [48, 40, 8],
+    [64, 48, 8],
+    [72, 64, 12],
+    [104, 96, 12],
+    [88, 112, 12],
+  ],
+  devices: [
+    [40, 128],
+    [0, 136],
+  ],
+  size: 256,
+} as const;
+const STATX_BASIC_STATS = 0x7ff;
+const AT_STATX_SYNC = 0x6000;
 const status = new NativeBuffer(stat.size);
 /** The real number depends on the other mounts of the machine. This one is of a range for local use. */
 const diskDevice = 240 * 256;
@@ -24,15 +50,18 @@ const F_SETFL = 4;
 const creatFlags = constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC;
 /** F_SETLKW and F_OFD_SETLKW. The command before each does the same without waiting. */
 const waitingLocks: readonly number[] = [7, 38];
-const lockAgainNs = 10 * MS;
-/** The threads whose next call repeats a lock. */
-const lockWaiters = new WeakSet<Thread>();
+/** A process may write these, without any effect. */
+const idleSettings = /^\/proc\/\w+\/(?:oom_score_adj|oom_adj|coredump_filter)$/;
 const realClock = new SystemClock();
 const realStartMs = realClock.wallMs();
 
 export const fileCalls: Handlers = handlers({
   'open openat creat': open,
-  'stat lstat fstat newfstatat': giveStatus,
+  'stat lstat fstat newfstatat': (thread, args) => {
+    if (readStatus(thread, args)) thread.memory.write(args.resultAt, status.bytes);
+  },
+  statx: giveExtendedStatus,
+  'utime utimes utimensat futimesat': setTimes,
   flock: (thread, { operation }) => {
     if ((operation & LOCK_NB) === 0) lock(thread, { operation: operation | LOCK_NB });
   },
@@ -46,6 +75,7 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
   const { tid, host, process } = thread;
   const path = pathAt(tid, folder, nameAt);
   const { disk, root } = host;
+  if (openFifo(thread, path, flags)) return;
   const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : root.outside(path, true);
   if (disk?.names.has(target) === true) return openOnDisk(thread, disk, target, flags);
   if (thread.callName !== 'creat' && isLog(thread, path)) {
@@ -55,9 +85,18 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
   const isRead = (flags & 3) === constants.O_RDONLY;
   if (isRead && !process.isController) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
-  const changes = redirection(thread, path, (isRead ? seededLibrary(root, path) : null) ?? root.replacement(path));
+  const other = isRead ? seededLibrary(root, path) : idleSettings.test(path) ? '/dev/null' : null;
+  const changes = redirection(thread, path, other ?? pathFor(thread, path));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
+  else if ((flags & (constants.O_CREAT | constants.O_TRUNC)) !== 0) openElsewhere(thread, target, flags);
+}
+
+/** Outside the disk, only the times are kept. */
+function openElsewhere(thread: Thread, path: string, flags: number): void {
+  const isNew = !isKernelPath(path) && !existsSync(path);
+  if (!thread.host.isNode || !(isNew || (flags & constants.O_TRUNC) !== 0) || thread.execute() < 0) return;
+  for (const changed of isNew ? [path, dirname(path)] : [path]) touchPath(thread.host, changed);
 }
 
 /** A node may miss a file that the real /tmp has. */
@@ -77,36 +116,38 @@ function openOnDisk(thread: Thread, disk: Disk, path: string, flags: number): vo
   if (made === undefined) return;
   disk.names.recordNewFile(path, made.ino);
   disk.touch(made.ino);
-  touchFolderOf(disk, path);
+  touchPath(thread.host, dirname(path));
 }
 
 /** Whether the path names a descriptor of the thread that leads to its log. */
 function isLog(thread: Thread, path: string): boolean {
-  const name = /^\/(?:dev|dev\/fd|proc\/self\/fd)\/(stdout|stderr|\d+)$/.exec(path)?.[1];
+  const name = /^\/(?:dev|dev\/fd|proc\/(?:self|1)\/fd)\/(stdout|stderr|\d+)$/.exec(path)?.[1];
   const file = name === undefined ? null : thread.inspect({ stdout: 1, stderr: 2 }[name] ?? Number(name));
   return file !== null && thread.host.log.isOutput(file);
 }
 
 /** The changes that lead a call to the file that replaces `path`. Undefined: none does; null: it is hidden. */
-function redirection(
-  thread: Thread,
-  path: string,
-  other = thread.host.root.replacement(path),
-): AnyArguments | undefined | null {
+function redirection(thread: Thread, path: string, other = pathFor(thread, path)): AnyArguments | undefined | null {
   if (other === null || other === path) return other === null ? null : undefined;
   thread.host.clock.page.bytes.write(`${other}\0`, page.path);
   return { nameAt: thread.process.space.clockPage + page.path };
 }
 
-/** Every file belongs to whoever asks. A file that has changed during the run shows virtual times. */
-function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'>): void {
+/** Fills `status`, and returns whether the call has succeeded. Every file belongs to whoever asks. A file that has changed during the run shows virtual times. */
+function readStatus(
+  thread: Thread,
+  args: Arguments<'stat fstat newfstatat'>,
+  own?: AnyArguments,
+  call?: number,
+): boolean {
   const { memory, host } = thread;
+  const { nameAt, resultAt } = args;
   const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
-  if (changes === null) return thread.answer(-ERROR.ENOENT);
-  if (thread.execute(changes) < 0) return;
+  if (changes === null) thread.answer(-ERROR.ENOENT);
+  if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;
   status.bytes.set(memory.read(resultAt, stat.size));
   const isOnDisk = status.word(stat.device) === host.disk?.device;
-  const writtenAtNs = isOnDisk ? host.disk?.writtenAtNs.get(status.word(stat.inode)) : 0;
+  const writtenAtNs = host.touchedAtNs(status.word(stat.device), status.word(stat.inode));
   if (isOnDisk) {
     status.setWord(stat.device, diskDevice);
     status.setWord(stat.links, status.word(stat.links) - (host.disk?.names.keptLinks(status.word(stat.inode)) ?? 0));
@@ -123,20 +164,29 @@ function giveStatus(thread: Thread, { nameAt, resultAt }: Arguments<'stat fstat'
   }
   status.view.setUint32(stat.owner, thread.process.user.user[1], true);
   status.view.setUint32(stat.owner + 4, thread.process.user.group[1], true);
-  memory.write(resultAt, Buffer.from(status.bytes.subarray(0, stat.size)));
+  return true;
 }
 
-/** `changes` make the call return at once. */
-function lock(thread: Thread, changes: AnyArguments): void {
-  thread.waitUntil({
-    deadline: thread.host.clock.after(lockWaiters.delete(thread) ? lockAgainNs : 0),
-    onTimeout: () => {
-      // With a pending signal, the kernel's own call does not wait.
-      if (thread.isSignalled && canTakeSignal(thread, null)) return;
-      if (thread.execute(changes) !== -ERROR.EAGAIN) return;
-      lockWaiters.add(thread);
-      thread.repeatCall();
-    },
-    onSignal: runInKernel,
-  });
+/** A file gets the current time, unless the call names one. The kernel has set the real time, which `stat` replaces. */
+function setTimes(thread: Thread, { folder = AT_FDCWD, nameAt }: Arguments<'utime utimensat'>): void {
+  const { tid, host } = thread;
+  if (thread.execute() < 0) return;
+  const file = nameAt === 0 ? thread.inspect(folder) : null;
+  if (file !== null) host.touch(file.device, file.inode);
+  else touchPath(host, host.root.outside(pathAt(tid, folder, nameAt), true));
+}
+
+/** It runs as `newfstatat`, whose result fits into the same memory. */
+function giveExtendedStatus(thread: Thread, args: Arguments<'statx'>): void {
+  const { resultAt, flags } = args;
+  if (!readStatus(thread, args, { resultAt, flags: flags & ~AT_STATX_SYNC }, CALL.newfstatat)) return;
+  const result = Buffer.alloc(statx.size);
+  result.writeUInt32LE(STATX_BASIC_STATS);
+  for (const [from, to, size] of statx.fields) status.bytes.copy(result, to, from, from + size);
+  for (const [from, to] of statx.devices) {
+    const device = status.word(from);
+    result.writeUInt32LE((device >> 8) & 0xfff, to);
+    result.writeUInt32LE((device & 0xff) | ((device >> 12) & 0xfff00), to + 4);
+  }
+  thread.memory.write(resultAt, result);
 }

@@ -1,7 +1,9 @@
 /** Listing folders, and asking about file systems. The real answers depend on the file system, the kernel and the age of the files. */
+import { statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { type Arguments, callNumber, NativeBuffer, syscall } from '#simulator/tracer';
 import { CALL, ERROR } from '../linux.ts';
+import type { Host } from '../machine/host.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
@@ -12,6 +14,7 @@ type Entry = Readonly<{ place: number; inode: number; type: number; name: Buffer
 const dirent = { inode: 0, next: 8, size: 16, type: 18, name: 19 } as const;
 const [getdents64, SEEK_SET] = [callNumber('getdents64'), 0];
 const endPlace = 2 ** 30 + 2;
+const proc = statSync('/proc');
 const chunk = new NativeBuffer(65_536);
 /** The folder that each thread is reading, so that a large one is not listed again for each call. */
 const listings = new WeakMap<Thread, Readonly<{ id: string; entries: readonly Entry[] }>>();
@@ -42,7 +45,7 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
   if (from === endPlace) return thread.answer(0);
   const id = `${folder.device} ${folder.inode}`;
   const known = from > 0 ? listings.get(thread) : undefined;
-  const entries = known?.id === id ? known.entries : entriesOf(folder, folder.device === thread.host.disk?.device);
+  const entries = known?.id === id ? known.entries : entriesFor(thread.host, folder);
   if (typeof entries === 'number') return thread.answer(entries);
   listings.set(thread, { id, entries });
   const records: Buffer[] = [];
@@ -60,6 +63,15 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
   syscall(CALL.lseek, folder.copy, next, SEEK_SET);
   thread.memory.write(bufferAt, Buffer.concat(records, whole));
   thread.answer(whole === 0 && bytes > 0 ? -ERROR.EINVAL : whole);
+}
+
+/** /proc lists only the processes of the host. */
+function entriesFor({ disk, processes }: Host, folder: Descriptor): readonly Entry[] | number {
+  const entries = entriesOf(folder, folder.device === disk?.device);
+  if (typeof entries === 'number' || folder.device !== proc.dev || folder.inode !== proc.ino) return entries;
+  return entries.filter(
+    ({ name }) => /^(?:\.\.?|self)$/.test(name.toString()) || processes.has(Number(name.toString())),
+  );
 }
 
 /** In their order; or a negated error number. Outside the disk, the inode numbers are not those of `stat`, as on an overlay. */

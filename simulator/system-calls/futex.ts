@@ -15,12 +15,17 @@ const OPERATION = {
   REQUEUE: 3,
   COMPARE_AND_REQUEUE: 4,
   WAKE_OP: 5,
+  LOCK_PI: 6,
+  UNLOCK_PI: 7,
+  TRYLOCK_PI: 8,
   WAIT_BITSET: 9,
   WAKE_BITSET: 10,
+  LOCK_PI2: 13,
 } as const;
 const PRIVATE = 128;
 const WALL_CLOCK = 256;
 const OWNER_DIED = 0x4000_0000;
+const [HAS_WAITERS, OWNER] = [1 << 31, OWNER_DIED - 1];
 const allBits = -1;
 
 /** An address, or a place in shared memory. */
@@ -40,6 +45,12 @@ export const futexCalls: Handlers = handlers({
         return thread.answer(wake(thread, keyOf(thread, args), args.value, args.bitsOrExpected));
       case OPERATION.WAKE_OP:
         return changeAndWake(thread, args);
+      case OPERATION.LOCK_PI:
+      case OPERATION.LOCK_PI2:
+      case OPERATION.TRYLOCK_PI:
+        return lock(thread, args, operation);
+      case OPERATION.UNLOCK_PI:
+        return unlock(thread, args);
       case OPERATION.REQUEUE:
       case OPERATION.COMPARE_AND_REQUEUE:
         return requeue(thread, args, operation === OPERATION.COMPARE_AND_REQUEUE);
@@ -83,6 +94,48 @@ function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
     onSignal: () => (deadline === null ? leave(waiter) : giveUp(ERROR.EINTR)),
     onEnd: () => leave(waiter),
   });
+}
+
+/** A lock with priority inheritance. The word has the id of its owner. There are no priorities here, so a waiter just tries again. */
+function lock(thread: Thread, args: Futex, operation: number): void {
+  const { memory, tid } = thread;
+  const { wordAt, timeoutAt } = args;
+  const value = memory.readInt(wordAt) | HAS_WAITERS;
+  const owner = value & OWNER;
+  if (owner === tid) return thread.answer(-ERROR.EDEADLK);
+  memory.writeInt(wordAt, owner === 0 ? value | tid : value);
+  if (owner === 0 || operation === OPERATION.TRYLOCK_PI) return thread.answer(owner === 0 ? 0 : -ERROR.EAGAIN);
+  const waiter: FutexWaiter = {
+    thread,
+    address: wordAt,
+    value,
+    bits: allBits,
+    key: keyOf(thread, args),
+    isWoken: false,
+  };
+  const isWall = operation === OPERATION.LOCK_PI || (args.operation & WALL_CLOCK) !== 0;
+  enter(waiter);
+  thread.waitUntil({
+    isReady: () => waiter.isWoken,
+    onReady: () => lock(thread, args, operation),
+    deadline: timeoutAt === 0 ? null : readDeadline(thread, timeoutAt, isWall),
+    onTimeout: () => {
+      leave(waiter);
+      thread.answer(-ERROR.ETIMEDOUT);
+    },
+    onSignal: () => {
+      leave(waiter);
+      thread.repeatCall();
+    },
+    onEnd: () => leave(waiter),
+  });
+}
+
+function unlock(thread: Thread, args: Futex): void {
+  if ((thread.memory.readInt(args.wordAt) & OWNER) !== thread.tid) return thread.answer(-ERROR.EPERM);
+  thread.memory.writeInt(args.wordAt, 0);
+  wake(thread, keyOf(thread, args), 1);
+  thread.answer(0);
 }
 
 function deadlineOf(thread: Thread, { operation, timeoutAt }: Futex, isAbsolute: boolean): Deadline | null {

@@ -1,4 +1,4 @@
-import { callNumbers } from '#simulator/tracer';
+import { callNumber, callNumbers } from '#simulator/tracer';
 import { ERROR, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { asyncIoCalls } from './async-io.ts';
@@ -25,13 +25,22 @@ import { timerCalls } from './timers.ts';
 import { userCalls } from './users.ts';
 import { writeCalls } from './writes.ts';
 
+/** The last system call of the version of Linux that programs see. */
+const lastCall = callNumber('set_mempolicy_home_node');
+
+const missing = (error: 'ENOSYS' | 'EPERM') => (thread: Thread) =>
+  answerMissing(thread, `the system call ${thread.callName}`, error);
+
 /** Programs have a fallback for these, because older kernels lack them. */
 const missingCalls: Handlers = {
   // The C library tries these two in every program.
   'rseq clone3': answering(-ERROR.ENOSYS),
-  [`io_uring_setup io_pgetevents futex_waitv openat2 statx userfaultfd
-    copy_file_range preadv2 perf_event_open landlock_create_ruleset sched_getattr sched_setattr`]: (thread) =>
-    answerMissing(thread, `the system call ${thread.callName}`, 'ENOSYS'),
+  [`io_uring_setup io_uring_enter io_uring_register io_pgetevents futex_waitv openat2 userfaultfd perf_event_open landlock_create_ruleset
+    sched_getattr sched_setattr name_to_handle_at add_key request_key keyctl kcmp move_pages migrate_pages set_mempolicy_home_node
+    memfd_secret process_madvise vmsplice tee fanotify_init quotactl quotactl_fd`]: missing('ENOSYS'),
+  // An ordinary user may not make these, so programs expect the error.
+  [`ptrace syslog bpf chroot pivot_root mount umount2 unshare setns fsopen open_tree sethostname setdomainname reboot swapon acct iopl
+    ioperm pidfd_getfd`]: missing('EPERM'),
 };
 
 /**
@@ -90,7 +99,7 @@ export function beginCall(thread: Thread): boolean {
 /** @throws Refusal for a call that is not simulated */
 export function handleCall(thread: Thread): void {
   const { call } = thread.registers;
-  const handler = counted[call] ?? quiet[call];
+  const handler = counted[call] ?? quiet[call] ?? (call > lastCall ? missing('ENOSYS') : undefined);
   if (handler === undefined) throw thread.refusal(`uses the system call ${thread.callName}, which is not simulated`);
   thread.host.reads.note(thread);
   handler(thread, thread.args);

@@ -1,9 +1,9 @@
 /** What programs ask about their machine. */
 import { ERROR, MS, SECOND } from '../linux.ts';
+import { kernelRelease, memoryBytes } from '../machine/kernel-files.ts';
 import { giveLimit } from '../machine/limits.ts';
-import { memoryBytes } from '../machine/machine-files.ts';
 import type { Thread } from '../processes/thread.ts';
-import { answering, type Handlers, handlers } from './handlers.ts';
+import { answering, answerMissing, type Handlers, handlers } from './handlers.ts';
 
 const utsFieldBytes = 65;
 const randomBytesMax = 2 ** 25 - 1;
@@ -11,7 +11,7 @@ const randomBytesMax = 2 ** 25 - 1;
 export const machineCalls: Handlers = handlers({
   getrandom: (thread, { bufferAt, size }) => giveRandomBytes(thread, bufferAt, size),
   uname: (thread, { resultAt }) => {
-    const fields = ['Linux', thread.host.root.hostname, '6.1.0', '#1', 'x86_64', '(none)'];
+    const fields = ['Linux', thread.host.root.hostname, kernelRelease, '#1', 'x86_64', '(none)'];
     give(thread, resultAt, Buffer.from(fields.map((field) => field.padEnd(utsFieldBytes, '\0')).join('')));
   },
   sysinfo: (thread, { resultAt }) => {
@@ -33,6 +33,11 @@ export const machineCalls: Handlers = handlers({
     thread.answer(Math.floor(thread.host.clock.monotonicNs / (10 * MS)));
   },
   'prlimit64 getrlimit setrlimit': giveLimit,
+  sched_rr_get_interval: (thread, { resultAt }) => give(thread, resultAt, Buffer.alloc(16)),
+  // Programs test their own addresses in this way.
+  'process_vm_readv process_vm_writev': (thread, { pid }) => {
+    if (pid !== thread.process.pid) answerMissing(thread, 'access to the memory of another process', 'EPERM');
+  },
   getpriority: answering(20), // a nice value of 0
   'sched_setaffinity setpriority sched_setscheduler sched_setparam ioprio_set ioprio_get': answering(0),
   personality: (thread, { flags }) => (flags === -1 ? undefined : thread.answer(-ERROR.EPERM)),

@@ -2,7 +2,7 @@
 import { type AnyArguments, type Arguments, spansOf } from '#simulator/tracer';
 import { controlDescriptor } from '../control/ask.ts';
 import { watchedCalls } from '../disk/read-watch.ts';
-import { ERROR, MESSAGE, POLL, pollNow } from '../linux.ts';
+import { CALL, ERROR, MESSAGE, POLL, pollNow } from '../linux.ts';
 import { signalFiles } from '../processes/signal-files.ts';
 import type { Thread } from '../processes/thread.ts';
 import { countCall } from './count-call.ts';
@@ -15,6 +15,7 @@ import { streamWait } from './stream-wait.ts';
 
 /** MSG_WAITALL waits for at most so much, which fits in the buffer of a socket. */
 const waitAllBytesMax = 65_536;
+const RWF_NOWAIT = 8;
 
 export const readCalls: Handlers = handlers({
   read: (thread, args) => {
@@ -23,6 +24,15 @@ export const readCalls: Handlers = handlers({
     else if (args.size > 0) read(thread, args);
   },
   readv: read,
+  // Its flags are hints, whose effect would depend on the real page cache.
+  preadv2: (thread, args) => {
+    const file = thread.inspect(args.descriptor);
+    if (file?.isRandom === true) readRandom(thread, args);
+    else if (file?.isStream !== true) thread.execute({}, args.offset === -1 ? CALL.readv : CALL.preadv);
+    else if (args.offset !== -1) thread.answer(-ERROR.ESPIPE);
+    else if ((args.flags & RWF_NOWAIT) === 0) read(thread, args);
+    else thread.answer(-ERROR.EOPNOTSUPP);
+  },
   [watchedCalls]: runInKernel, // `ReadWatch.note` has seen them
   'pread64 preadv': (thread, args) => {
     if (thread.inspect(args.descriptor)?.isRandom === true) readRandom(thread, args);

@@ -3,6 +3,7 @@ import { fileTextOrNull } from '#foundation';
 import { type Arguments, syscall } from '#simulator/tracer';
 import { readDuration } from '../clock/time-values.ts';
 import { CALL, ERROR, SIGNAL } from '../linux.ts';
+import { isZombie } from '../machine/process-files.ts';
 import { signalProcess } from '../processes/lifecycle.ts';
 import type { Process } from '../processes/process.ts';
 import { noticeSignal, readMask, showPendingSignals, signalState } from '../processes/signal-state.ts';
@@ -56,11 +57,6 @@ function targetsOf({ host, process: sender }: Thread, pid: number): readonly Pro
     if (pid > 0) return process.pid === pid;
     return pid === -1 ? process !== sender && process.parent !== null : syscall(CALL.getpgid, process.pid) === group;
   });
-}
-
-/** Whether a process has ended, and a program has yet to wait for it. */
-function isZombie(pid: number): boolean {
-  return /\) Z (?!1 )[^)]*$/.test(fileTextOrNull(`/proc/${pid}/stat`) ?? '');
 }
 
 /** The kernel runs the call, because the C library checks who sent its own signals. */

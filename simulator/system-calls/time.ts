@@ -13,6 +13,9 @@ const sleepMinNs = MS;
 /** The seed draws the length of a very short sleep. Go's monitor thread polls with such sleeps, so it causes fewer stops. */
 const nap = { belowNs: 50 * US, lastsNsMax: 20 * MS } as const;
 
+/** `tolerance` is 500 parts per million. */
+const timex = { errorUs: 1000, tolerance: 500 << 16, tickUs: 10_000 } as const;
+
 export const timeCalls: Handlers = handlers({
   clock_gettime: (thread, { clock, resultAt }) => {
     const isProcessorTime = clock === 2 || clock === 3 || clock < 0;
@@ -41,7 +44,14 @@ export const timeCalls: Handlers = handlers({
     thread.answer(0);
     thread.waitUntil({ deadline: thread.host.clock.after(yieldNs) });
   },
-  'settimeofday clock_settime adjtimex clock_adjtime': answering(-ERROR.EPERM),
+  'settimeofday clock_settime': answering(-ERROR.EPERM),
+  // A program may ask how good the clock is. It seems synchronised, also while a fault has moved it.
+  'adjtimex clock_adjtime': (thread, { resultAt }) => {
+    if (thread.memory.readInt(resultAt) !== 0) return thread.answer(-ERROR.EPERM);
+    const { errorUs, tolerance, tickUs } = timex;
+    thread.memory.writeWords(resultAt, 0, 0, 0, errorUs, errorUs, 0, 2, 1, tolerance, ...wallWords(thread, US), tickUs);
+    thread.answer(0);
+  },
 });
 
 function wallWords({ host, process }: Thread, unitNs: number): readonly [number, number] {

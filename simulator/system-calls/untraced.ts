@@ -8,7 +8,7 @@ const untraced = callNumbers(`
   mbind get_mempolicy set_mempolicy memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmctl shmdt
   dup pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl
   lseek pread64 preadv readlink readlinkat access faccessat faccessat2 getcwd chdir fchdir
-  fadvise64 readahead umask chmod fchmod fchmodat fchmodat2 utime utimes utimensat futimesat
+  fadvise64 readahead umask chmod fchmod fchmodat fchmodat2
   getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr
   arch_prctl prctl set_tid_address set_robust_list get_robust_list seccomp clock_getres capget
   setpgid getpgid getpgrp setsid getsid sched_getparam sched_getscheduler sched_get_priority_max sched_get_priority_min

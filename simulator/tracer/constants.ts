@@ -7,7 +7,7 @@ const ownCalls = `
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
   execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
-  rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync
+  rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync readv newfstatat
 `;
 
 /** The system calls that the tracer and the supervisor make themselves, or inject. `callNumber` knows all others. */

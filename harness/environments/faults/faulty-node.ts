@@ -1,5 +1,6 @@
 import type { Fault, NodeCalls, StartAs } from '#interfaces';
 import type { FaultyDisk } from '../disk/index.ts';
+import type { FileTables } from './file-table.ts';
 
 /** One incarnation of a node: from a start to the next exit. */
 export type NodeLife = Readonly<{
@@ -42,6 +43,8 @@ export interface FaultyNode {
   readonly journal?: string;
   /** The process on this machine; null: the node is down. Absent: its process is not accessible. */
   pid?(): Promise<number | null>;
+  /** Those of its processes (default: the kernel of this machine has them). */
+  readonly fileTables?: FileTables;
   /** Runs a shell script beside the running node, and returns its output. Absent: the node has no container. */
   runBeside?(script: string): Promise<string>;
   /** Stops the node and gives it another image; null: its first one. Absent: the image is managed externally. */

@@ -4,8 +4,17 @@ import { runProgram } from '../disk/run-program.ts';
 /** The open-file limit of a process, and its lowest free descriptor. */
 export type FileTable = Readonly<{ limit: number; nextFree: number }>;
 
-/** The table of file descriptors of a process of this machine; null: it has ended. */
-export async function fileTable(pid: number): Promise<FileTable | null> {
+export interface FileTables {
+  /** Null: the process has ended. */
+  of(pid: number): Promise<FileTable | null>;
+  /** Open files stay open. */
+  limit(pid: number, limit: number): Promise<void>;
+}
+
+/** Of the processes of this machine. */
+export const machineFileTables: FileTables = { of: fileTable, limit: limitFiles };
+
+async function fileTable(pid: number): Promise<FileTable | null> {
   try {
     const taken = new Set((await readdir(`/proc/${pid}/fd`)).map(Number));
     const limits = await readFile(`/proc/${pid}/limits`, 'utf8');
@@ -17,7 +26,6 @@ export async function fileTable(pid: number): Promise<FileTable | null> {
   }
 }
 
-/** Sets the open-file limit of the process. Open files stay open. */
-export async function limitFiles(pid: number, limit: number): Promise<void> {
+async function limitFiles(pid: number, limit: number): Promise<void> {
   await runProgram('prlimit', '--pid', String(pid), `--nofile=${limit}:`);
 }

@@ -2,7 +2,7 @@ import { OperatingError } from '#foundation';
 import type { Clock, Fault, ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { type FileTable, fileTable, limitFiles } from './file-table.ts';
+import { type FileTable, type FileTables, machineFileTables } from './file-table.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 /** Closed files and connections free descriptors, so the limit is adjusted again at this interval. */
@@ -17,7 +17,7 @@ export class FullFileTable implements PreparedFault {
   readonly #parts: NodeFaultParts;
   readonly #healed = new AbortController();
   /** The limits before the fault, by process. */
-  readonly #before = new Map<number, number>();
+  readonly #before = new Map<number, Readonly<{ tables: FileTables; limit: number }>>();
   #work: Promise<unknown> = Promise.resolve();
 
   constructor(parts: NodeFaultParts) {
@@ -29,8 +29,9 @@ export class FullFileTable implements PreparedFault {
     for (const node of this.#parts.nodes) {
       node.expectEnd?.(this.fault, true);
       const pid = await pidOf(node);
-      const table = pid === null ? null : await fileTable(pid);
-      if (pid !== null && table !== null) this.#before.set(pid, table.limit);
+      const tables = node.fileTables ?? machineFileTables;
+      const table = pid === null ? null : await tables.of(pid);
+      if (pid !== null && table !== null) this.#before.set(pid, { tables, limit: table.limit });
     }
     await this.#refill();
     this.#work = this.#refillAgain(this.#parts.clock);
@@ -46,7 +47,8 @@ export class FullFileTable implements PreparedFault {
     const { nodes, readyTimeoutMs } = this.#parts;
     this.#healed.abort();
     await this.#work;
-    for (const [pid, limit] of this.#before) if ((await fileTable(pid)) !== null) await limitFiles(pid, limit);
+    for (const [pid, { tables, limit }] of this.#before)
+      if ((await tables.of(pid)) !== null) await tables.limit(pid, limit);
     const recovery = { fault: this.fault, from: 'it could open no files', timeoutMs: readyTimeoutMs };
     await Promise.all(nodes.map((node) => node.recover(recovery, signal)));
   }
@@ -60,15 +62,15 @@ export class FullFileTable implements PreparedFault {
   }
 
   async #refill(): Promise<void> {
-    for (const pid of this.#before.keys()) {
-      const table = await fileTable(pid);
-      if (table !== null && table.nextFree < table.limit) await limitFiles(pid, table.nextFree);
+    for (const [pid, { tables }] of this.#before) {
+      const table = await tables.of(pid);
+      if (table !== null && table.nextFree < table.limit) await tables.limit(pid, table.nextFree);
     }
   }
 
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const pid = await pidOf(node);
-    const table = pid === null ? null : await fileTable(pid);
+    const table = pid === null ? null : await (node.fileTables ?? machineFileTables).of(pid);
     if (pid === null || table === null) {
       return { inForce: this.#before.size > 0, healed: false, evidence: `${node.node} has exited` };
     }

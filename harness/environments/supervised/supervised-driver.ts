@@ -4,6 +4,7 @@ import { NodeClocks, type ServerClocks } from '../clock/index.ts';
 import type { FaultyDisk } from '../disk/index.ts';
 import type { NodeDriver, Started } from '../drivers.ts';
 import type { NodeLife } from '../faults/faulty-node.ts';
+import type { FileTables } from '../faults/file-table.ts';
 import type { LogMark } from '../log-times.ts';
 import { NodeFiles } from '../node-files.ts';
 import type { ControllerEvents } from './controller-events.ts';
@@ -20,6 +21,7 @@ export abstract class SupervisedDriver implements NodeDriver {
   readonly serverClocks: ServerClocks;
   readonly disk: FaultyDisk;
   readonly calls: NodeCalls;
+  readonly fileTables: FileTables;
   readonly logStamps: LogMark[] = [];
 
   constructor(node: string, events: ControllerEvents) {
@@ -30,6 +32,10 @@ export abstract class SupervisedDriver implements NodeDriver {
     this.serverClocks = supervisedClocks(node);
     this.disk = supervisedDisk(node);
     this.calls = supervisedCalls(node, events);
+    this.fileTables = {
+      of: async (pid) => ask('fileTable', node, pid),
+      limit: async (pid, limit) => ask('limitFiles', node, pid, limit),
+    };
   }
 
   abstract start(occasion: () => Promise<StartOccasion>, as?: StartAs): Promise<Started>;
@@ -45,6 +51,10 @@ export abstract class SupervisedDriver implements NodeDriver {
     return life === null
       ? null
       : { key: String(life.start), process: `pid ${life.pid}`, state: life.isPaused ? 'T' : 'S' };
+  }
+
+  async pid(): Promise<number | null> {
+    return ask('life', this.node)?.pid ?? null;
   }
 
   signal(name: NodeJS.Signals): void {

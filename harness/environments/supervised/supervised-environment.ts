@@ -42,9 +42,7 @@ export class SupervisedEnvironment implements Environment {
     return {
       available: true,
       remedies: [],
-      ...supportedFaults({
-        refuses: { 'starve:files': 'the limit of open files is not simulated' },
-      }),
+      ...supportedFaults({}),
     };
   }
 

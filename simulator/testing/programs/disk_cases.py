@@ -413,6 +413,15 @@ def test_a_delay_holds_one_thread_until_its_end_or_the_disarm():
     equal(contents(), {'a': 'y'})
 
 
+@simulated
+def test_a_copy_inside_the_kernel_can_be_lost():
+    def copy(file):
+        put('data/source', b'new')
+        equal(os.copy_file_range(os.open('data/source', os.O_RDONLY), file, 1 << 40), 3)
+
+    occur({'old', 'new'}, texts(copy, 'old', tries=40))
+
+
 class Aio:
     """A context of the kernel's asynchronous I/O. Each request signals `done`."""
 

@@ -100,6 +100,16 @@ def test_a_robust_lock_passes_on_when_its_owner_dies():
         equal(libc.pthread_mutex_lock(lock), errno.EOWNERDEAD)
 
 
+def test_a_lock_with_priority_inheritance_passes_from_thread_to_thread():
+    lock, attributes = words(*[0] * 5), words(0)
+    libc.pthread_mutexattr_setprotocol(attributes, 1)
+    equal(libc.pthread_mutex_init(lock, attributes), 0)
+    hold = lambda: (equal(libc.pthread_mutex_lock(lock), 0), time.sleep(0.1), equal(libc.pthread_mutex_unlock(lock), 0))
+    with takes(0.3):
+        for holder in [thread(hold) for _ in range(3)]:
+            holder.join()
+
+
 def test_a_futex_can_change_a_second_word_and_wake_its_waiter():
     first, second = words(0), words(0)
     later(0.1, call, FUTEX, first, 128 + 5, 1, 1, second, 1 << 28 | 3 << 12)  # add 3, and wake if it was 0

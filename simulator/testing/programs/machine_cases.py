@@ -1,5 +1,5 @@
 """The machine that programs see, and its files. What a case prints has to be the same in a second run."""
-import fcntl, mmap, resource, tempfile
+import fcntl, mmap, resource, struct, tempfile
 from bed import *
 
 
@@ -40,11 +40,11 @@ def test_there_is_one_processor_and_one_user():
 
 @simulated
 def test_nothing_tells_about_the_real_machine():
-    for path in ['self/stat', 'self/status', f'{os.getpid()}/statm', 'meminfo', 'loadavg', 'uptime', 'stat']:
+    for path in ['self/stat', 'self/status', f'{os.getpid()}/statm', 'meminfo', 'loadavg', 'uptime', 'stat', 'self/limits', 'sys/kernel/random/uuid']:
         say(text_of(f'/proc/{path}'))
     say(os.uname(), os.times(), resource.getrusage(resource.RUSAGE_SELF), os.getpid(), id(object()), os.stat('data'))
     say(os.wait4(fork(lambda: sum(range(300000))), 0), time.time_ns(), time.process_time_ns())
-    for path in ['/proc/self/smaps', '/proc/interrupts', '/sys/fs/cgroup', '/proc//self/../diskstats']:
+    for path in ['/proc/self/smaps', '/proc/interrupts', '/sys/fs/cgroup', '/proc//self/../slabinfo']:
         equal([error_of(open, path), error_of(os.stat, path)], ['ENOENT'] * 2)
     equal(os.readlink('/proc/self/exe'), os.path.realpath(sys.executable))
 
@@ -89,6 +89,76 @@ def test_a_lock_waits_for_its_holder():
             file.flush()
             os.fsync(file.fileno())
             equal(status_of(fork(lambda: equal(error_of(lock, os.open(file.name, os.O_RDWR), fcntl.LOCK_EX | fcntl.LOCK_NB), 'EAGAIN'))), 0)
+
+
+def test_the_lock_that_closes_a_cycle_fails():
+    with tempfile.TemporaryFile() as file:
+        fcntl.lockf(file, fcntl.LOCK_EX, 1, 0)
+        other = fork(lambda: (fcntl.lockf(file, fcntl.LOCK_EX, 1, 1), fcntl.lockf(file, fcntl.LOCK_EX, 1, 0)))
+        time.sleep(0.3)
+        equal(error_of(fcntl.lockf, file, fcntl.LOCK_EX, 1, 1), errno.errorcode[errno.EDEADLK])
+    equal(status_of(other), 0)
+
+
+def test_opening_a_named_pipe_waits_for_its_other_end():
+    with tempfile.TemporaryDirectory() as folder:
+        os.mkfifo(path := f'{folder}/pipe')
+        read = lambda: equal(read_all(os.open(path, os.O_RDONLY)), b'x')
+        write = lambda: os.write(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC), b'x')
+        for first, second in [(read, write), (write, read)]:
+            with takes(0.1):
+                children = [fork(first), fork(lambda: (time.sleep(0.1), second()))]
+                equal([status_of(child) for child in children], [0, 0])
+
+
+def test_the_limit_of_open_files_holds_also_after_exec():
+    resource.setrlimit(resource.RLIMIT_NOFILE, (20, 30))
+    equal(error_of(lambda: [os.dup(0) for _ in range(20)]), 'EMFILE')
+    equal([resource.getrlimit(resource.RLIMIT_NOFILE), os.system('exit $(ulimit -n)') >> 8], [(20, 30), 20])
+
+
+def test_changes_outside_the_disk_advance_the_times():
+    with tempfile.TemporaryDirectory() as folder, open(path := f'{folder}/a', 'wb', 0) as file:
+        for changed, change in [
+            (path, lambda: file.write(b'x')),
+            (path, lambda: os.utime(path)),
+            (path, lambda: os.utime(file.fileno())),
+            (folder, lambda: open(f'{folder}/b', 'w').close()),
+            (folder, lambda: os.unlink(f'{folder}/b')),
+        ]:
+            before = os.stat(changed).st_mtime
+            time.sleep(0.05), change()
+            assert os.stat(changed).st_mtime > before
+
+
+def test_statx_and_the_newer_reads_agree_with_the_older_calls():
+    with tempfile.NamedTemporaryFile(buffering=0) as file:
+        file.write(b'abcdef')
+        status, result, part = os.stat(file.name), ctypes.create_string_buffer(256), bytearray(3)
+        equal(call(332, -100, file.name.encode(), 0, 0x7ff, result), 0)
+        _, owner, mode, inode, size, seconds, nanoseconds, major, minor = struct.unpack_from('16xII4xH2xQQ64xqI12xII', result)
+        equal([owner, mode, inode, size], [status.st_uid, status.st_mode, status.st_ino, 6])
+        equal([seconds * 10**9 + nanoseconds, os.makedev(major, minor)], [status.st_mtime_ns, status.st_dev])
+        equal([os.preadv(file.fileno(), [part], 2, os.RWF_HIPRI), part], [3, b'cde'])
+
+
+def test_proc_describes_the_processes_that_exist():
+    child = fork(lambda: time.sleep(5))
+    fields = text_of(f'/proc/{child}/stat').split()
+    equal([len(fields), fields[0], fields[3], str(child) in os.listdir('/proc')], [52, str(child), str(os.getpid()), True])
+    assert f'\nPPid:\t{os.getpid()}\n' in text_of(f'/proc/{child}/status')
+    os.kill(child, signal.SIGKILL), os.waitid(os.P_PID, child, os.WEXITED | os.WNOWAIT)
+    equal(text_of(f'/proc/{child}/stat').split()[2], 'Z')
+    status_of(child)
+    equal(error_of(open, f'/proc/{child}/stat'), 'ENOENT')
+
+
+@simulated
+def test_the_data_directory_is_a_mount():
+    device, data = os.stat('data').st_dev, os.path.abspath('data')
+    assert f' {data} ext4 ' in text_of('/proc/mounts')
+    assert f' {os.major(device)}:{os.minor(device)} / {data} ' in text_of('/proc/self/mountinfo')
+    assert 'cpu0' in os.listdir('/sys/devices/system/cpu')
 
 
 def by_name():

@@ -52,6 +52,10 @@ def make_ring():
     ctypes.CDLL(None).syscall(425, 1, ctypes.create_string_buffer(120))
 
 
+def read_hidden():
+    os.path.exists('/proc/interrupts')
+
+
 def dial():
     socket.socket().connect_ex(('127.0.0.1', int(outside)))
 

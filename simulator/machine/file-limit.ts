@@ -1,0 +1,52 @@
+/** The limit of open files. The kernel enforces it, up to the real hard limit. */
+import { readdirSync } from 'node:fs';
+import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
+import { CALL, ERROR } from '../linux.ts';
+import type { Process } from '../processes/process.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { FileTable } from '../protocol.ts';
+
+export const RLIMIT_NOFILE = 7;
+/** A higher limit would only slow the programs that close every possible descriptor. */
+export const filesMax = 65_536;
+
+const pair = new NativeBuffer(16);
+
+export function giveFileLimit(thread: Thread, args: Arguments<'getrlimit setrlimit prlimit64'>): void {
+  const { pid = 0, valueAt = 0, oldAt = 0 } = args;
+  const { memory, host } = thread;
+  const process = pid === 0 ? thread.process : host.processes.get(pid);
+  if (process === undefined) return thread.answer(-ERROR.ESRCH);
+  const old = process.fileLimits;
+  if (valueAt !== 0) {
+    const [soft = 0, hard = 0] = [valueAt, valueAt + 8]
+      .map((at) => memory.readWord(at))
+      .map((value) => (value < 0 ? filesMax : Math.min(value, filesMax)));
+    if (soft > hard) return thread.answer(-ERROR.EINVAL);
+    process.fileLimits = [soft, hard];
+    limitFiles(process.pid, soft);
+  }
+  if (oldAt !== 0) memory.writeWords(oldAt, ...old);
+  thread.answer(0);
+}
+
+/** Sets the real limit, and returns the one before. The process still sees that of its own. */
+export function limitFiles(pid: number, limit: number): number {
+  const before = realLimit(pid);
+  pair.setWord(0, Math.min(limit, pair.word(8)));
+  syscall(CALL.prlimit64, pid, RLIMIT_NOFILE, pair.address, 0);
+  return before;
+}
+
+export function fileTableOf({ pid }: Process): FileTable {
+  const taken = new Set(readdirSync(`/proc/${pid}/fd`).map(Number));
+  let nextFree = 0;
+  while (taken.has(nextFree)) nextFree += 1;
+  return { limit: realLimit(pid), nextFree };
+}
+
+/** The hard limit of the machine stands for `filesMax`. */
+function realLimit(pid: number): number {
+  syscall(CALL.prlimit64, pid, RLIMIT_NOFILE, 0, pair.address);
+  return pair.word(0) === pair.word(8) ? filesMax : Math.min(pair.word(0), filesMax);
+}
