@@ -5,7 +5,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
-  'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-programs,transaction-runs}',
+  'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
   'cli/documented-steps',
   'cli/quorum/simulated-paxos',
   'cli/simulation/{dense-runs,exact-search,member-runs,operator-runs,simulation}',

@@ -125,7 +125,7 @@ test.each(['etcd', 'redis', 'valkey', 'zookeeper', 'nats'])(
 
 test.each([
   [{ set: ['version=8.8.0'] }, '--set version does not work on processes; use --environment docker or sim.'],
-  [{ image: 'redis:8' }, '--image needs containers; use --environment docker.'],
+  [{ image: 'redis:8' }, '--image needs containers; use --environment docker or sim.'],
   [{ nemesis: 'kill@sentinel' }, 'redis has no containers here'],
 ])('%j is refused for processes', async (request, sentence) => {
   const system = await loadSystem('redis');

@@ -6,7 +6,7 @@ test.each([
   ['--system etcd --seed-limit 1m', '--seed-limit works only for the built-in node'],
   ['--system etcd scenario.json', 'scenario.json and --system cannot be combined'],
   ['--system etcd --set raeds=serializable', 'did you mean "reads"?'],
-  ['--system rabbitmq --environment sim', 'rabbitmq cannot be simulated'],
+  ['--system rabbitmq --environment process', 'rabbitmq cannot run as'],
   ['--system etcd --workers 2', '--workers needs --environment sim'],
   ['--system etcd --nemesis partiton', 'did you mean "partition"?'],
   ['--workload bank', '--workload works only for a defined system'],

@@ -7,7 +7,6 @@ const examples = join(import.meta.dirname, '../../examples/systems');
 test.each([
   ['my-kv.yaml', 'process', /process/],
   ['my-kv-process.yaml', 'docker', /docker|container/],
-  ['my-kv.yaml', 'sim', /cannot be simulated/],
 ])('%s is not checked with --environment %s', async (file, environment, line) => {
   const { status, stdout, stderr } = await callBallotproof(
     'systems',

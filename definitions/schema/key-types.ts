@@ -4,7 +4,7 @@
 export type DefinitionData = Readonly<{
   /** The Debian packages of the image. */
   packages?: readonly string[];
-  /** Or the name of an image. It may contain settings: `postgres:{tag}`. */
+  /** Or the name of an image, or its archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
   /** Or the folder of a Dockerfile. */
   dockerfile?: string;

@@ -42,9 +42,7 @@ export class DenseHunts implements AsyncDisposable {
   constructor(target: RunTarget, request: TestsRequest) {
     this.#target = target;
     this.#request = request;
-    // The simulator would not run the programs of an image.
-    const isSimulator = (name: string): boolean =>
-      traitsOf(name).isVirtual && target.tested.runsIn(name) && target.image === undefined;
+    const isSimulator = (name: string): boolean => traitsOf(name).isVirtual && target.tested.runsIn(name);
     this.#environment = environmentNames.find(isSimulator) ?? request.environment;
   }
 

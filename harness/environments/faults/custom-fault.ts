@@ -56,7 +56,8 @@ export class DefinedFault implements PreparedFault {
       run: async ({ name }, script) => this.#node(name).runBeside?.(script) ?? refuse(`${name} has no container.`),
       replaceImage: async ({ name }, image) => {
         const node = this.#node(name);
-        await (node.replaceImage?.(image) ?? refuse(`${name} is defined elsewhere, so its image cannot be replaced.`));
+        await (node.replaceImage?.(image) ??
+          refuse(`${name} is simulated or defined elsewhere, so its image cannot be replaced.`));
         await node.start(readyTimeoutMs, signal);
       },
       hasFirstImage: async ({ name }) => this.#node(name).hasFirstImage?.() ?? true,

@@ -4,6 +4,7 @@ import { ask } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
 import { createAssertionFiles } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
+import { recordVersions } from '../docker/record-images.ts';
 import type { ClusterResources } from '../drivers.ts';
 import { noFaults, supportedFaults } from '../faults/supported-faults.ts';
 import { linkDelays } from '../links/link-delays.ts';
@@ -90,6 +91,7 @@ async function imageNodes(
   const drivers = containers
     .slice(0, nodes.length)
     .map((container) => new ImageDriver({ container, system, setup, upgrade, events }));
+  if ('packages' in setup.image || 'version' in setup.image) await recordVersions(drivers);
   if ('compose' in setup.image) {
     for (const { files } of drivers) createAssertionFiles(files.assertions);
     await composeUp(containers, signal);

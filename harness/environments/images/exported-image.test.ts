@@ -1,0 +1,112 @@
+import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { ImageSource } from '#interfaces';
+import { contextDigest } from './context-digest.ts';
+import { exportedImage } from './exported-image.ts';
+import { noteSource, saveImage, type UnpackedImage } from './image-cache.ts';
+import { type Entry, ociArchive, tarOf } from './testing/archives.ts';
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'ballotproof-images-'));
+  vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
+  vi.stubEnv('DOCKER_HOST', `unix://${folder}/no-engine`);
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+const { signal } = new AbortController();
+
+function exported(source: ImageSource, pinned?: string): Promise<UnpackedImage> {
+  return exportedImage(source, {
+    system: 'kv',
+    store: join(folder, 'store'),
+    pinned,
+    announce: () => undefined,
+    signal,
+  });
+}
+
+async function fromArchive(archive: Promise<Buffer>): Promise<UnpackedImage> {
+  writeFileSync(join(folder, 'image.tar'), await archive);
+  return exported({ name: join(folder, 'image.tar') });
+}
+
+const namesIn = (root: string): readonly string[] =>
+  readdirSync(root, { recursive: true, encoding: 'utf8' }).toSorted();
+
+test('later layers replace and hide the files of earlier ones', async () => {
+  const lower: readonly Entry[] = ['gone/file', 'emptied/old', 'emptied/inner/old', 'replaced', 'kept'].map((name) => ({
+    name,
+    text: 'old',
+  }));
+  const upper: readonly Entry[] = [
+    { name: '.wh.gone' },
+    { name: 'emptied/inner/new' },
+    { name: 'emptied/.wh..wh..opq' },
+    { name: 'replaced', text: 'new', mode: 0o4111 },
+    { name: 'twin', type: 'link', linkname: 'replaced' },
+  ];
+  const config = { config: { Env: ['A=b=c'], Cmd: ['serve'], ExposedPorts: { '53/udp': {}, '80/tcp': {} } } };
+  const { root, settings, hasShell } = await fromArchive(ociArchive(config, [lower, upper]));
+  expect(namesIn(root)).toEqual(['emptied', 'emptied/inner', 'emptied/inner/new', 'kept', 'replaced', 'twin']);
+  expect(readFileSync(join(root, 'twin'), 'utf8')).toBe('new');
+  expect(lstatSync(join(root, 'replaced'))).toMatchObject({ mode: 0o100711, mtimeMs: 5000 });
+  expect([settings.variables['A'], settings.command, settings.ports, hasShell]).toEqual([
+    'b=c',
+    ['serve'],
+    [80],
+    false,
+  ]);
+});
+
+test('no entry reaches a file outside the root', async () => {
+  const outside = join(folder, 'outside');
+  mkdirSync(outside);
+  writeFileSync(join(outside, 'own'), 'mine');
+  const entries: readonly Entry[] = [
+    { name: 'out', type: 'symlink', linkname: outside },
+    { name: 'out/written', text: 'x' },
+    { name: 'out/.wh.own' },
+    { name: `${'../'.repeat(20)}${outside}/climbed`, text: 'x' },
+    { name: '.wh...' },
+  ];
+  const { root } = await fromArchive(ociArchive({}, [entries]));
+  expect([namesIn(outside), namesIn(root + outside)]).toEqual([['own'], ['climbed', 'written']]);
+});
+
+test.each<[string, () => Promise<Buffer>, string]>([
+  ['a text', async () => Buffer.from('no archive '.repeat(100)), 'is not the archive of one image'],
+  ['the files of a container', () => tarOf([{ name: 'bin/sh' }]), 'it has no index.json'],
+  ['two images', () => tarOf([{ name: 'manifest.json', text: '[{},{}]' }]), 'it has 2 images'],
+  ['another processor', () => ociArchive({ architecture: 'arm64' }, []), 'is for linux/arm64'],
+])('an archive of %s is refused', async (_, archive, sentence) => {
+  await expect(fromArchive(archive())).rejects.toThrow(sentence);
+});
+
+test('without an engine, a copy of the cache serves a build context until that changes, and a stored run also then', async () => {
+  const context = join(folder, 'context');
+  mkdirSync(join(context, 'logs'), { recursive: true });
+  writeFileSync(join(context, 'Dockerfile'), 'FROM scratch');
+  writeFileSync(join(context, '.dockerignore'), 'logs');
+  const { id } = await saveImage(Readable.from([await ociArchive({}, [[{ name: 'server' }]])]), signal);
+  await noteSource(JSON.stringify({ context: await contextDigest(context, '') }), id);
+
+  cpSync(join(folder, 'cache'), join(folder, 'other-cache'), { recursive: true });
+  vi.stubEnv('XDG_CACHE_HOME', join(folder, 'other-cache'));
+  cpSync(context, join(folder, 'moved'), { recursive: true });
+  writeFileSync(join(folder, 'moved/logs/new'), '');
+  const image = await exported({ folder: join(folder, 'moved') });
+  expect([image.id, lstatSync(join(image.root, 'server')).mtimeMs]).toEqual([id, 5000]);
+
+  writeFileSync(join(context, 'server.py'), '');
+  await expect(exported({ folder: context })).rejects.toThrow(
+    'the image of kv has not been exported from these sources',
+  );
+  expect(await exported({ folder: context }, id)).toEqual(image);
+});

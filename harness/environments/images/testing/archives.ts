@@ -1,0 +1,31 @@
+import { hash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import { type Pack, pack } from 'tar-stream';
+
+export type Entry = Parameters<Pack['entry']>[0] & Readonly<{ text?: string | Buffer }>;
+
+export function tarOf(entries: readonly Entry[]): Promise<Buffer> {
+  const archive = pack();
+  for (const { text = '', ...header } of entries) archive.entry({ mtime: new Date(5000), ...header }, text);
+  archive.finalize();
+  return buffer(archive as AsyncIterable<Buffer>);
+}
+
+/** An image in the OCI format, with compressed layers and an index of two platforms. */
+export async function ociArchive(config: object, layers: readonly (readonly Entry[])[]): Promise<Buffer> {
+  const blobs: Entry[] = [];
+  const add = (content: Buffer | object): Readonly<{ digest: string }> => {
+    const text = Buffer.isBuffer(content) ? content : JSON.stringify(content);
+    blobs.push({ name: `blobs/sha256/${hash('sha256', text)}`, text });
+    return { digest: `sha256:${hash('sha256', text)}` };
+  };
+  const packed = await Promise.all(layers.map(tarOf));
+  const manifest = add({ config: add(config), layers: packed.map((layer) => add(gzipSync(layer))) });
+  const platforms = [
+    { digest: 'sha256:absent', platform: { architecture: 'arm64' } },
+    { ...manifest, platform: { architecture: 'amd64' } },
+  ];
+  const index = JSON.stringify({ manifests: [add({ manifests: platforms })] });
+  return tarOf([...blobs, { name: 'index.json', text: index }]);
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import type { ComposeService } from '../compose/compose-file.ts';
+import { healthCheck, imageSettings } from '../images/image-settings.ts';
+import { objectionTo, restartRule, serviceSettings } from './compose-settings.ts';
+
+const image = imageSettings({
+  config: {
+    Entrypoint: ['init'],
+    Cmd: ['serve'],
+    Env: ['A=1', 'B=1'],
+    Healthcheck: { Test: ['CMD', 'ping'], Retries: 2 },
+  },
+});
+
+test.each<[ComposeService, readonly string[]]>([
+  [{}, ['init', 'serve']],
+  [{ command: `sh -c 'echo "a b"' "c \\"d\\"" e\\ f ""` }, ['init', 'sh', '-c', 'echo "a b"', 'c "d"', 'e f', '']],
+  [{ entrypoint: ['other'] }, ['other']],
+  [{ entrypoint: '', command: ['run'] }, ['run']],
+])('%j starts %j', (service, words) => {
+  const { entrypoint, command } = serviceSettings(service, image);
+  expect([...entrypoint, ...command]).toEqual(words);
+});
+
+test('a service changes single variables and parts of the health check', () => {
+  const healthcheck = { interval: '1m30s', timeout: '500ms' };
+  const { variables, health } = serviceSettings({ environment: { A: 2, B: null }, healthcheck }, image);
+  expect(variables).toMatchObject({ A: '2', B: '1' });
+  expect(healthCheck(health)).toEqual({ command: ['ping'], timeoutMs: 500, patienceMs: 181_000 });
+  expect(healthCheck(serviceSettings({ healthcheck: { disable: true } }, image).health)).toBeNull();
+});
+
+test.each<[ComposeService, unknown]>([
+  [{ restart: 'no' }, null],
+  [{ restart: 'on-failure:3' }, { after: 'failure', times: 3 }],
+  [{ restart: 'unless-stopped' }, { after: 'any', times: null }],
+  [{ deploy: { restart_policy: { condition: 'none' } } }, null],
+])('%j restarts as %j', (service, rule) => {
+  expect(restartRule(service)).toEqual(rule);
+});
+
+test.each<[ComposeService, string | null]>([
+  [{ mem_limit: '1g', 'x-note': 1 }, null],
+  [{ pid: 'host' }, 'the simulator has no "pid"'],
+  [{ network_mode: 'host' }, 'the simulator has no "network_mode: host"'],
+  [{ deploy: { replicas: 2 } }, 'it has replicas'],
+])('%j: %s', (service, objection) => {
+  expect(objectionTo('db', service)).toBe(objection);
+});
