@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { moduleUrl, UsageError } from '#foundation';
+import { moduleUrl, orElse, UsageError } from '#foundation';
 import { textOf } from './clients/session-endpoint.ts';
 import type { SystemDefinition } from './definition.ts';
 import { checkedDefinition } from './schema/checked-definition.ts';
@@ -24,13 +24,13 @@ export async function moduleDefinition(path: string): Promise<SystemDefinition> 
 }
 
 async function imported(path: string, file: string): Promise<Readonly<{ definition: unknown }>> {
-  // Node 20 has no such hooks. There the package has to be installed.
   const hooks = (module as Partial<typeof module>).registerHooks?.({
     resolve: (specifier, context, next) => {
       const own = ownModules.get(specifier);
       return own === undefined ? next(specifier, context) : { url: moduleUrl(own).href, shortCircuit: true };
     },
   });
+  if (hooks === undefined) resolveOnNode20(file);
   try {
     const { default: definition } = (await import(pathToFileURL(file).href)) as Readonly<{ default?: unknown }>;
     return { definition };
@@ -44,6 +44,15 @@ async function imported(path: string, file: string): Promise<Readonly<{ definiti
   } finally {
     hooks?.deregister();
   }
+}
+
+/** Node 20 has only hooks that start a thread, so they are used only if the package is not installed beside the file. */
+function resolveOnNode20(file: string): void {
+  if (orElse(() => module.createRequire(file).resolve('ballotproof/package.json'), null) !== null) return;
+  const urls = Object.fromEntries([...ownModules].map(([name, own]) => [name, moduleUrl(own).href]));
+  const hook = `const urls = new Map(Object.entries(${JSON.stringify(urls)}));
+    export const resolve = (name, context, next) => next(urls.get(name) ?? name, context);`;
+  module.register(`data:text/javascript,${encodeURIComponent(hook)}`);
 }
 
 /** `:12` when the error comes from line 12 of the file. Only `node --check` reports the location of an error in JavaScript. */

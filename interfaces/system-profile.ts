@@ -38,6 +38,8 @@ export type SystemProfile = Readonly<{
   title: string;
   /** The value of `--system`. If it names a file, the run keeps a copy. */
   source: string;
+  /** The directory of the stored run from which the plan comes; absent: the plan is new. */
+  repeats?: string;
   /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
   version?(): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */

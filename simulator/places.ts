@@ -10,10 +10,10 @@ export const places: Readonly<Record<'root' | 'run' | 'home' | 'project' | 'pack
   root,
   /** The directory of the run. */
   run: `${root}/run`,
-  /** A link to the home directory of the user. */
+  /** Shows the home directory of the user. */
   home: `${root}/home`,
-  /** Shows the project of the definition. */
-  project: `${root}/project`,
+  /** Shows the project of the definition. The three folders above it have links to what lies above the real one. */
+  project: `${root}/3/2/1/project`,
   /** Shows `packagesFolder`. */
   packages: `${root}/node_modules`,
   /** Files that replace those of the machine, under their own paths. */

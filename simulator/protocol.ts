@@ -14,6 +14,7 @@ import type {
   RuleHits,
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
+import type { UserFolders } from './user-folders.ts';
 
 /** The first line of the supervisor's standard input. A second line, `stop`, ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
@@ -25,7 +26,7 @@ export type SimulationRequest = Readonly<{
   networks?: HostNetworks;
   /** The directory of the run, which is `places.run` inside. */
   directory: string;
-  home: string;
+  folders: UserFolders;
   /** Folders of the machine that nodes see and may write to, wherever they lie. */
   shown: readonly string[];
   /** The real paths of unpacked images, and of what containers mount. Programs never see them, so the controller knows only their keys. */
@@ -125,6 +126,8 @@ export type ContainerMount = Readonly<{ target: string }> &
 export interface Control {
   /** `ports`: those of each node. `delaysMs`: the extra delay of each link between nodes, by sender and receiver. */
   begin(ports: Readonly<Record<string, readonly number[]>>, delaysMs: readonly (readonly number[])[]): void;
+  /** Gives the clients new random bytes and process ids. So those that Node has used for loading code do not matter. */
+  realign(): void;
   /** Passes a message to the command. */
   tell(message: unknown): void;
   /** From now on the controller gets these events of the nodes, and no others. */

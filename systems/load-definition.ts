@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { definitionIn, type LoadedDefinition } from '#definitions';
 import { moduleUrl, nearestWord, UsageError } from '#foundation';
+import { findDefinition, type RunFiles } from '#harness/run';
 import { knownSystems } from './known-systems.ts';
 
 /** The program that runs a definition in the simulator. It loads the definition again. */
@@ -18,6 +19,18 @@ export async function loadDefinition(source: string): Promise<LoadedDefinition> 
   if (!existsSync(source)) throw new UsageError(unknownSystem(source));
   const name = basename(source, extname(source));
   return { name, source, definition: await definitionIn(source), controller };
+}
+
+/** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */
+export function storedSource(files: RunFiles, source: string): string {
+  const found = Object.hasOwn(knownSystems, source) ? source : findDefinition(files, source);
+  if (found === null)
+    throw new UsageError(
+      `the definition ${source} of this run cannot be read here. Start in its project, or give "replay" and "shrink" its path with --system.`,
+    );
+  if (found.startsWith(`${files.project}/`))
+    process.stderr.write(`${source} is not here, so the copy in ${files.project} is used; --system names another.\n`);
+  return found;
 }
 
 function unknownSystem(source: string): string {

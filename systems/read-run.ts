@@ -11,15 +11,15 @@ import type { JudgedRun } from '#harness/judge';
 import { type RunFiles, readPlan, runFiles } from '#harness/run';
 import type { RepeatableRun } from '#harness/search';
 import type { QuorumSystem } from '#quorums';
-import { controller, loadDefinition } from './load-definition.ts';
+import { controller, loadDefinition, storedSource } from './load-definition.ts';
 
 /** A stored run, with the tools that its system has for it. */
 export type RunWithTools = JudgedRun &
   Readonly<{
     /** Checks only the promises, votes and choices of the nodes. `asked` null: against the quorums of the run. @throws UsageError */
     checkClaims(asked: QuorumSystem | null): Promise<CheckedClaims>;
-    /** The run, if `command` works on its plan. Null: the system has a more exact way. */
-    repeatable(command: 'replay' | 'shrink'): Promise<RepeatableRun | null>;
+    /** The run, if `command` works on its plan. Null: the system has a more exact way. `source`: replaces its `--system`. */
+    repeatable(command: 'replay' | 'shrink', source?: string): Promise<RepeatableRun | null>;
     /** The plan with the rules and variants of the protocol, as the specification needs them; absent: they are unknown. */
     protocolPlan?: PaxosRunPlan;
   }>;
@@ -40,16 +40,21 @@ export function readRun(files: RunFiles): RunWithTools {
 }
 
 /** The stored run in `directory`, if `command` works on its plan. @throws OperatingError RUN_UNREADABLE */
-export function repeatableRun(directory: string, command: 'replay' | 'shrink'): Promise<RepeatableRun | null> {
-  return readRun(runFiles(realpathSync(directory))).repeatable(command); // a link such as `latest` may move
+export function repeatableRun(
+  directory: string,
+  command: 'replay' | 'shrink',
+  source?: string,
+): Promise<RepeatableRun | null> {
+  return readRun(runFiles(realpathSync(directory))).repeatable(command, source); // a link such as `latest` may move
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
-  const custom = async () => customWorkloadsOf((await loadDefinition(plan.system.source)).definition);
+  const custom = async () =>
+    customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
   const run = { files, plan, profile: definedProfile(plan, custom, controller) };
   return {
     ...run,
     checkClaims: (asked) => checkRunClaims(files, plan, asked),
-    repeatable: async () => (await import('./repeatable-runs.ts')).repeatableDefinedRun(run),
+    repeatable: async (_, source) => (await import('./repeatable-runs.ts')).repeatableDefinedRun(run, source),
   };
 }

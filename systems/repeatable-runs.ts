@@ -5,17 +5,25 @@ import type { JudgedRun } from '#harness/judge';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import { isSupervised } from '#harness/runner';
 import type { RepeatableRun } from '#harness/search';
+import { storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
 
 export { repeatablePaxosRun } from '#cluster-node/system';
 
-/** A stored run of a definition, which is loaded when the first plan runs. */
-export function repeatableDefinedRun(run: JudgedRun & Readonly<{ plan: DefinedRunPlan }>): RepeatableRun {
-  const { source, quorums, isForeign } = run.plan.system;
+/** A stored run of a definition, which is loaded when the first plan runs. `given`: the value of `--system`. */
+export function repeatableDefinedRun(
+  run: JudgedRun & Readonly<{ plan: DefinedRunPlan }>,
+  given?: string,
+): RepeatableRun {
+  const { quorums, isForeign } = run.plan.system;
   let system: Promise<TestedSystem> | undefined;
+  let source = given;
   const open = async (one: RunPlan) => {
+    source ??= storedSource(run.files, run.plan.system.source);
     system ??= loadSystem(source);
-    return (await system).open(one);
+    const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
+    const test = await (await system).open(plan);
+    return { ...test, profile: { ...test.profile, repeats: run.files.directory } };
   };
   // Declared quorums and external containers fix the number of nodes.
   const resize = (one: RunPlan, count: number) =>

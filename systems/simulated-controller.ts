@@ -1,14 +1,19 @@
-/** The controller of a simulated run of a definition. The supervisor starts it. */
+/** The controller of a simulated run of a definition. The supervisor starts it with the definition and the working directory. */
 
 import { type DefinedRunPlan, testedDefinition } from '#definitions';
+import { orElse } from '#foundation';
 import { controlSimulation } from '#harness/runner';
 import { observeCluster } from '#rollout';
 import { loadDefinition } from './load-definition.ts';
 
+const [source = '', folder = '.'] = process.argv.slice(2);
+process.env['BALLOTPROOF_WARNED'] = 'all'; // the command has loaded the definition before
+orElse(() => process.chdir(folder), undefined);
+
 await controlSimulation(
   async (stored) => {
     const plan = stored as DefinedRunPlan;
-    return testedDefinition(await loadDefinition(plan.system.source)).open(plan);
+    return testedDefinition(await loadDefinition(source)).open(plan);
   },
   (plan) => ('observation' in plan ? observeCluster : null),
 );

@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { repeatableRun } from '#systems';
 import { builtInHeading, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -15,7 +14,7 @@ import {
   withSystemOptions,
 } from './hunt-system.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
-import { type PlanOptions, planDefaults, replayPlanCommand } from './stored-plan.ts';
+import { type PlanOptions, planDefaults, replayPlanCommand, storedPlan } from './stored-plan.ts';
 
 /** Adds options and the action to the `hunt` command. */
 export function addHunt(command: Command, end: (status: number) => void): void {
@@ -45,6 +44,7 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
+    .option('--system <file>', systemHelp)
     .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
     .option(
       '--until <moment>',
@@ -60,8 +60,7 @@ export function addReplay(command: Command, end: (status: number) => void): void
 }
 
 async function replayCommand(what: string, options: ReplayOptions & PlanOptions): Promise<number> {
-  const asked = findRun(what, options);
-  const run = asked.kind === 'stored' ? await repeatableRun(asked.directory, 'replay') : null;
+  const run = await storedPlan(findRun(what, options), 'replay', options.system);
   if (run !== null) return replayPlanCommand(run, options);
   if (options.tries !== undefined) {
     throw new UsageError(
@@ -77,6 +76,7 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions)
 export function addShrink(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
+    .option('--system <file>', systemHelp)
     .option(
       '--time-limit <time>',
       `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit} for a plan, ${shrinkDefaults.timeLimit} for a scenario)`,
@@ -101,6 +101,7 @@ export function addShrink(command: Command, end: (status: number) => void): void
     .action(async (run: string, options: ShrinkOptions) => end(await shrinkCommand(run, options)));
 }
 
+const systemHelp = 'the definition of the run, if it is not found by itself';
 const runHelp =
   'directory of a run, such as store/latest; built-in node: also a scenario file, or a seed with the options given to "hunt"';
 

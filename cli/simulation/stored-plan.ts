@@ -1,3 +1,4 @@
+import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { writeJson } from '#harness/run';
@@ -12,13 +13,26 @@ import {
   shrunkPlanText,
   stoppedReplayText,
 } from '#harness/search';
+import { repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
 /** The options of `replay` and `shrink` for plans. */
-export type PlanOptions = Readonly<{ tries?: string; store: string; json?: boolean }>;
+export type PlanOptions = Readonly<{ system?: string; tries?: string; store: string; json?: boolean }>;
 
 export const planDefaults = { tries: '5', timeLimit: '20m' } as const;
+
+/** The stored run, if `command` works on its plan. `system`: the value of `--system`. @throws UsageError */
+export async function storedPlan(
+  asked: ReturnType<typeof findRun>,
+  command: 'replay' | 'shrink',
+  system?: string,
+): Promise<RepeatableRun | null> {
+  const run = asked.kind === 'stored' ? await repeatableRun(asked.directory, command, system) : null;
+  if (system !== undefined && (run === null || !('system' in run.plan)))
+    throw new UsageError('--system does not work for this run: it is not a run of a defined system. Leave it out.');
+  return run;
+}
 
 /** `replay` for a run of a defined system. Exit status 1: it failed again; 0: it never did; 2: unknown. */
 export async function replayPlanCommand(

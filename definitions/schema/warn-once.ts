@@ -1,11 +1,11 @@
 /**
- * Reports a mistake that an earlier release accepted, once for each command. Its child processes load the file again, such as the
- * controller of each simulated run, so the warnings so far are kept in an environment variable.
+ * Reports a mistake that an earlier release accepted, once for each command. Its child processes load the file again, so the
+ * warnings so far are kept in an environment variable. There `all` stands for every warning.
  */
 export function warnOnce(place: string, message: string): void {
   const line = `${place}: ${message}`;
   const earlier = process.env['BALLOTPROOF_WARNED'] ?? '\n';
-  if (earlier.includes(`\n${line}\n`)) return;
+  if (earlier === 'all' || earlier.includes(`\n${line}\n`)) return;
   process.env['BALLOTPROOF_WARNED'] = `${earlier}${line}\n`;
   process.stderr.write(`warning: ${line}\n`);
 }

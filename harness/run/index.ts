@@ -1,5 +1,6 @@
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
+export { findDefinition } from './definition-place.ts';
 export { localReadWorkload } from './read-locally.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
 export { runPhases } from './run-event.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
-import { firstDifference } from '#simulator';
+import { firstDifference, relocatedPath } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
@@ -45,7 +45,7 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   if (model !== otherModel)
     return [`the version of Ballotproof: it had simulation model ${model}, and has ${otherModel}`];
   return [
-    ...changedHashes(before.files, now.files, 'read').map((change) => `the file ${change}`),
+    ...changedHashes(relocatedFiles(before, now), now.files, 'read').map((change) => `the file ${change}`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
@@ -91,6 +91,14 @@ function textDifference(
     return { place: `line ${before.length} of ${name}`, one: lineIn(text), other: lineIn(otherText) };
   }
   return null;
+}
+
+/** The files of `before`, under the paths that they have on the machine of `now`. */
+function relocatedFiles({ files, folders: from }: SimulationRecord, now: SimulationRecord): SimulationRecord['files'] {
+  const to = now.folders;
+  if (from === undefined || to === undefined) return files;
+  const pathOf = (path: string): string => (path in now.files ? path : relocatedPath(path, from, to));
+  return Object.fromEntries(Object.entries(files).map(([path, hash]) => [pathOf(path), hash]));
 }
 
 function changedHashes(before: SimulationRecord['files'], now: SimulationRecord['files'], verb: string): string[] {

@@ -16,6 +16,8 @@ export type RunFiles = Readonly<{
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
+  /** Only in such a run, if they are small: copies of its definition and scripts. */
+  project: string;
   /** The run as a page, and as a picture. */
   report: Readonly<{ html: string; svg: string }>;
   /** The explanation of an invalid history: a page, a picture and a minimal history. */
@@ -39,6 +41,7 @@ export function runFiles(directory: string): RunFiles {
     shrink: inside('shrink.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
+    project: inside('project'),
     report: { html: inside('report.html'), svg: inside('report.svg') },
     violation: {
       html: inside('violation.html'),

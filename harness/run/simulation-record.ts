@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
-import { homedir, release } from 'node:os';
+import { release } from 'node:os';
+import { join } from 'node:path';
 import { fileHash } from '#foundation';
-import { packagesFolder, places, type SimulationEnd } from '#simulator';
+import { outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
@@ -17,21 +18,33 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. */
     variables: Readonly<Record<string, string>>;
+    /** The values of these variables, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
+    searchPaths?: Readonly<Record<string, string>>;
+    folders?: UserFolders;
+    /** The path of the definition in `folders.project`. */
+    definition?: string;
     /** Runs of earlier releases lack `processor` and `lowLimits`. */
     machine: Readonly<{ kernel: string; node: string } & Partial<SimulationEnd['machine']>>;
   }>;
+
+type Inputs = Readonly<{
+  variables: Readonly<Record<string, string>>;
+  folders: UserFolders;
+  definition: string | undefined;
+}>;
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
 export const simulationModel = 2;
 
 export async function simulationRecord(
   { kind: _kind, reason: _reason, files: paths, gaps, ...figures }: SimulationEnd,
-  variables: Readonly<Record<string, string>>,
+  { variables, folders, definition }: Inputs,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};
-  for (const inside of paths) {
-    const path = inside.replace(places.home, homedir());
-    const real = path.replace(places.packages, packagesFolder() ?? '');
+  // The run has a copy of the definition.
+  for (const inside of paths.filter((path) => path !== join(places.project, definition ?? ''))) {
+    const real = outsidePath(inside, folders);
+    const path = inside.startsWith(`${places.packages}/`) ? inside : real;
     const digest = await fileHash(real).catch(() => null); // programs also try paths that do not exist
     if (digest !== null) files[path] = digest;
   }
@@ -43,6 +56,9 @@ export async function simulationRecord(
     ...(notable.length > 0 && { gaps: notable }),
     machine: { kernel: release(), node: process.version, ...figures.machine },
     variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)])),
+    searchPaths: variables,
+    folders,
+    ...(definition !== undefined && { definition }),
     files,
   };
 }

@@ -1,4 +1,4 @@
-import { errorLine, UsageError } from '#foundation';
+import { errorLine, seededRng, UsageError } from '#foundation';
 import { ask, places } from '#simulator';
 import { ControllerEvents, SupervisedEnvironment } from '../environments/supervised/index.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -28,7 +28,12 @@ export async function controlSimulation(
       tell({ kind: 'events', events: events.splice(0) });
   };
   try {
-    const test = await open(readPlan(files));
+    const plan = readPlan(files);
+    const rng = seededRng(plan.seed).fork('clients of the definition');
+    Math.random = () => rng.fraction(); // the seeded one of V8 differs between versions of Node
+    ask('realign');
+    const test = await open(plan);
+    ask('realign');
     const [environment, { stop }] = [new SupervisedEnvironment(controllerEvents), controllerEvents];
     await (workOf(test.plan) ?? testCluster)(
       { id: 'simulated', files },

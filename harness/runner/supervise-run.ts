@@ -1,20 +1,34 @@
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invariant, OperatingError, UsageError } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
-import { type Gap, places, type SimulationEnd } from '#simulator';
+import {
+  type Gap,
+  homeFolder,
+  insidePath,
+  outsidePath,
+  places,
+  type SimulationEnd,
+  type UserFolders,
+} from '#simulator';
 import { exitText } from '../environments/exit.ts';
-import { paddedPath, passedVariables, runSupervisor, upgradeVariable } from '../environments/supervised/index.ts';
+import {
+  controllerVariables,
+  passedVariables,
+  runSupervisor,
+  upgradeVariable,
+} from '../environments/supervised/index.ts';
 import type { UnpackedVersion } from '../environments/supervised/unpacked-version.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import { definitionPlace } from '../run/definition-place.ts';
+import { keepScripts } from '../run/keep-scripts.ts';
 import type { RunEvent } from '../run/run-event.ts';
-import { type StoredRun, writeJson } from '../run/run-store.ts';
-import { simulationRecord } from '../run/simulation-record.ts';
+import { runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
+import { readSimulationRecord, type SimulationRecord, simulationRecord } from '../run/simulation-record.ts';
+import { repeatedVariables } from './repeated-variables.ts';
 import { simulatedHosts } from './simulated-hosts.ts';
 import type { RunExecution } from './test-cluster.ts';
 
@@ -44,11 +58,19 @@ export async function superviseRun(
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
-  const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify(variablesOf(upgrade)) };
-  const variables = variablesOf(unpacked);
-  const PATH = paddedPath(variables['PATH'] ?? ''); // client programs inherit it
-  // One thread and one seed for Math.random, so that the clients repeat too.
-  const args = ['--single-threaded', `--random-seed=${(plan.seed % 2 ** 30) + 1}`, fileURLToPath(profile.controller)];
+  const stored = profile.repeats === undefined ? null : readSimulationRecord(runFiles(profile.repeats));
+  const place = definitionPlace(profile.source, stored?.definition);
+  const folders = { home: homeFolder(), project: place?.project ?? null };
+  const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify(variablesOf(upgrade, folders, stored)) };
+  const variables = variablesOf(unpacked, folders, stored);
+  const args = [
+    // One thread and one seed, so that the clients repeat too.
+    '--single-threaded',
+    `--random-seed=${(plan.seed % 2 ** 30) + 1}`,
+    fileURLToPath(profile.controller),
+    place === null ? profile.source : join(places.project, place.definition),
+    insidePath(process.cwd(), folders),
+  ];
   const failures: Extract<ControllerMessage, { kind: 'failed' }>[] = [];
   let hasUpgraded = false;
   const onMessage = (told: unknown): void => {
@@ -61,15 +83,15 @@ export async function superviseRun(
     {
       seed: plan.seed,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
-      ...(await simulatedHosts(system, { files, repeats: undefined, signal: AbortSignal.any([stop, abandon]) })),
+      ...(await simulatedHosts(system, { files, repeats: profile.repeats, signal: AbortSignal.any([stop, abandon]) })),
       directory: files.directory,
-      home: homedir(),
-      shown: existsSync(profile.source) ? [dirname(resolve(profile.source))] : [],
+      folders,
+      shown: place === null ? [] : [dirname(resolve(profile.source))],
       trace: basename(files.trace),
       controller: {
         file: process.execPath,
         args,
-        env: { ...(process.env as Record<string, string>), ...variables, ...ofUpgrade, PATH },
+        env: controllerVariables({ ...variables, ...ofUpgrade }),
       },
       secrets: system.secrets ?? {},
       untilNs: untilMs === null ? null : Math.round(untilMs * 1e6),
@@ -84,13 +106,17 @@ export async function superviseRun(
     );
   }
   for (const { isUsage, sentence } of failures) {
-    const explained = withGaps(sentence.replaceAll(places.run, files.directory), end.gaps, plan.nodes);
+    const explained = withGaps(
+      withRealPaths(sentence.replaceAll(places.run, files.directory), folders),
+      end.gaps,
+      plan.nodes,
+    );
     throw isUsage ? new UsageError(explained) : new OperatingError('CONTROLLER_FAILED', explained);
   }
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
-  const record = await simulationRecord(end, variables);
+  const record = await simulationRecord(end, { variables, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
   for (const [setting, version] of untilMs === null ? Object.entries(versions) : []) {
@@ -102,11 +128,35 @@ export async function superviseRun(
   if (untilMs === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
+  if (place !== null) {
+    const read = end.files
+      .filter((path) => path.startsWith(`${places.root}/3/`))
+      .map((path) => outsidePath(path, folders));
+    keepScripts(
+      files,
+      place,
+      read.filter((path) => path in record.files),
+      system.secrets ?? {},
+    );
+  }
   return end;
 }
 
-function variablesOf(version: UnpackedVersion | null): Readonly<Record<string, string>> {
-  return { ...passedVariables(version?.programs), ...(version !== null && { BALLOTPROOF_UNPACKED: version.folder }) };
+/** `stored`: the run that is repeated. */
+function variablesOf(
+  version: UnpackedVersion | null,
+  folders: UserFolders,
+  stored: SimulationRecord | null,
+): Readonly<Record<string, string>> {
+  const own = passedVariables(folders, version?.programs);
+  return {
+    ...(stored === null ? own : repeatedVariables(own, stored, folders)),
+    ...(version !== null && { BALLOTPROOF_UNPACKED: insidePath(version.folder, folders) }),
+  };
+}
+
+function withRealPaths(sentence: string, folders: UserFolders): string {
+  return sentence.replaceAll(/\/run\/ballotproof\/[\w/]*\w/g, (path) => outsidePath(path, folders));
 }
 
 /** Two names may stand for one version. `hashes`: of the files that have run, by path. */

@@ -1,5 +1,5 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorLine } from '#foundation';
 import { exitText } from '../environments/exit.ts';
@@ -28,7 +28,7 @@ export async function trySimulation(): Promise<string | null> {
         epochSeconds: Date.parse(usualStartDate) / 1000,
         nodes: [],
         directory,
-        home: homedir(),
+        folders: { home: null, project: null },
         shown: [],
         sources: {},
         prepared: null,

@@ -87,6 +87,10 @@ function controlOf(world: World): Control {
       }
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
+    realign: () => {
+      world.clients.beginLife();
+      world.ids.skipClients();
+    },
     tell: (message) => tellCommand({ kind: 'told', message }),
     listen: (kinds) => {
       world.control.wanted.clear();

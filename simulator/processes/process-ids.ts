@@ -14,6 +14,11 @@ export class ProcessIds {
     writeSync(this.#lastId, String(this.#last[isNode ? 'nodes' : 'clients']), 0);
   }
 
+  /** Goes on to the next round id of the clients. */
+  skipClients(): void {
+    this.#last.clients += 100 - (this.#last.clients % 100);
+  }
+
   taken({ isNode }: Host, id: number): void {
     const kind = isNode ? 'nodes' : 'clients';
     const [from, to] = ranges[kind];

@@ -3,6 +3,7 @@ import { orElse } from '#foundation';
 import type { Command } from '#interfaces';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces, packagesFolder, places } from '../places.ts';
+import { projectLevels } from '../user-folders.ts';
 import { NodeRoot } from './node-root.ts';
 import { machineInput } from './root.ts';
 
@@ -23,18 +24,21 @@ export class MachineRoot extends NodeRoot {
   constructor(host: Host) {
     super(host);
     const { tree } = this;
-    const { home, shown } = host.world.request;
+    const { folders: own, shown } = host.world.request;
     tree.show('/');
     tree.memory('/run');
     for (const folder of temporaryFolders) tree.memory(folder, '1777');
     this.addKernel();
     this.addPlaces();
     tree.folder(nodePlaces(host.name).temporary);
-    tree.link(places.home, home);
+    tree.show(places.home);
+    for (const [at] of projectLevels(own.project).slice(-1)) tree.show(at);
     const packages = packagesFolder();
     if (packages !== null) tree.show(packages, places.packages);
     // An overlay of its own lets an ordinary user write to a folder that lies in one of root.
-    const folders = [home, ...shown].flatMap((folder) => orElse(() => [folder, realpathSync(folder)], []));
+    const folders = [own.home ?? [], own.project ?? [], shown]
+      .flat()
+      .flatMap((folder) => orElse(() => [folder, realpathSync(folder)], []));
     const wanted = folders.flatMap((folder) => [temporaryEntry(folder) ?? folder, folder]);
     for (const folder of wanted.toSorted()) this.#show(folder);
   }

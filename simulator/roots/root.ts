@@ -31,7 +31,7 @@ export interface Root {
 }
 
 /** Files there are no inputs of the run. */
-const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/home\/|\/node_modules\/))\//;
+const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/(?:home|node_modules|3)\/))\//;
 
 export function machineInput(path: string): string | null {
   return ownFiles.test(path) || machinePath(path) !== path ? null : path;

@@ -10,6 +10,7 @@ import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG, MS } from '../linux.ts';
 import { pathFor } from '../machine/process-files.ts';
 import { seededLibrary } from '../machine/random-device.ts';
+import { places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
 import { temporaryEntry } from '../roots/machine-root.ts';
 import { isKernelPath } from '../roots/root.ts';
@@ -83,7 +84,7 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
     return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }
   const isRead = (flags & 3) === constants.O_RDONLY;
-  if (isRead && !process.isController) host.noteInput(path);
+  if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
   const other = isRead ? seededLibrary(root, path) : idleSettings.test(path) ? '/dev/null' : null;
   const changes = redirection(thread, path, other ?? pathFor(thread, path));
@@ -97,6 +98,11 @@ function openElsewhere(thread: Thread, path: string, flags: number): void {
   const isNew = !isKernelPath(path) && !existsSync(path);
   if (!thread.host.isNode || !(isNew || (flags & constants.O_TRUNC) !== 0) || thread.execute() < 0) return;
   for (const changed of isNew ? [path, dirname(path)] : [path]) touchPath(thread.host, changed);
+}
+
+/** Of the files that the controller reads, only these are inputs of the run. */
+function isOfDefinition(path: string): boolean {
+  return path.startsWith(`${places.project}/`) && !path.includes('/node_modules/ballotproof/');
 }
 
 /** A node may miss a file that the real /tmp has. */

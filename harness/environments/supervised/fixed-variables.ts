@@ -1,6 +1,8 @@
 import { realpathSync } from 'node:fs';
+import { orElse } from '#foundation';
 import type { Command } from '#interfaces';
-import { nodePlaces, packagesFolder, places } from '#simulator';
+import { clientsSender } from '#nemesis';
+import { insidePath, nodePlaces, places, type UserFolders } from '#simulator';
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -12,22 +14,29 @@ const pathBytes = 2048;
 export const upgradeVariable = 'BALLOTPROOF_UPGRADE';
 
 /**
- * The variables of this process that every simulated node gets. PATH begins with the folders `first`. It has no links, because a simulation
- * has its own /run.
+ * The variables of this process that every simulated node gets, with the paths that programs see. PATH begins with the folders `first`. They
+ * have no links, because a simulation has its own /run.
  */
-export function passedVariables(first: readonly string[] = []): Variables {
-  const packages = packagesFolder();
-  const folders = [...first, ...(process.env['PATH'] ?? '').split(':')].flatMap((folder) => {
-    try {
-      const real = realpathSync(folder);
-      return packages !== null && real.startsWith(`${packages}/`)
-        ? places.packages + real.slice(packages.length)
-        : real;
-    } catch {
-      return [];
-    }
-  });
-  return { ...inherited(passed), PATH: [...new Set(folders)].join(':') };
+export function passedVariables(folders: UserFolders, first: readonly string[] = []): Variables {
+  const inside = (path: string): string | null => orElse(() => insidePath(realpathSync(path), folders), null);
+  const { PATH = '', ...others } = inherited(passed);
+  const path = [...first, ...PATH.split(':')].flatMap((folder) => inside(folder) ?? []);
+  const list = (text: string): string =>
+    text.replaceAll(/(?<=^|:)\/[^:*]*[^:*/]/g, (part) => {
+      const moved = inside(part);
+      return moved?.startsWith(`${places.root}/`) === true ? moved : part;
+    });
+  return {
+    ...Object.fromEntries(Object.entries(others).map(([name, text]) => [name, list(text)])),
+    PATH: [...new Set(path)].join(':'),
+  };
+}
+
+/** All variables of the controller and its client programs. A definition may read any of the user's, but those of the account are fixed. */
+export function controllerVariables({ PATH = '', ...others }: Variables): Variables {
+  const isOwn = (name: string): boolean => !passed.includes(name) && !/^(?:LC_|LANGUAGE$|(?:OLD)?PWD$)/.test(name);
+  const own = inherited(Object.keys(process.env).filter(isOwn));
+  return { ...own, ...others, ...accountVariables(clientsSender, PATH), LOGNAME: 'ballotproof' };
 }
 
 /** All variables of a simulated node. Of those of the user it gets the ones that its command names, and `passedVariables`. */
@@ -35,21 +44,23 @@ export function nodeVariables(node: string, { args, env }: Command, isUpgraded =
   const named = Array.from(args.join(' ').matchAll(/\$\{?([A-Za-z_]\w*)/g), ([, name = '']) => name);
   const ofUpgrade = isUpgraded ? (JSON.parse(process.env[upgradeVariable] ?? '{}') as Variables) : {};
   const { PATH = '', ...others } = { ...inherited([...passed, ...named]), ...ofUpgrade };
+  return { ...others, ...accountVariables(node, PATH), ...env };
+}
+
+function accountVariables(host: string, path: string): Variables {
   return {
-    ...others,
-    PATH: paddedPath(PATH),
+    PATH: paddedPath(path),
     HOME: places.home,
     USER: 'ballotproof',
-    TMPDIR: nodePlaces(node).temporary,
+    TMPDIR: nodePlaces(host).temporary,
     LANG: 'C.UTF-8',
     TZ: 'UTC',
     PYTHONDONTWRITEBYTECODE: '1',
-    ...env,
   };
 }
 
 /** Gives a PATH the usual length. */
-export function paddedPath(folders: string): string {
+function paddedPath(folders: string): string {
   const path = `${folders.replace(/:\/nowhere\/*$/, '')}:/nowhere`;
   return path.padEnd(Math.ceil(path.length / pathBytes) * pathBytes, '/');
 }

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
-import type { HostNetworks, SimulationEnd } from '#simulator';
+import { type HostNetworks, homeFolder, type SimulationEnd } from '#simulator';
 import { nodeVariables } from '../fixed-variables.ts';
 import { runSupervisor } from '../run-supervisor.ts';
 import { missingSupervision } from '../supervised-environment.ts';
@@ -68,7 +68,7 @@ export async function simulate(program: string, options: Options = {}): Promise<
         nodes,
         networks,
         directory,
-        home: homedir(),
+        folders: { home: homeFolder(), project: null },
         shown: [programs],
         sources: {},
         prepared: null,

@@ -1,0 +1,54 @@
+/** Where the definition of a run lies: on the machine that makes the run, and on one that repeats it. */
+import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { orElse, packageRoot } from '#foundation';
+import type { RunFiles } from './run-store.ts';
+import { readSimulationRecord } from './simulation-record.ts';
+
+/** `definition`: the path of the file in the project. */
+export type DefinitionPlace = Readonly<{ project: string; definition: string }>;
+
+/**
+ * The project of a definition is its Git repository, or else its own folder. `earlier`: the `definition` of a run that is repeated, whose
+ * project is kept. Null: `source` names no file.
+ */
+export function definitionPlace(source: string, earlier?: string): DefinitionPlace | null {
+  if (!isReadable(source)) return null;
+  const file = join(realpathSync(dirname(source)), basename(source));
+  const own = resolve(fileURLToPath(packageRoot));
+  const project =
+    earlier !== undefined && file.endsWith(sep + earlier)
+      ? resolve(file.slice(0, -earlier.length))
+      : (foldersUp(dirname(file)).find((folder) => folder === own || existsSync(join(folder, '.git'))) ??
+        dirname(file));
+  return { project, definition: relative(project, file) };
+}
+
+/**
+ * The definition of a stored run, whose `--system` was `source`. It may have been made in another folder, or on another machine. Null: it is
+ * not here.
+ */
+export function findDefinition(files: RunFiles, source: string): string | null {
+  if (isReadable(source)) return source;
+  const { definition = source, folders } = readSimulationRecord(files) ?? {};
+  const text = (path: string): string | null => orElse(() => readFileSync(path, 'utf8'), null);
+  const stored = text(join(files.directory, `definition${extname(source)}`));
+  // Another file may have the same name.
+  const same = [...foldersUp(process.cwd()), ...foldersUp(dirname(files.directory)), fileURLToPath(packageRoot)]
+    .map((folder) => resolve(folder, definition))
+    .filter((path) => isReadable(path) && stored !== null && text(path) === stored);
+  const known = [folders?.project, files.project].flatMap((folder) => (folder ? resolve(folder, definition) : []));
+  return [...same, ...known].find(isReadable) ?? null;
+}
+
+export function isReadable(path: string): boolean {
+  return orElse(() => {
+    accessSync(path, constants.R_OK);
+    return statSync(path).isFile();
+  }, false);
+}
+
+function foldersUp(folder: string): readonly string[] {
+  return folder === dirname(folder) ? [] : [folder, ...foldersUp(dirname(folder))];
+}
