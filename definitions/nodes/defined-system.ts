@@ -312,8 +312,15 @@ export function canRunInContainers(definition: SystemDefinition): boolean {
   );
 }
 
-/** The externally defined nodes of a definition; null if it provides an image. */
-export function externalNodes({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
+const externals = new WeakMap<SystemDefinition, ExternalNodes | null>();
+
+/** The externally defined nodes of a definition, always as the same object; null if it provides an image. */
+export function externalNodes(definition: SystemDefinition): ExternalNodes | null {
+  if (!externals.has(definition)) externals.set(definition, externalSource(definition));
+  return externals.get(definition) ?? null;
+}
+
+function externalSource({ compose, containers, profiles, services }: SystemDefinition): ExternalNodes | null {
   const selected = services === undefined ? {} : { services };
   if (compose !== undefined)
     return {

@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
 import { yamlSchema } from '../schema/definition-schema.ts';
@@ -18,6 +18,10 @@ import { registerClient } from './register-client.ts';
  */
 export function loadYamlDefinition(path: string): SystemDefinition {
   const file = YamlValue.read(path);
+  if (file.hasMap('services') && !file.hasMap('register'))
+    throw file.error(
+      `this is a Compose file. Write a definition beside it, with "compose: ./${basename(path)}" and the requests of the clients.`,
+    );
   const keys = file.parsed(yamlSchema) as YamlDefinition;
   for (const { path: steps, message, acceptedIn } of brokenRules(keys)) {
     if (acceptedIn !== 'both') throw file.at(...steps).error(message);

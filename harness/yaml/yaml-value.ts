@@ -28,6 +28,12 @@ export class YamlValue {
     return this.#file.placeOf(this.#offset);
   }
 
+  /** Whether it is a map with this key, whose value is a map too. */
+  hasMap(key: string): boolean {
+    const value = this.at(key);
+    return value !== this && isMap(value.#node);
+  }
+
   /** The value to which keys and indexes lead, or the last one on the way that the file has. */
   at(...[step, ...rest]: readonly PropertyKey[]): YamlValue {
     if (step === undefined) return this;

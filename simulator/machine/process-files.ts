@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileTextOrNull } from '#foundation';
 import { SECOND } from '../linux.ts';
+import { socketTable } from '../network/socket-table.ts';
 import { places } from '../places.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -23,6 +24,12 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
     const times = `0 0 0 ${Math.floor((100 * host.clock.monotonicNs) / SECOND)} 0 0 0 0 0 0`;
     return `cpu  ${times}\ncpu0 ${times}\nintr 0\nctxt 0\nbtime ${bootSeconds}\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n`;
   },
+  ...Object.fromEntries(
+    ['tcp', 'tcp6', 'udp', 'udp6'].map((name) => [
+      `/proc/net/${name}`,
+      ({ asker }: Asked) => socketTable(asker.host, name),
+    ]),
+  ),
   '/proc/uptime': ({ asker }) => {
     const seconds = (asker.host.clock.monotonicNs / SECOND).toFixed(2);
     return `${seconds} ${seconds}\n`;

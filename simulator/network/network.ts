@@ -65,7 +65,11 @@ export class Network {
 
   /** Null: it is a real socket, such as one half of a pair, or no socket. */
   socketOf(descriptor: Descriptor | null): Socket | null {
-    return descriptor?.isSocket === true ? (this.#sockets.get(descriptor.inode) ?? null) : null;
+    return descriptor?.isSocket === true ? this.socketWith(descriptor.inode) : null;
+  }
+
+  socketWith(inode: number): Socket | null {
+    return this.#sockets.get(inode) ?? null;
   }
 
   addSocket(host: Host, { inode, copy }: Descriptor, { family, isDatagram }: SocketKind): Socket {

@@ -63,7 +63,7 @@ export class ImageRoot extends NodeRoot {
     const { volumes } = host.world;
     const path = mount.kind === 'disk' ? `${nodePlaces(host.name).data}/${mount.name}` : volumes.outside(mount.name);
     if (!existsSync(path)) {
-      if (mount.kind === 'volume' && source !== null) volumes.show(source, mount.name);
+      if (mount.kind === 'volume' && source !== null && existsSync(source)) volumes.show(source, mount.name);
       else copyFiles(source ?? tree.outside(at), path);
     }
     tree.bind(path, at, { isReadOnly: mount.kind === 'volume' && mount.isReadOnly });

@@ -12,7 +12,7 @@ import { FileTree, isInside } from './file-tree.ts';
 import { isKernelPath, type Root } from './root.ts';
 
 const CLONE_NEWIPC = 0x8000000;
-const devices = ['null', 'zero', 'full', 'random', 'urandom', 'tty'];
+const devices = ['null', 'zero', 'full', 'random', 'urandom', 'tty'].map((name) => `/dev/${name}`);
 const descriptorLinks = { fd: '', stdin: '/0', stdout: '/1', stderr: '/2' } as const;
 
 let roots = 0;
@@ -104,7 +104,8 @@ export abstract class NodeRoot implements Root {
     tree.bind('/proc', '/proc');
     tree.memory('/sys');
     tree.memory('/dev');
-    for (const name of devices) if (existsSync(`/dev/${name}`)) tree.bind(`/dev/${name}`, `/dev/${name}`);
+    // Programs can still write to them, but cannot change their modes.
+    for (const path of devices.filter((device) => existsSync(device))) tree.bind(path, path, { isReadOnly: true });
     for (const [name, number] of Object.entries(descriptorLinks)) tree.link(`/dev/${name}`, `/proc/self/fd${number}`);
     tree.memory('/dev/shm', '1777');
   }

@@ -26,9 +26,10 @@ export function bind(from: string, to: string): void {
 }
 
 export function makeReadOnly(path: string): void {
-  const flags = MS.REMOUNT | MS.BIND | MS.RDONLY | MS.NOSUID | MS.NODEV;
+  const flags = MS.REMOUNT | MS.BIND | MS.RDONLY | MS.NOSUID;
   // An ordinary user must keep the flags that the machine has set.
-  if (mount('none', path, flags, '') < 0) check(mount('none', path, flags | MS.NOEXEC, ''), `protecting ${path}`);
+  if ([0, MS.NODEV, MS.NOEXEC].some((kept) => mount('none', path, flags | kept, '') === 0)) return;
+  check(mount('none', path, flags | MS.NODEV | MS.NOEXEC, ''), `protecting ${path}`);
 }
 
 /**

@@ -39,7 +39,7 @@ const missingCalls: Handlers = {
     sched_getattr sched_setattr name_to_handle_at add_key request_key keyctl kcmp move_pages migrate_pages set_mempolicy_home_node
     memfd_secret process_madvise vmsplice tee fanotify_init quotactl quotactl_fd`]: missing('ENOSYS'),
   // An ordinary user may not make these, so programs expect the error.
-  [`ptrace syslog bpf chroot pivot_root mount umount2 unshare setns fsopen open_tree sethostname setdomainname reboot swapon acct iopl
+  [`ptrace syslog bpf pivot_root mount umount2 unshare setns fsopen open_tree sethostname setdomainname reboot swapon acct iopl
     ioperm pidfd_getfd`]: missing('EPERM'),
 };
 

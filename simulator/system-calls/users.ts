@@ -1,8 +1,9 @@
 /** Asking for and changing the user of a process. */
+import { AT_FDCWD, pathAt } from '#simulator/tracer';
 import { ERROR } from '../linux.ts';
 import type { Ids } from '../machine/users.ts';
 import type { Thread } from '../processes/thread.ts';
-import { answering, type Handlers, handlers } from './handlers.ts';
+import { answering, answerMissing, type Handlers, handlers } from './handlers.ts';
 
 const unchanged = -1;
 
@@ -35,6 +36,9 @@ export const userCalls: Handlers = handlers({
     thread.process.user = { ...thread.process.user, groups };
     thread.answer(0);
   },
+  // Entry points change their user with `chroot --userspec=NAME /`.
+  chroot: (thread, { nameAt }) =>
+    pathAt(thread.tid, AT_FDCWD, nameAt) === '/' ? thread.answer(0) : answerMissing(thread, 'chroot', 'EPERM'),
   'capset chown fchown lchown fchownat': answering(0),
 });
 

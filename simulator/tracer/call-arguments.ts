@@ -28,7 +28,7 @@ const signatures = {
 
   open: 'ptr nameAt, int flags',
   openat: 'int folder, ptr nameAt, int flags',
-  'creat mkdir rmdir unlink mknod execve': 'ptr nameAt',
+  'creat mkdir rmdir unlink mknod execve chroot': 'ptr nameAt',
   'mkdirat unlinkat mknodat': 'int folder, ptr nameAt',
   'link symlink rename': 'ptr oldNameAt, ptr nameAt',
   symlinkat: 'ptr oldNameAt, int folder, ptr nameAt',

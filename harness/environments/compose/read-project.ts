@@ -24,8 +24,17 @@ export type UserProject = Readonly<{
 
 const readTimeoutMs = 60_000;
 
+/** Compose takes up to a second for each question, so the runs of a loaded definition share the answers. */
+const projects = new WeakMap<ProjectSource, Promise<UserProject>>();
+
 /** Lets Compose merge the files, fill in their variables, and resolve `extends`, `include` and `env_file`. @throws UsageError */
-export async function readProject(source: ProjectSource, secrets: Secrets): Promise<UserProject> {
+export function readProject(source: ProjectSource, secrets: Secrets): Promise<UserProject> {
+  const project = projects.get(source) ?? askCompose(source, secrets);
+  projects.set(source, project);
+  return project;
+}
+
+async function askCompose(source: ProjectSource, secrets: Secrets): Promise<UserProject> {
   const missing = source.compose.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile() !== true);
   if (missing !== undefined) throw new UsageError(`there is no Compose file ${missing}.`);
   const [first = ''] = source.compose;

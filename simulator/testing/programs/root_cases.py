@@ -2,7 +2,7 @@
 from bed import *
 
 MARK = 'ballotproof-mark-of-a-node'
-PLACES = ['/tmp', '/var/tmp', '/var', '/run', '/dev/shm', os.environ['HOME'], os.path.dirname(os.path.abspath(__file__))]
+PLACES = ['/tmp', '/var/tmp', '/var', '/run', '/dev/shm', os.path.expanduser('~'), os.path.dirname(os.path.abspath(__file__))]
 IPC_CREAT, KEY = 0o1000, 4711
 
 
@@ -43,6 +43,7 @@ def test_a_node_sees_only_its_own_directory_of_the_run():
 
 @simulated
 def test_a_process_keeps_the_user_that_it_takes():
+    equal([error_of(os.chroot, '/'), error_of(os.chroot, '/tmp')], [None, 'EPERM'])
     os.setgroups([7, 8])
     os.setresgid(5, 5, 5)
     os.setresuid(0, 0, 0)
@@ -52,6 +53,15 @@ def test_a_process_keeps_the_user_that_it_takes():
     os.setuid(9)
     equal(error_of(os.setuid, 0), 'EPERM')
     equal(status_of(fork(lambda: equal(os.getresuid(), (9, 9, 9)))), 0)
+
+
+def test_proc_lists_the_sockets():
+    server = socket.create_server(('127.0.0.1', 0))
+    link = socket.create_connection(server.getsockname())
+    here, there = (f'0100007F:{one.getsockname()[1]:04X}' for one in [server, link])
+    rows = {tuple(row.split()[1:4]): row.split()[9] for row in text_of('/proc/net/tcp').splitlines()}
+    equal(f"socket:[{rows[here, '00000000:0000', '0A']}]", os.readlink(f'/proc/self/fd/{server.fileno()}'))
+    assert (there, here, '01') in rows, rows
 
 
 run(globals())
