@@ -15,7 +15,7 @@ import type { Thread } from '../processes/thread.ts';
 import { temporaryEntry } from '../roots/machine-root.ts';
 import { isKernelPath } from '../roots/root.ts';
 import { openFifo } from './fifos.ts';
-import { type Handlers, handlers } from './handlers.ts';
+import { answerMissing, type Handlers, handlers } from './handlers.ts';
 import { lock } from './locks.ts';
 import { touchPath } from './names.ts';
 import { O_PATH } from './syncs.ts';
@@ -48,6 +48,8 @@ const status = new NativeBuffer(stat.size);
 const diskDevice = 240 * 256;
 const LOCK_NB = 4;
 const F_SETFL = 4;
+const openHow = { flags: 0, resolve: 16 } as const;
+const RESOLVE_IN_ROOT = 0x10;
 const creatFlags = constants.O_CREAT | constants.O_WRONLY | constants.O_TRUNC;
 /** F_SETLKW and F_OFD_SETLKW. The command before each does the same without waiting. */
 const waitingLocks: readonly number[] = [7, 38];
@@ -58,6 +60,7 @@ const realStartMs = realClock.wallMs();
 
 export const fileCalls: Handlers = handlers({
   'open openat creat': open,
+  openat2: openRestricted,
   'stat lstat fstat newfstatat': (thread, args) => {
     if (readStatus(thread, args)) thread.memory.write(args.resultAt, status.bytes);
   },
@@ -91,6 +94,16 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
   if (changes === null) thread.answer(-ERROR.ENOENT);
   else if (changes !== undefined) thread.execute(changes);
   else if ((flags & (constants.O_CREAT | constants.O_TRUNC)) !== 0) openElsewhere(thread, target, flags);
+}
+
+/** Its restrictions would also apply to a file that the supervisor puts in place of the wanted one. So it serves only ordinary files. */
+function openRestricted(thread: Thread, { folder, nameAt, howAt }: Arguments<'openat2'>): void {
+  const [path, { root }] = [pathAt(thread.tid, folder, nameAt), thread.host];
+  const isOrdinary =
+    !isKernelPath(path) && root.replacement(path) === path && statusAt(root.outside(path, true))?.isFIFO() !== true;
+  if (isOrdinary && (thread.memory.readWord(howAt + openHow.resolve) & RESOLVE_IN_ROOT) === 0)
+    open(thread, { folder, nameAt, flags: thread.memory.readInt(howAt + openHow.flags) });
+  else answerMissing(thread, `openat2 of ${JSON.stringify(path)}`, 'ENOSYS');
 }
 
 /** Outside the disk, only the times are kept. */

@@ -35,7 +35,7 @@ const missing = (error: 'ENOSYS' | 'EPERM') => (thread: Thread) =>
 const missingCalls: Handlers = {
   // The C library tries these two in every program.
   'rseq clone3': answering(-ERROR.ENOSYS),
-  [`io_uring_setup io_uring_enter io_uring_register io_pgetevents futex_waitv openat2 userfaultfd perf_event_open landlock_create_ruleset
+  [`io_uring_setup io_uring_enter io_uring_register io_pgetevents futex_waitv userfaultfd perf_event_open landlock_create_ruleset
     sched_getattr sched_setattr name_to_handle_at add_key request_key keyctl kcmp move_pages migrate_pages set_mempolicy_home_node
     memfd_secret process_madvise vmsplice tee fanotify_init quotactl quotactl_fd`]: missing('ENOSYS'),
   // An ordinary user may not make these, so programs expect the error.

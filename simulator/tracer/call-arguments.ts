@@ -28,6 +28,7 @@ const signatures = {
 
   open: 'ptr nameAt, int flags',
   openat: 'int folder, ptr nameAt, int flags',
+  openat2: 'int folder, ptr nameAt, ptr howAt',
   'creat mkdir rmdir unlink mknod execve chroot': 'ptr nameAt',
   'mkdirat unlinkat mknodat': 'int folder, ptr nameAt',
   'link symlink rename': 'ptr oldNameAt, ptr nameAt',

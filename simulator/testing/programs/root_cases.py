@@ -55,6 +55,13 @@ def test_a_process_keeps_the_user_that_it_takes():
     equal(status_of(fork(lambda: equal(os.getresuid(), (9, 9, 9)))), 0)
 
 
+def test_openat2_keeps_its_restrictions():
+    folder, beneath = os.open('data', os.O_RDONLY), 8
+    assert isinstance(call(437, folder, b'made', words(os.O_CREAT | os.O_WRONLY, 0o600, beneath), 24), int)
+    equal(call(437, folder, b'../data/made', words(os.O_RDONLY, 0, beneath), 24), 'EXDEV')
+    os.remove('data/made')
+
+
 def test_proc_lists_the_sockets():
     server = socket.create_server(('127.0.0.1', 0))
     link = socket.create_connection(server.getsockname())
