@@ -82,10 +82,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
 
   test.each([
     ['spin', 'thread', 'spins: its thread \\d+ \\(python\\S*, in \\S+ of \\S+\\) .* without a system call'],
-    ['watch', 'middle', 'spins: .* reads the clock in a loop'],
-    ['give_way', 'thread', 'spins: .* calls sched_yield in a loop'],
     ['count_ticks', 'start', 'spins: .* reads the time stamp counter in a loop'],
-    ['receive', 'start', 'spins: .* reads an empty socket or pipe in a loop'],
     ['look', 'start', 'spins: .* looks for files in a loop'],
     ['call', 'middle', unsupported],
     ['call', 'sigterm', unsupported],
@@ -98,7 +95,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
 
   test('a server that spins at its last stop is killed, and gets a verdict with a note', async () => {
     const folder = newFolder();
-    const definition = { process: server(folder, 'watch sigterm 0'), register };
+    const definition = { process: server(folder, 'count_ticks sigterm 0'), register };
     const { stdout } = await simulateDefined(folder, definition, `${calm} 0.2`).ended;
     expect(stdout).toMatch(/- python\S* on n1 spun after the last SIGTERM, and was killed/);
     expect(existsSync(join(folder, 'latest/results.json'))).toBe(true);

@@ -94,6 +94,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string | number>>>>
   '/sys/kernel/mm/transparent_hugepage': {
     defrag: 'always defer defer+madvise madvise [never]',
     enabled: 'always madvise [never]',
+    hpage_pmd_size: 2 ** 21,
   },
 };
 

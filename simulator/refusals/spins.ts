@@ -3,14 +3,17 @@ import { MS, SECOND, US } from '../linux.ts';
 import type { Thread } from '../processes/thread.ts';
 import { Spin } from './spin.ts';
 
-/** `ns`: the time that one round stands for. `usual`: so many rounds in a row are no sign of a loop. */
-type Loop = Readonly<{ deed: string; ns: number; usual: number }>;
+/**
+ * `ns`: the time that one round stands for. `usual`: so many rounds in a row are no sign of a loop. `deed` is for its refusal; null: it only
+ * waits, so it is preempted instead.
+ */
+type Loop = Readonly<{ deed: string | null; ns: number; usual: number }>;
 
-const reading: Loop = { deed: 'reads an empty socket or pipe', ns: 100 * US, usual: 5000 };
+const reading: Loop = { deed: null, ns: 100 * US, usual: 5000 };
 const polls: Readonly<Record<string, Loop>> = {
   // The vDSO makes a call only after 1000 readings.
-  'clock_gettime gettimeofday time times getrusage': { deed: 'reads the clock', ns: 100 * US, usual: 1 },
-  sched_yield: { deed: 'calls sched_yield', ns: 20 * US, usual: 1 },
+  'clock_gettime gettimeofday time times getrusage': { deed: null, ns: 100 * US, usual: 1 },
+  sched_yield: { deed: null, ns: 20 * US, usual: 1 },
   'stat lstat newfstatat open openat': { deed: 'looks for files', ns: 50 * US, usual: 2000 },
   'read recvfrom recvmsg': reading,
 };
@@ -24,6 +27,10 @@ const CLONE_THREAD = 0x10000;
 /** A longer time between two forks is a pause. */
 const forkGapNs = MS;
 const spinNs = SECOND;
+/** A thread that has waited in loops for `afterNs` sleeps in each round, for a part of that time. */
+const preemption = { afterNs: 100 * MS, part: 1 / 100, lastNs: 4 * MS } as const;
+/** After the last SIGTERM, time has to pass before the watchdog ends the node, because its moment would not repeat. */
+const lastPreemption = { afterNs: 2 * MS, part: 1 / 4, lastNs: 100 * MS } as const;
 
 /**
  * Finds threads that spin with system calls. They let time pass, but so slowly that a run seems to hang. One account for all hosts keeps
@@ -42,17 +49,17 @@ export class Spins {
     return (this.#polls.get(thread) ?? 0) > 1 && pollOf.get(thread.registers.call) !== reading;
   }
 
-  /** At each stop before a call. @throws Refusal */
-  note(thread: Thread): void {
+  /** At each stop before a call. Returns how long the thread has to sleep. @throws Refusal */
+  note(thread: Thread): number {
     const { call } = thread.registers;
     const poll = pollOf.get(call);
     if (poll !== undefined) return this.#poll(thread, poll);
     this.#polls.delete(thread);
-    if (!forks.has(call) || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return;
+    if (!forks.has(call) || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return 0;
     const [last, atNs] = [this.#forks.get(thread), thread.world.agenda.nowNs];
     const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
     this.#forks.set(thread, { rounds, atNs });
-    this.#add(thread, forking, rounds);
+    return this.#add(thread, forking, rounds);
   }
 
   /** At each `rdtsc`. @throws Refusal */
@@ -60,7 +67,7 @@ export class Spins {
     this.#poll(thread, ticking);
   }
 
-  #poll(thread: Thread, loop: Loop): void {
+  #poll(thread: Thread, loop: Loop): number {
     let rounds = (this.#polls.get(thread) ?? 0) + 1;
     // Looking at the descriptor costs calls, so only some reads are checked.
     if (loop === reading && rounds % 1000 === 0) {
@@ -68,21 +75,26 @@ export class Spins {
       if (source?.isStream !== true || source.blocks || source.unreadBytes > 0) rounds = 0;
     }
     this.#polls.set(thread, rounds);
-    this.#add(thread, loop, rounds);
+    return this.#add(thread, loop, rounds);
   }
 
   /** The account starts again when less than a quarter of the time has gone into loops. */
-  #add(thread: Thread, { deed, ns, usual }: Loop, rounds: number): void {
-    if (rounds <= usual) return;
+  #add(thread: Thread, { deed, ns, usual }: Loop, rounds: number): number {
+    if (rounds <= usual) return 0;
     const { nowNs } = thread.world.agenda;
     if (nowNs - this.#sinceNs > 4 * this.#spunNs + 10 * MS) {
       [this.#sinceNs, this.#spunNs] = [nowNs, 0];
       this.#shares.clear();
     }
-    const share = (this.#shares.get(thread) ?? 0) + ns;
+    const before = this.#shares.get(thread) ?? 0;
+    const { afterNs, part, lastNs } = thread.host.isEnding ? lastPreemption : preemption;
+    const sleepNs = deed === null && before >= afterNs ? Math.min(lastNs, Math.ceil(before * part)) : 0;
+    const share = before + ns + sleepNs;
     this.#shares.set(thread, share);
-    this.#spunNs += ns;
+    this.#spunNs += ns + sleepNs;
     const isMainPart = share * this.#shares.size >= this.#spunNs;
-    if (this.#spunNs >= spinNs && isMainPart) throw new Spin(thread, `${deed} in a loop, without a pause`);
+    if (deed !== null && this.#spunNs >= spinNs && isMainPart)
+      throw new Spin(thread, `${deed} in a loop, without a pause`);
+    return sleepNs;
   }
 }

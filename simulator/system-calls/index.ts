@@ -85,12 +85,11 @@ export function beginCall(thread: Thread): boolean {
   thread.enterCall();
   const isCounted = counted[registers.call] !== undefined;
   thread.busyness += isCounted ? 1 : busy.ofQuietCall;
-  thread.world.spins.note(thread);
+  const preemptedNs = thread.world.spins.note(thread);
   if (isCounted) countCall(thread);
-  if (thread.busyness > busy.from) {
-    thread.waitUntil({
-      deadline: host.clock.after(Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs))),
-    });
+  if (thread.busyness > busy.from || preemptedNs > 0) {
+    const slowedNs = Math.min(busy.lastNs, Math.ceil((thread.busyness - busy.from) * busy.stepNs));
+    thread.waitUntil({ deadline: host.clock.after(Math.max(slowedNs, preemptedNs)) });
   }
   if (isCounted) host.stall?.atCall(thread);
   return !isCounted || !host.isNode || host.rng.fraction() >= turnEndChance;

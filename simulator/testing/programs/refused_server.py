@@ -2,7 +2,7 @@
 
 MOMENT is `start`, `exit` (it exits right after the deed), `middle` (at the 20th request), `thread` (then, in a second thread) or `sigterm`.
 """
-import ctypes, itertools, mmap, os, signal, socket, sys, threading, time
+import ctypes, itertools, mmap, os, signal, socket, sys, threading
 
 port, deed, moment, outside, folder = sys.argv[1:]
 
@@ -22,22 +22,10 @@ def repeat(act, *arguments):
         act(*arguments)
 
 
-def watch():
-    repeat(time.monotonic)
-
-
 def count_ticks():
     code = mmap.mmap(-1, 4096, prot=7)
     code.write(bytes.fromhex('0f31' 'ebfc'))  # rdtsc, for ever
     ctypes.CFUNCTYPE(None)(ctypes.addressof(ctypes.c_char.from_buffer(code)))()
-
-
-def give_way():
-    repeat(os.sched_yield)
-
-
-def receive():
-    repeat(ctypes.CDLL(None).read, os.pipe2(os.O_NONBLOCK)[0], ctypes.create_string_buffer(1), 1)
 
 
 def look():

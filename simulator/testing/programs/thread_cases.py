@@ -121,6 +121,17 @@ def test_any_thread_can_end_all():
         equal(status_of(fork(crowd)), 3)
 
 
+@simulated
+def test_a_long_busy_wait_is_preempted():
+    source, byte = os.pipe2(os.O_NONBLOCK)[0], words(0)
+    for look in [time.monotonic, os.sched_yield, lambda: libc.read(source, byte, 1)]:
+        ended = []
+        later(1.5, ended.append, True)
+        with takes(1.5):
+            while not ended:
+                look()
+
+
 def machine_code(text):
     code = mmap.mmap(-1, 4096, prot=7)
     code.write(bytes.fromhex(text))
