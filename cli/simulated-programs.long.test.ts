@@ -173,6 +173,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   test.each([
     ['partition', '!route.isOpen', 'my-kv-process', '0 of \\d links let nothing pass'],
     ['disk:full', 'disk.errorOf(room < length && !isShort)', 'renaming-kv', 'the disk of n1 is fine'],
+    ['starve:files', 'world.named(node).processes.has(pid)', 'renaming-kv', 'n1 may open up to 65536 files'],
     ['disk:slow', 'disk.drawSyncNs()', 'renaming-kv', 'the disk of n1 is fine'],
   ])('%s is not proved if the supervisor ignores %s', async (fault, expression, name, evidence) => {
     const sabotage = pathToFileURL(join(programs, '../sabotage.ts'));
