@@ -111,6 +111,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedSystem<Definiti
         }),
         profile: {
           ...definedProfile(plan, async () => custom, loaded.controller),
+          ...(loaded.isBundled === true && { isBundled: true }),
           version: () =>
             systemVersion(loaded, {
               settings,

@@ -38,6 +38,8 @@ export type SystemProfile = Readonly<{
   title: string;
   /** The value of `--system`. If it names a file, the run keeps a copy. */
   source: string;
+  /** Whether `source` names a bundled system, even if a file has that name; absent: no. */
+  isBundled?: boolean;
   /** The directory of the stored run from which the plan comes; absent: the plan is new. */
   repeats?: string;
   /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */

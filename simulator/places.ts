@@ -6,7 +6,9 @@ export const supervisorProgram: URL = moduleUrl('simulator/main.ts');
 const root = '/run/ballotproof';
 
 /** The paths inside a simulation. They are the same in every run, because programs see them. */
-export const places: Readonly<Record<'root' | 'run' | 'home' | 'project' | 'packages' | 'staged', string>> = {
+export const places: Readonly<
+  Record<'root' | 'run' | 'home' | 'project' | 'aboveProject' | 'packages' | 'staged', string>
+> = {
   root,
   /** The directory of the run. */
   run: `${root}/run`,
@@ -14,6 +16,7 @@ export const places: Readonly<Record<'root' | 'run' | 'home' | 'project' | 'pack
   home: `${root}/home`,
   /** Shows the project of the definition. The three folders above it have links to what lies above the real one. */
   project: `${root}/3/2/1/project`,
+  aboveProject: `${root}/3`,
   /** Shows `packagesFolder`. */
   packages: `${root}/node_modules`,
   /** Files that replace those of the machine, under their own paths. */

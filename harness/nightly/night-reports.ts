@@ -1,5 +1,5 @@
-import { join } from 'node:path';
-import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, visibleText } from '#foundation';
+import { dirname, join } from 'node:path';
+import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, shellQuoted, visibleText } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { pageStyle } from '../report/page/page-style.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
@@ -57,11 +57,15 @@ export function summaryForLog(
       return [
         `Repeat ${fingerprint}: ${first.reproduce}`,
         ...(shrunk === null ? [] : [`  shrunk: ${shrunk}`]),
-        ...(page === null ? [] : [`  page: ${join(store, page)}`]),
+        ...(page === null ? [] : [`  replay: ${replayCommand(store, page)}`, `  page: ${join(store, page)}`]),
       ];
     }),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+function replayCommand(store: string, page: string): string {
+  return `npx ballotproof replay ${shellQuoted(join(store, dirname(page)))}`;
 }
 
 function headline(verdict: NightSummary['verdict']): string {

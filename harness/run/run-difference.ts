@@ -45,6 +45,7 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
   if (model !== otherModel)
     return [`the version of Ballotproof: it had simulation model ${model}, and has ${otherModel}`];
   return [
+    ...changedImages(one, other),
     ...changedHashes(relocatedFiles(before, now), now.files, 'read').map((change) => `the file ${change}`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
@@ -91,6 +92,16 @@ function textDifference(
     return { place: `line ${before.length} of ${name}`, one: lineIn(text), other: lineIn(otherText) };
   }
   return null;
+}
+
+function changedImages(one: RunFiles, other: RunFiles): readonly string[] {
+  const [before = {}, now = {}] = [one, other].map(
+    ({ images }) => readJson(images) as Readonly<Record<string, string>> | undefined,
+  );
+  const short = (id = 'none'): string => id.slice(0, 19);
+  return Object.keys({ ...before, ...now }).flatMap((name) =>
+    before[name] === now[name] ? [] : `the image of ${name} was ${short(before[name])}, and is ${short(now[name])}`,
+  );
 }
 
 /** The files of `before`, under the paths that they have on the machine of `now`. */

@@ -16,6 +16,8 @@ export type RunFiles = Readonly<{
   /** Only in a simulated run of a definition: its hash and inputs, and its system calls and packets. */
   simulation: string;
   trace: string;
+  /** Only in such a run, if it has images: their ids, by container. */
+  images: string;
   /** Only in such a run, if they are small: copies of its definition and scripts. */
   project: string;
   /** The run as a page, and as a picture. */
@@ -41,6 +43,7 @@ export function runFiles(directory: string): RunFiles {
     shrink: inside('shrink.json'),
     simulation: inside('simulation.json'),
     trace: inside('trace.gz'),
+    images: inside('images.json'),
     project: inside('project'),
     report: { html: inside('report.html'), svg: inside('report.svg') },
     violation: {

@@ -33,7 +33,8 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
   await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
   const execution = { ...test, environment, stop, abandon, observe };
-  const run = openRun({ storeDirectory: store, plan, source: profile.source, startedAt: timeStamp(new Date()) });
+  const source = profile.isBundled === true ? undefined : profile.source;
+  const run = openRun({ storeDirectory: store, plan, source, startedAt: timeStamp(new Date()) });
   const { files } = run;
   const { directory } = files;
   observe({ kind: 'opened', directory });

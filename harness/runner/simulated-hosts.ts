@@ -1,7 +1,7 @@
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { System } from '#interfaces';
 import type { SimulationRequest } from '#simulator';
-import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 
 type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared'>;
 
@@ -16,7 +16,7 @@ export async function simulatedHosts(
 ): Promise<HostParts> {
   if (system.process !== undefined) return { nodes: system.nodes, sources: {}, prepared: null };
   const { prepareServices, upgradeName } = await import('../environments/supervised/prepare-services.ts'); // it loads the engine's client
-  const stored = repeats === undefined ? undefined : readJson(join(repeats, 'images.json'));
+  const stored = repeats === undefined ? undefined : readJson(runFiles(repeats).images);
   const { sources, ...prepared } = await prepareServices(system, {
     store: dirname(dirname(files.directory)),
     pinned: (stored ?? {}) as Readonly<Record<string, string>>,
@@ -25,7 +25,7 @@ export async function simulatedHosts(
   });
   const { services, upgrade } = prepared;
   const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));
-  writeJson(join(files.directory, 'images.json'), { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
+  writeJson(files.images, { ...ids, ...(upgrade !== null && { [upgradeName]: upgrade.id }) });
   return {
     nodes: services.map(({ name }) => name),
     networks: Object.fromEntries(services.map(({ name, address }) => [name, { address, ownLoopback: true }])),

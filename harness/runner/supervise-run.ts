@@ -59,9 +59,10 @@ export async function superviseRun(
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
   const upgrade = await unpack(system.name, system.upgrade?.version, AbortSignal.any([stop, abandon]));
   const stored = profile.repeats === undefined ? null : readSimulationRecord(runFiles(profile.repeats));
-  const place = definitionPlace(profile.source, stored?.definition);
+  const place = profile.isBundled === true ? null : definitionPlace(profile.source, stored?.definition);
   const folders = { home: homeFolder(), project: place?.project ?? null };
-  const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify(variablesOf(upgrade, folders, stored)) };
+  const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
+  const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
   const variables = variablesOf(unpacked, folders, stored);
   const args = [
     // One thread and one seed, so that the clients repeat too.
@@ -128,17 +129,7 @@ export async function superviseRun(
   if (untilMs === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
-  if (place !== null) {
-    const read = end.files
-      .filter((path) => path.startsWith(`${places.root}/3/`))
-      .map((path) => outsidePath(path, folders));
-    keepScripts(
-      files,
-      place,
-      read.filter((path) => path in record.files),
-      system.secrets ?? {},
-    );
-  }
+  if (place !== null) keepScripts(files, place, { system, seen: end.files, record });
   return end;
 }
 

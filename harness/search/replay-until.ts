@@ -36,7 +36,8 @@ export async function replayUntil(
   const test = await open(plan);
   await environmentNamed(plan.environment, faultsOfPlan(plan), test.profile);
   const name = `${timeStamp(new Date())}-${plan.seed}-at-${moment}`;
-  const run = createRun({ storeDirectory: store, plan, source: test.profile.source }, 'moments', name);
+  const source = test.profile.isBundled === true ? undefined : test.profile.source;
+  const run = createRun({ storeDirectory: store, plan, source }, 'moments', name);
   const { files } = run;
   let kept: readonly string[] = [];
   try {

@@ -33,6 +33,7 @@ export class FileIdentities {
     }
     if (!isOld) return;
     status.setWord(stat.blocks, 8 * Math.ceil(status.word(stat.size) / blockBytes));
+    if (isCheckedOut) status.view.setUint32(stat.mode, status.view.getUint32(stat.mode, true) & ~0o022, true); // the umask of the user
     // Installed files keep their time, which Python and Java compare with their caches.
     const keepsTime = type === constants.S_IFREG && !isCheckedOut;
     const seconds = keepsTime ? status.word(modifiedAt) : thread.host.clock.epochSeconds;
@@ -42,7 +43,7 @@ export class FileIdentities {
     }
   }
 
-  #identityOf({ tid, args }: Thread, status: NativeBuffer, type: number): Identity {
+  #identityOf({ tid, args, host: { root } }: Thread, status: NativeBuffer, type: number): Identity {
     const isStream = type === constants.S_IFSOCK || type === constants.S_IFIFO;
     const [known, first] = isStream ? [this.#streams, firstStream] : [this.#files, firstFile];
     const key = status.bytes.toString('latin1', stat.device, stat.links);
@@ -50,8 +51,8 @@ export class FileIdentities {
     if (identity === undefined) {
       const { descriptor, folder = descriptor ?? AT_FDCWD, nameAt = 0 } = args;
       const path = type === constants.S_IFREG ? pathAt(tid, folder, nameAt) : '';
-      const isCheckedOut = path.includes(`${places.project}/`) && !path.includes('/site-packages/');
-      identity = { inode: first + known.size, isCheckedOut };
+      const isOfUser = root.isContainer ? root.input(path) !== null : path.startsWith(`${places.project}/`);
+      identity = { inode: first + known.size, isCheckedOut: isOfUser && !path.includes('/site-packages/') };
       known.set(key, identity);
     }
     return identity;

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { fileTextOrNull } from '#foundation';
 import { SECOND } from '../linux.ts';
 import { socketTable } from '../network/socket-table.ts';
@@ -49,6 +50,14 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
           `${place + 2} ${place === 0 ? 1 : 2} ${device} / ${at} rw,relatime - ${type} ${source} rw\n`,
       )
       .join(''),
+  // The numbers of devices and inodes are those of the real machine, and the kernel's own pages differ between versions.
+  '/proc/self/maps': ({ id }) =>
+    (fileTextOrNull(`/proc/${id}/maps`) ?? '')
+      .replaceAll(/^.*\[(?:vvar\w*|vsyscall)\]\n/gm, '')
+      .replaceAll(
+        /^(\S+ \S+ \S+) \S+ [1-9]\d* +(.*)/gm,
+        (_, start: string, path: string) => `${start} f1:00 ${crc32(path)}`.padEnd(73) + path,
+      ),
   '/proc/self/limits': ({ process }) => limitsText(process),
   '/proc/self/stat': (asked) => {
     const { name, state, family } = describe(asked);

@@ -3,7 +3,6 @@ import { orElse } from '#foundation';
 import type { Command } from '#interfaces';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces, packagesFolder, places } from '../places.ts';
-import { projectLevels } from '../user-folders.ts';
 import { NodeRoot } from './node-root.ts';
 import { machineInput } from './root.ts';
 
@@ -32,7 +31,7 @@ export class MachineRoot extends NodeRoot {
     this.addPlaces();
     tree.folder(nodePlaces(host.name).temporary);
     tree.show(places.home);
-    for (const [at] of projectLevels(own.project).slice(-1)) tree.show(at);
+    tree.show(places.aboveProject);
     const packages = packagesFolder();
     if (packages !== null) tree.show(packages, places.packages);
     // An overlay of its own lets an ordinary user write to a folder that lies in one of root.

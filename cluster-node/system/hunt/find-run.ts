@@ -15,7 +15,8 @@ export type RunSource =
  * Finds the run for a RUN|SEED|SCENARIO argument: the directory of a run or a hunt failure, a scenario file, or a seed
  * that draws a scenario. @throws UsageError
  */
-export function findRun(what: string, options: ScenarioOptions): RunSource {
+export function findRun(named: string, options: ScenarioOptions): RunSource {
+  const what = existsSync(named) ? named : (movedRun(named) ?? named);
   if (!existsSync(what)) {
     const seed = countIn(what);
     if (seed === null || !Number.isInteger(seed)) {
@@ -32,4 +33,14 @@ export function findRun(what: string, options: ScenarioOptions): RunSource {
     return { kind: 'scenario', scenario: readScenarioFile(kept.scenarioFile), recorded: kept.recorded };
   if (existsSync(join(what, 'plan.json'))) return { kind: 'stored', directory: what };
   throw new UsageError(`${what} is not a run: it contains neither scenario.json nor plan.json.`);
+}
+
+/**
+ * A printed command names a run on the machine that made it. Here the end of that path may lead to a copy, such as the artifacts of a night.
+ * The last two names are the folder of the preset and that of the run.
+ */
+function movedRun(path: string): string | undefined {
+  const names = path.split('/').filter((name) => name !== '');
+  const ends = names.slice(0, -1).map((_, from) => names.slice(from).join('/'));
+  return ends.flatMap((end) => [end, join('store', end)]).find((end) => existsSync(join(end, 'plan.json')));
 }

@@ -62,6 +62,13 @@ def test_free_space_is_fixed():
     equal([os.statvfs('data').f_bfree, before.f_fsid], [before.f_bfree - 10, 0])
 
 
+@simulated
+def test_the_list_of_mappings_has_no_real_device():
+    lines = [line.split() for line in text_of('/proc/self/maps').splitlines()]
+    say(lines)
+    equal([{line[3] for line in lines}, lines[-1][-1]], [{'00:00', 'f1:00'}, '[stack]'])
+
+
 def listing(names):
     folder = tempfile.mkdtemp(dir='data')
     for name in names: os.close(os.open(f'{folder}/{name}', os.O_CREAT))
