@@ -41,3 +41,18 @@ test('every input that differs is named', () => {
     "Ballotproof's commit was abc, and is def",
   ]);
 });
+
+test('a project that has moved is no change, but another image or processor is', () => {
+  const inputs = (project: string, processor: string) => ({
+    folders: { home: null, project },
+    files: { [`${project}/kv`]: '1' },
+    machine: { kernel: '6.1', node: 'v24', processor },
+  });
+  const [stored, again] = [simulated('', inputs('/ci', 'simulated')), simulated('', inputs('/laptop', 'Opteron'))];
+  writeJson(stored.images, { n1: 'sha256:1' });
+  writeJson(again.images, { n1: 'sha256:2' });
+  expect(changedInputs(stored, again, 'abc')).toEqual([
+    'the image of n1 was sha256:1, and is sha256:2',
+    'the processor was simulated, and is Opteron',
+  ]);
+});

@@ -16,9 +16,9 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
     gaps?: readonly string[];
     /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
-    /** The SHA-256 of each variable that the nodes got from the user. */
+    /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
-    /** The values of these variables, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
+    /** The variables that tell where programs are, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
     searchPaths?: Readonly<Record<string, string>>;
     folders?: UserFolders;
     /** The path of the definition in `folders.project`. */
@@ -29,6 +29,8 @@ export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' |
 
 type Inputs = Readonly<{
   variables: Readonly<Record<string, string>>;
+  /** Other variables that the definition names. */
+  named: readonly (readonly [string, string])[];
   folders: UserFolders;
   definition: string | undefined;
 }>;
@@ -38,7 +40,7 @@ export const simulationModel = 2;
 
 export async function simulationRecord(
   { kind: _kind, reason: _reason, files: paths, gaps, ...figures }: SimulationEnd,
-  { variables, folders, definition }: Inputs,
+  { variables, named, folders, definition }: Inputs,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};
   // The run has a copy of the definition.
@@ -55,7 +57,10 @@ export async function simulationRecord(
     ...figures,
     ...(notable.length > 0 && { gaps: notable }),
     machine: { kernel: release(), node: process.version, ...figures.machine },
-    variables: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)])),
+    variables: Object.fromEntries([
+      ...Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)]),
+      ...named.map(([name, value]) => [name, hash('sha256', value).slice(0, 3)]),
+    ]),
     searchPaths: variables,
     folders,
     ...(definition !== undefined && { definition }),

@@ -10,7 +10,11 @@ type Variables = Readonly<Record<string, string>>;
  * The variables with which a stored run is repeated. Even an unused one moves the memory of a program, so they are the stored ones if all
  * files of that run are here. But the user's `own` ones win where they lead to other programs, such as a build with a fix.
  */
-export function repeatedVariables(own: Variables, stored: SimulationRecord, folders: UserFolders): Variables {
+export function repeatedVariables(
+  own: Variables,
+  stored: Pick<SimulationRecord, 'searchPaths' | 'folders' | 'files'>,
+  folders: UserFolders,
+): Variables {
   const { searchPaths, folders: before } = stored;
   if (searchPaths === undefined || before === undefined) return own;
   const files = Object.keys(stored.files)

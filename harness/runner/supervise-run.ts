@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { invariant, OperatingError, UsageError } from '#foundation';
+import { fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
 import {
@@ -15,6 +15,7 @@ import {
 import { exitText } from '../environments/exit.ts';
 import {
   controllerVariables,
+  namedVariables,
   passedVariables,
   runSupervisor,
   upgradeVariable,
@@ -117,7 +118,9 @@ export async function superviseRun(
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
-  const record = await simulationRecord(end, { variables, folders, definition: place?.definition });
+  const text = place === null ? '' : (fileTextOrNull(profile.source) ?? '');
+  const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in (system.secrets ?? {})));
+  const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
   for (const [setting, version] of untilMs === null ? Object.entries(versions) : []) {

@@ -39,6 +39,13 @@ export function controllerVariables({ PATH = '', ...others }: Variables): Variab
   return { ...own, ...others, ...accountVariables(clientsSender, PATH), LOGNAME: 'ballotproof' };
 }
 
+/** The user's variables that the text of a definition names, as `$NAME` or `env.NAME`, unless a simulation fixes or passes them anyway. */
+export function namedVariables(text: string): Variables {
+  const fixed = [...passed, ...Object.keys(accountVariables('', '')), 'PWD', 'LOGNAME'];
+  const names = Array.from(text.matchAll(/(?:\$\{?|\benv(?:\.|\[["']))([A-Za-z_]\w*)/g), ([, name = '']) => name);
+  return inherited(names.filter((name) => !fixed.includes(name)));
+}
+
 /** All variables of a simulated node. Of those of the user it gets the ones that its command names, and `passedVariables`. */
 export function nodeVariables(node: string, { args, env }: Command, isUpgraded = false): Variables {
   const named = Array.from(args.join(' ').matchAll(/\$\{?([A-Za-z_]\w*)/g), ([, name = '']) => name);

@@ -1,0 +1,31 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { places } from '#simulator';
+import { repeatedVariables } from './repeated-variables.ts';
+
+const home = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-variables-')));
+afterAll(() => rmSync(home, { recursive: true }));
+for (const build of ['bin', 'fixed']) {
+  mkdirSync(join(home, build));
+  writeFileSync(join(home, build, 'server'), build);
+}
+
+const searchPaths = { PATH: `${places.home}/bin:/opt/tools`, GEM_HOME: '/opt/gems' };
+const stored = { searchPaths, folders: { home: '/home/ci', project: null }, files: { '/home/ci/bin/server': '' } };
+const folders = { home, project: null };
+
+test('a replay has the stored variables if the programs are here', () => {
+  expect(repeatedVariables({ PATH: '/nowhere', JAVA_HOME: '/opt/java' }, stored, folders)).toEqual(searchPaths);
+});
+
+test('it has the PATH of the user if that leads to another build', () => {
+  const PATH = `${places.home}/fixed`;
+  expect(repeatedVariables({ PATH }, stored, folders)).toEqual({ ...searchPaths, PATH });
+});
+
+test('it has the variables of the user if a file is missing', () => {
+  const own = { PATH: '/usr/bin' };
+  expect(repeatedVariables(own, stored, { ...folders, home: null })).toEqual(own);
+});
