@@ -36,7 +36,7 @@ type Inputs = Readonly<{
 }>;
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
-export const simulationModel = 2;
+export const simulationModel = 3;
 
 export async function simulationRecord(
   { kind: _kind, reason: _reason, files: paths, gaps, ...figures }: SimulationEnd,
