@@ -24,9 +24,16 @@ const ERESTARTNOINTR = 513;
 const spinMs = 5000;
 /** The processor time of one thread in one simulated second. A program may need much for its start. */
 const crawlMs = 20_000;
+/** Each call lets time pass, so it adds to that limit. */
+const crawlMsPerCall = 1;
+/** A thread that computes for longer between its calls does not poll. It may be an interpreter that looks at its timers. */
+const pollRoundMs = 10;
 const blockedMs = 5000;
 const stuckMs = 120_000;
 const msPerJiffy = 10;
+
+/** The processor time of a thread, and the calls of its process. */
+type Use = Readonly<{ cpuMs: number; calls: number }>;
 
 /** The only part that knows real time. It waits for threads, and ends the run if one does not come back. */
 export class Watchdog {
@@ -43,7 +50,7 @@ export class Watchdog {
   /** A loop that was found once is likely to come again. */
   #longestLoop = 0;
   /** The current simulated second, with the processor times of threads at their first and last ticks in it. */
-  #second = { untilNs: 0, pollingMs: 0, cpuMs: new Map<Thread, Readonly<{ first: number; last: number }>>() };
+  #second = { untilNs: 0, pollingMs: 0, cpuMs: new Map<Thread, Readonly<{ first: Use; last: Use }>>() };
 
   /** `onTick` is called a few times a second during a long wait, and may throw. */
   constructor(onTick: () => void) {
@@ -123,10 +130,12 @@ export class Watchdog {
     if (agenda.nowNs >= this.#second.untilNs)
       this.#second = { untilNs: agenda.nowNs + SECOND, pollingMs: 0, cpuMs: new Map() };
     const second = this.#second;
-    const { first, last } = second.cpuMs.get(thread) ?? { first: cpuMs, last: cpuMs };
-    second.cpuMs.set(thread, { first, last: cpuMs });
-    if (spins.isPolling(thread)) second.pollingMs += cpuMs - last;
-    if (second.pollingMs >= spinMs || cpuMs - first >= crawlMs)
+    const now = { cpuMs, calls: thread.process.calls };
+    const { first, last } = second.cpuMs.get(thread) ?? { first: now, last: now };
+    second.cpuMs.set(thread, { first, last: now });
+    const isHasty = !thread.host.isNode || cpuMs - last.cpuMs <= (now.calls - last.calls) * pollRoundMs;
+    if (spins.isPolling(thread) && isHasty) second.pollingMs += Math.min(tickMs, cpuMs - last.cpuMs);
+    if (second.pollingMs >= spinMs || cpuMs - first.cpuMs >= crawlMs + (now.calls - first.calls) * crawlMsPerCall)
       throw new Spin(thread, 'computes without a pause, so that simulated time stands still');
   }
 }
