@@ -30,3 +30,4 @@ export { checkedDefinition } from './schema/checked-definition.ts';
 export { systemOf } from './system-of.ts';
 export { capabilitiesOf, type DefinedRunPlan, definitionOptions, testedDefinition } from './tested-definition.ts';
 export { customWorkloadsOf } from './workload-definition.ts';
+export { HttpConnection } from './yaml/http-connection.ts';

@@ -1,43 +1,33 @@
-import { once } from 'node:events';
-import { Agent, type IncomingMessage, request } from 'node:http';
-import { json } from 'node:stream/consumers';
-import { NotConnected } from '#definitions';
+import { HttpConnection } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 
 /** The response of etcd's gateway, which takes JSON over HTTP. 64-bit numbers are strings. */
 export type Answer = Readonly<Record<string, unknown>>;
 
-/** `fetch` would take more processor time than etcd needs for the answer. */
-const agent = new Agent({ keepAlive: true });
+const usualPort = 2379;
+
+/** The connections without an open request, by address. */
+const idle = new Map<string, HttpConnection[]>();
 
 /**
- * Sends a request to a node. `read` reads an answer with status 200.
+ * Sends a request to a node.
  * @throws NotConnected if no connection was made, else an error that means an unknown outcome
  */
-export async function askEtcd(
-  at: ClusterNode,
-  path: string,
-  body: object,
-  timeoutMs = 2000,
-  read: (answer: IncomingMessage) => Promise<unknown> = json,
-): Promise<Answer> {
-  const sent = request(gatewayUrl(at, path), { method: 'POST', agent });
-  const timer = setTimeout(() => sent.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
-  try {
-    const [answer] = (await once(sent.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
-    sent.on('error', (error) => answer.destroy(error));
-    const said = (await (answer.statusCode === 200 ? read : json)(answer)) as Answer;
-    if (answer.statusCode !== 200)
-      throw new Error(`${String(said['code'])} ${String(said['message'] ?? said['error'])}`);
-    return said;
-  } catch (error) {
-    throw (error as NodeJS.ErrnoException).syscall === 'connect' ? new NotConnected('not connected') : error;
-  } finally {
-    clearTimeout(timer);
-  }
+export async function askEtcd(at: ClusterNode, path: string, body: object, timeoutMs = 2000): Promise<Answer> {
+  const { address: host, port = usualPort } = at;
+  const connections = idle.get(`${host}:${port}`) ?? [];
+  idle.set(`${host}:${port}`, connections);
+  const connection = connections.pop() ?? new HttpConnection(null);
+  const request = { host, port, method: 'POST', target: `/v3/${path}`, headers: {}, body: JSON.stringify(body) };
+  const answer = await connection.send(request, { isSent: false, from: null, status: null }, timeoutMs);
+  connections.push(connection);
+  const said = JSON.parse(answer.body) as Answer;
+  if (answer.status !== 200) throw new Error(`${String(said['code'])} ${String(said['message'] ?? said['error'])}`);
+  return said;
 }
 
-export function gatewayUrl({ address, port = 2379 }: ClusterNode, path: string): string {
+/** For an answer that is a stream. */
+export function gatewayUrl({ address, port = usualPort }: ClusterNode, path: string): string {
   return `http://${address}:${port}/v3/${path}`;
 }
 

@@ -1,7 +1,10 @@
+import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { NotConnected } from '#definitions';
 import type { Action, ClusterNode } from '#interfaces';
-import { type Answer, askEtcd, encoded } from './ask-etcd.ts';
+import { type Answer, askEtcd, encoded, gatewayUrl } from './ask-etcd.ts';
 
 type Headed = Readonly<{ header: Readonly<{ member_id: string; revision: string }> }>;
 
@@ -15,7 +18,7 @@ export const etcdActions: Readonly<Record<string, Action>> = {
     await askEtcd(at, 'kv/compaction', { revision: header.revision, physical: true }, timeoutMs);
   },
   defragment: (at) => askEtcd(at, 'maintenance/defragment', {}, timeoutMs),
-  snapshot: (at) => askEtcd(at, 'maintenance/snapshot', {}, timeoutMs, endOfSnapshot),
+  snapshot: takeSnapshot,
   'transfer-leadership': {
     at: 'leader',
     perform: async (at, _settings, { other }) => {
@@ -25,6 +28,20 @@ export const etcdActions: Readonly<Record<string, Action>> = {
     },
   },
 };
+
+/** A snapshot may be too large for `askEtcd`. */
+async function takeSnapshot(at: ClusterNode): Promise<Answer> {
+  const signal = AbortSignal.timeout(timeoutMs);
+  const sent = request(gatewayUrl(at, 'maintenance/snapshot'), { method: 'POST', agent: false, signal });
+  try {
+    const [answer] = (await once(sent.end('{}'), 'response')) as [IncomingMessage];
+    sent.on('error', (error) => answer.destroy(error));
+    return await endOfSnapshot(answer);
+  } catch (error) {
+    if (signal.aborted) throw new Error(`no answer within ${timeoutMs} ms`);
+    throw (error as NodeJS.ErrnoException).syscall === 'connect' ? new NotConnected('not connected') : error;
+  }
+}
 
 /** The last message of a snapshot, which is not kept. @throws Error if the stream ends before the snapshot does */
 export async function endOfSnapshot(stream: Readable): Promise<Answer> {

@@ -1,9 +1,9 @@
-import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { type ClientRequest, createServer } from 'node:http';
+import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { HttpConnection } from '#definitions';
 import { waitUntil } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { lockSession } from './lock-session.ts';
@@ -11,24 +11,23 @@ import { lockSession } from './lock-session.ts';
 const settings = { lease: '0.04', renewal: 'yes' };
 
 /** Answers like etcd's gateway; `waitMs`: how long a client waits for the lock. `paths` grows when a request is sent. */
-async function answerAsEtcd(waitMs: number): Promise<Readonly<{ at: ClusterNode; paths: readonly string[] }>> {
+async function answerAsEtcd(waitMs: number): Promise<Readonly<{ at: ClusterNode; paths: () => readonly string[] }>> {
   const server = createServer(({ url }, response) => {
     setTimeout(() => response.end('{"ID":"7","key":"a2V5"}'), url === '/v3/lock/lock' ? waitMs : 0);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const paths: string[] = [];
-  const note = (message: unknown): void =>
-    void paths.push((message as { request: ClientRequest }).request.path.replace('/v3/', ''));
-  subscribe('http.client.request.created', note);
+  const send = vi.spyOn(HttpConnection.prototype, 'send');
+  const paths = (): readonly string[] => send.mock.calls.map(([{ target }]) => target.replace('/v3/', ''));
   onTestFinished(() => {
-    unsubscribe('http.client.request.created', note);
+    send.mockRestore();
     server.close().closeAllConnections();
   });
   const { port } = server.address() as AddressInfo;
   return { at: { name: 'n1', address: '127.0.0.1', port, index: 0, all: ['n1'] }, paths };
 }
 
-const renewals = (paths: readonly string[]): number => paths.filter((path) => path === 'lease/keepalive').length;
+const renewals = (paths: () => readonly string[]): number =>
+  paths().filter((path) => path === 'lease/keepalive').length;
 
 test('a client renews its lease until it releases the lock', async () => {
   const { at, paths } = await answerAsEtcd(0);
