@@ -4,7 +4,7 @@ import { seededRng } from '#foundation';
 import type { Completion, Generator, PlannedOp } from '#interfaces';
 import { type Intent, until, untilOk } from '#workloads';
 import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
-import { interpret } from './interpret.ts';
+import { type Interpretation, interpret } from './interpret.ts';
 
 const each = (intents: readonly Intent[]): Generator => untilOk(1, intents);
 
@@ -15,7 +15,13 @@ type Answer = (op: PlannedOp, begun: number) => Readonly<{ afterMs: number; comp
 
 const ok: Answer = () => ({ afterMs: 5, completion: { kind: 'ok', value: 'read-value' } });
 
-async function run(generator: Generator, answer: Answer, processes = [0, 1], abortAtMs?: number, savesTimers = false) {
+async function run(
+  generator: Generator,
+  answer: Answer,
+  processes = [0, 1],
+  abortAtMs?: number,
+  timers: Pick<Interpretation, 'savesTimers' | 'hasNodeTimers'> = {},
+) {
   const clock = standaloneClock();
   const ops: Op[] = [];
   const retired: number[] = [];
@@ -28,7 +34,7 @@ async function run(generator: Generator, answer: Answer, processes = [0, 1], abo
     clock,
     rng: seededRng(1),
     processes,
-    savesTimers,
+    ...timers,
     signal: stop.signal,
     recorder: {
       record: (op) => {
@@ -197,7 +203,7 @@ test('saving timers changes no operation, but the generator is not asked while a
       },
       update: (event, context) => watched(source.update(event, context)),
     });
-    const { ops } = await run(watched(until(70e6, each(writes(9)))), slow, [0, 1], undefined, savesTimers);
+    const { ops } = await run(watched(until(70e6, each(writes(9)))), slow, [0, 1], undefined, { savesTimers });
     return { ops, askedAtMs: [...askedAtMs] };
   };
   const [usual, saving] = [await outcome(false), await outcome(true)];
@@ -213,4 +219,19 @@ test('a completion names the node that answered, if it is not the home node', as
   const { ops } = await run(each(writes(2)), () => ({ afterMs: 5, completion }));
   const ends = ops.filter(({ type }) => type === 'ok').map(({ node, answeredBy }) => `${node} ${answeredBy}`);
   expect(ends.toSorted()).toEqual(['n0 n1', 'n1 undefined']);
+});
+
+test('with the timers of Node, an operation begins at the first whole millisecond of its wait, although others end meanwhile', async () => {
+  const dueMs = [0, 2.5, 20.5];
+  const timed = (count: number): Generator => ({
+    next: ({ nowNs, free }) => {
+      const [atMs, process = 0] = [dueMs[count], free[0]];
+      if (atMs === undefined) return { kind: 'done' };
+      if (nowNs < atMs * 1e6) return { kind: 'pending', untilNs: atMs * 1e6, generator: timed(count) };
+      return { kind: 'op', op: { f: 'write', value: count, process, atNs: nowNs }, generator: timed(count + 1) };
+    },
+    update: () => timed(count),
+  });
+  const { ops } = await run(timed(0), ok, [0, 1], undefined, { hasNodeTimers: true });
+  expect(ops.filter(({ type }) => type === 'invoke').map(({ timeNs }) => timeNs)).toEqual([0, 3e6, 21e6]);
 });
