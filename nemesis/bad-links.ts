@@ -41,7 +41,7 @@ export class BadLinks {
    * `sizeBytes` is called only if it matters.
    */
   delaysOf(link: Link, sizeBytes: () => number, nowMs: number): readonly number[] | null {
-    const bad = this.#ofLink.get(keyOf(link));
+    const bad = this.#ofLink.size === 0 ? undefined : this.#ofLink.get(keyOf(link));
     if (bad === undefined) return null;
     return bad.reduce<readonly number[]>(
       (delays, one) => delays.flatMap((delayMs) => one.delays(sizeBytes, nowMs).map((more) => delayMs + more)),

@@ -3,8 +3,8 @@ import { constants } from 'node:os';
 import { NativeBuffer, SYS, syscall } from '#simulator/tracer';
 
 export const CALL: typeof SYS = SYS;
-export const ERROR: typeof constants.errno = constants.errno;
-export const SIGNAL: typeof constants.signals = constants.signals;
+export const ERROR: typeof constants.errno = { ...constants.errno };
+export const SIGNAL: typeof constants.signals = { ...constants.signals };
 
 export const POLL = { IN: 1, PRIORITY: 2, OUT: 4, ERROR: 8, HANG_UP: 16, READ_HANG_UP: 0x2000 } as const;
 export const FLAG = { APPEND: 0x400, NONBLOCK: 0x800, DSYNC: 0x1000, CLOEXEC: 0x80000 } as const;

@@ -1,26 +1,25 @@
 import { invariant } from '#foundation';
 
+/** To move more timers one by one is slower than `splice`. */
+const nearCount = 16;
+
 /** Something that happens at a virtual time. It can be set again and again, and is in the agenda at most once. */
 export class Timer {
   atNs = 0;
   /** Orders timers with the same time. */
   order = 0;
-  /** Its index in the heap; -1: it is not set. */
-  place = -1;
+  isSet = false;
   readonly act: () => void;
 
   constructor(act: () => void) {
     this.act = act;
   }
-
-  get isSet(): boolean {
-    return this.place >= 0;
-  }
 }
 
-/** The virtual time, and the timers in a binary heap. */
+/** The virtual time, and its timers. */
 export class Agenda {
-  readonly #heap: Timer[] = [];
+  /** The next timer is last. Most timers are due soon, so they pass few others, where a heap would move them through all its levels. */
+  readonly #timers: Timer[] = [];
   #nowNs = 0;
   #count = 0;
 
@@ -35,14 +34,19 @@ export class Agenda {
 
   /** Null: no timer is set. */
   get nextNs(): number | null {
-    return this.#heap[0]?.atNs ?? null;
+    return this.#timers.at(-1)?.atNs ?? null;
   }
 
   set(timer: Timer, atNs: number): void {
     this.clear(timer);
     timer.atNs = atNs;
     timer.order = this.#count++;
-    this.#settle(timer, this.#heap.push(timer) - 1);
+    timer.isSet = true;
+    const timers = this.#timers;
+    const place = this.#placeOf(timer);
+    if (timers.length - place > nearCount) return void timers.splice(place, 0, timer);
+    for (let at = timers.push(timer) - 1; at > place; at -= 1) timers[at] = timers[at - 1] as Timer;
+    timers[place] = timer;
   }
 
   after(delayNs: number, act: () => void): void {
@@ -50,43 +54,33 @@ export class Agenda {
   }
 
   clear(timer: Timer): void {
-    const { place } = timer;
-    if (place < 0) return;
-    timer.place = -1;
-    const last = this.#heap.pop();
-    if (last !== undefined && last !== timer) this.#settle(last, place);
+    if (!timer.isSet) return;
+    timer.isSet = false;
+    const timers = this.#timers;
+    const place = this.#placeOf(timer);
+    if (timers.length - place > nearCount) return void timers.splice(place, 1);
+    for (let at = place + 1; at < timers.length; at += 1) timers[at - 1] = timers[at] as Timer;
+    timers.pop();
   }
 
   runDue(): void {
-    for (let first = this.#heap[0]; first !== undefined && first.atNs <= this.nowNs; first = this.#heap[0]) {
-      this.clear(first);
-      first.act();
+    for (let next = this.#timers.at(-1); next !== undefined && next.atNs <= this.#nowNs; next = this.#timers.at(-1)) {
+      this.clear(next);
+      next.act();
     }
   }
 
-  /** Moves the timer up or down from the free place `from`. */
-  #settle(timer: Timer, from: number): void {
-    const heap = this.#heap;
-    let place = from;
-    for (let other = this.#inWayOf(timer, place); other !== null; other = this.#inWayOf(timer, place)) {
-      const next = other.place;
-      heap[place] = other;
-      other.place = place;
-      place = next;
+  /** The number of timers that are later. The search starts at the end, with growing steps. */
+  #placeOf(timer: Timer): number {
+    const timers = this.#timers;
+    let from = 0;
+    let to = timers.length;
+    for (let step = 1; from < to; step *= 2) {
+      const at = Math.max(to - step, (from + to) >> 1);
+      if (isEarlier(timer, timers[at] as Timer)) from = at + 1;
+      else to = at;
     }
-    heap[place] = timer;
-    timer.place = place;
-  }
-
-  /** The parent or child of `place` with which the timer has to change places; null: none. */
-  #inWayOf(timer: Timer, place: number): Timer | null {
-    const heap = this.#heap;
-    const parent = place > 0 ? heap[(place - 1) >> 1] : undefined;
-    if (parent !== undefined && isEarlier(timer, parent)) return parent;
-    const left = heap.at(2 * place + 1);
-    const right = heap.at(2 * place + 2);
-    const child = left !== undefined && right !== undefined && isEarlier(right, left) ? right : left;
-    return child !== undefined && isEarlier(child, timer) ? child : null;
+    return from;
   }
 }
 

@@ -45,12 +45,12 @@ export class HostClock {
   }
 
   get monotonicNs(): number {
-    return this.#bootNs + this.#elapsedNs;
+    return this.#bootNs + this.#elapsedNs();
   }
 
   /** Since `epochSeconds`. */
   get wallNs(): number {
-    return this.#elapsedNs + this.#offsetNs;
+    return this.#elapsedNs() + this.#offsetNs;
   }
 
   after(durationNs: number): Deadline {
@@ -73,7 +73,7 @@ export class HostClock {
   }
 
   setRate(rate: number): void {
-    this.#anchor = { trueNs: this.#agenda.nowNs, ownNs: this.#elapsedNs };
+    this.#anchor = { trueNs: this.#agenda.nowNs, ownNs: this.#elapsedNs() };
     this.#rate = rate;
   }
 
@@ -93,27 +93,30 @@ export class HostClock {
   }
 
   noteReading(program: string, isWall: boolean): void {
-    if (this.#isRight) this.#seen = null;
+    if (this.#isRight()) this.#seen = null;
     else if (isWall || this.#rate !== 1) this.#seen = { ...this.#errors, atNs: this.#agenda.nowNs, reader: program };
   }
 
   get seen(): SeenClocks | null {
-    if (this.#isRight) return { ...this.#errors, agoNs: 0, reader: null };
+    if (this.#isRight()) return { ...this.#errors, agoNs: 0, reader: null };
     if (this.#seen === null) return null;
     const { atNs, ...seen } = this.#seen;
     return { ...seen, agoNs: this.#agenda.nowNs - atNs };
   }
 
-  get #isRight(): boolean {
+  #isRight(): boolean {
     return this.#offsetNs === 0 && this.#rate === 1;
   }
 
   get #errors(): Pick<SeenClocks, 'wallMs' | 'monotonicMs'> {
     const { nowNs } = this.#agenda;
-    return { wallMs: Math.round((this.wallNs - nowNs) / MS), monotonicMs: Math.round((this.#elapsedNs - nowNs) / MS) };
+    return {
+      wallMs: Math.round((this.wallNs - nowNs) / MS),
+      monotonicMs: Math.round((this.#elapsedNs() - nowNs) / MS),
+    };
   }
 
-  get #elapsedNs(): number {
+  #elapsedNs(): number {
     return this.#anchor.ownNs + Math.floor((this.#agenda.nowNs - this.#anchor.trueNs) * this.#rate);
   }
 }

@@ -63,7 +63,7 @@ export class Controller implements ControlChannel {
 
   send(event: ControllerEvent): void {
     writeFileSync(this.#events, `${JSON.stringify(event)}\n`);
-    this.#world.clients.hasNews = true;
+    this.#world.clients.noteNews();
   }
 }
 

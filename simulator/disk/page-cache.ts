@@ -8,10 +8,14 @@ export type SyncRequest =
   | Readonly<{ parts: readonly Readonly<{ inode: number; range: Range }>[]; isDataOnly: boolean }>
   | 'everything';
 
+const spareMax = 16;
+
 /** All that a disk has not written yet: the changes to its files, and its journal. */
 export class PageCache {
   readonly #journal: Journal;
   readonly #files = new Map<number, UnsyncedFile>();
+  /** Files that were synced since the last commit. They stay open, because a log is written again at once. */
+  readonly #spare = new Map<number, FileContent>();
 
   constructor(journal: Journal) {
     this.#journal = journal;
@@ -19,7 +23,10 @@ export class PageCache {
 
   /** Call it before each change to a file. */
   file(inode: number, open: () => FileContent): UnsyncedFile {
-    const file = this.#files.get(inode) ?? new UnsyncedFile(open(), inode, this.#journal);
+    const known = this.#files.get(inode);
+    if (known !== undefined) return known;
+    const file = new UnsyncedFile(this.#spare.get(inode) ?? open(), inode, this.#journal);
+    this.#spare.delete(inode);
     this.#files.set(inode, file);
     return file;
   }
@@ -39,7 +46,7 @@ export class PageCache {
     return (isDone) => {
       if (isDone && needsJournal) this.#journal.commitBefore(at);
       for (const { end } of syncs) end(isDone);
-      this.#closeSettled();
+      this.#putSettledAside();
     };
   }
 
@@ -50,7 +57,8 @@ export class PageCache {
 
   commit(): void {
     this.#journal.commitBefore(this.#journal.tick());
-    this.#closeSettled();
+    this.#putSettledAside();
+    this.#closeSpare();
   }
 
   losePower(loss: PowerLoss): void {
@@ -65,14 +73,21 @@ export class PageCache {
     dirty.forEach(({ page, pages }, index) => pages.set(page, contents[index] as Buffer));
     for (const [file, pages] of left) file.restore(pages, loss.size(file.sizes(lostFrom)));
     this.#journal.undoAll();
-    this.#closeSettled();
+    this.#putSettledAside();
+    this.#closeSpare();
   }
 
-  #closeSettled(): void {
+  #putSettledAside(): void {
     for (const [inode, file] of this.#files) {
       if (!file.isSettled && !file.content.isDeleted) continue;
-      file.content.close();
+      this.#spare.set(inode, file.content);
       this.#files.delete(inode);
     }
+    if (this.#spare.size > spareMax) this.#closeSpare();
+  }
+
+  #closeSpare(): void {
+    for (const content of this.#spare.values()) content.close();
+    this.#spare.clear();
   }
 }

@@ -1,9 +1,11 @@
-import { closeSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
-import { syscall } from '#simulator/tracer';
+import { closeSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
+import { NativeBuffer, syscall } from '#simulator/tracer';
 import { CALL } from '../linux.ts';
 import { type FileContent, inPages, pageBytes, type Range } from './file-content.ts';
 
-const SEEK = { DATA: 3, HOLE: 4 } as const;
+const SEEK = { END: 2, DATA: 3, HOLE: 4 } as const;
+const status = new NativeBuffer(144);
+const linkCountAt = 16;
 const chunk = Buffer.alloc(64 * pageBytes);
 const chunkPages = Array.from({ length: 64 }, (_, index) => chunk.subarray(index * pageBytes, (index + 1) * pageBytes));
 
@@ -16,11 +18,12 @@ export class StoredFile implements FileContent {
   }
 
   get size(): number {
-    return fstatSync(this.#file).size;
+    return syscall(CALL.lseek, this.#file, 0, SEEK.END);
   }
 
   get isDeleted(): boolean {
-    return fstatSync(this.#file).nlink === 0;
+    syscall(CALL.fstat, this.#file, status.address);
+    return status.word(linkCountAt) === 0;
   }
 
   *pagesIn(range: Range): Generator<readonly [number, Buffer]> {

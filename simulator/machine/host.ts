@@ -4,7 +4,7 @@ import type { Rng } from '#foundation';
 import { HostClock } from '../clock/host-clock.ts';
 import { Disk } from '../disk/disk.ts';
 import { ReadWatch } from '../disk/read-watch.ts';
-import { isPolledReady, pollNow, SECOND, type Watched } from '../linux.ts';
+import { SECOND } from '../linux.ts';
 import { ipOf } from '../network/addresses.ts';
 import { hostAddress } from '../network/host-address.ts';
 import { UnixSockets } from '../network/unix-sockets.ts';
@@ -19,6 +19,7 @@ import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
 import { FileIdentities } from './file-identities.ts';
 import { HostLog } from './host-log.ts';
+import { Watchers } from './watchers.ts';
 
 const clockStepNs = 100;
 
@@ -46,14 +47,11 @@ export class Host {
   /** Decides when its threads lose their turn, and which of them a futex wakes. */
   readonly rng: Rng;
   readonly processes: Map<number, Process> = new Map();
-  /** The threads that wait for a descriptor. */
-  readonly watching: Set<Thread> = new Set();
   /** The requests of asynchronous I/O that have not ended. */
   readonly asyncCalls: Set<Thread> = new Set();
+  readonly watchers: Watchers = new Watchers(this);
   /** The process that the supervisor started last. */
   main: Process | null = null;
-  /** Whether a descriptor may have become ready. */
-  hasNews = false;
   /** Whether it has crashed at a system call, and waits to be killed. */
   isHalted = false;
   /** Whether the run is over, and only waits for its programs to end. */
@@ -64,6 +62,7 @@ export class Host {
   #root: Root | null = null;
   /** The wall time at the last change of each file outside its disk. */
   readonly #touchedAtNs = new Map<string, number>();
+  #hasNews = false;
   #random = createCipheriv('aes-256-ctr', Buffer.alloc(32), Buffer.alloc(16));
 
   constructor(world: World, name: string, index: number) {
@@ -132,21 +131,17 @@ export class Host {
     for (const process of this.processes.values()) yield* process.threads;
   }
 
+  /** Call it when a descriptor may have become ready. */
+  noteNews(): void {
+    this.#hasNews = true;
+    this.watchers.forget();
+  }
+
   /** Sends what its programs have written, and wakes the threads whose descriptors are ready. */
   settle(): void {
-    if (!this.hasNews) return;
-    this.world.network.collect(this);
-    this.hasNews = false;
-    if (this.watching.size === 0) return;
-    const watched: Watched[] = [];
-    const owners: Thread[] = [];
-    for (const thread of this.watching) {
-      for (const one of thread.wait?.watched ?? []) {
-        watched.push(one);
-        owners.push(thread);
-      }
-    }
-    if (pollNow(watched) > 0) owners.forEach((thread, index) => isPolledReady(index) && thread.wake());
+    if (!this.#hasNews) return;
+    this.watchers.settle();
+    this.#hasNews = false;
   }
 
   /** Tells the controller of an event, if it listens. */

@@ -115,7 +115,7 @@ export class ConnectionEnd implements TimedConnection {
   flush(): void {
     if (this.#handedBytes === 0) return;
     this.#handedBytes = 0;
-    this.#sendData(Buffer.concat(this.#handed.splice(0)));
+    this.#sendData(this.#handed.length === 1 ? (this.#handed.pop() as Buffer) : Buffer.concat(this.#handed.splice(0)));
     this.#update();
   }
 
@@ -221,7 +221,7 @@ export class ConnectionEnd implements TimedConnection {
         id: this.id,
       });
       this.#retryNs = 0;
-      this.host.hasNews = true;
+      this.host.noteNews();
       const size = packet.data.length;
       const left = this.#take(packet);
       if (fate === 'reset-after') this.sever();
@@ -297,7 +297,7 @@ export class ConnectionEnd implements TimedConnection {
       if (!this.isClosed) this.#reset();
       return 0;
     }
-    packet.data = packet.data.subarray(Math.max(0, written));
+    packet.data = written === packet.data.length ? nothing : packet.data.subarray(Math.max(0, written));
     return packet.data.length;
   }
 
@@ -317,7 +317,7 @@ export class ConnectionEnd implements TimedConnection {
     this.#update();
     this.timeouts.end();
     this.host.world.network.noteClosed(this);
-    this.host.hasNews = true;
+    this.host.noteNews();
     syscall(CALL.close, this.#half);
   }
 

@@ -71,7 +71,7 @@ export class Inbox {
   #mark(): boolean {
     const result = syscall(CALL.sendto, this.#half, marks.address, 1, MESSAGE.NO_SIGNAL);
     if (result === 1) this.#marks += 1;
-    this.#host.hasNews = true;
+    this.#host.noteNews();
     return result === 1 || result === -ERROR.EAGAIN;
   }
 

@@ -134,16 +134,26 @@ export class Network {
     syscall(CALL.epoll_ctl, this.#pollers[end.host.index], isWatched ? EPOLL.ADD : EPOLL.DELETE, half, address);
     if (isWatched) this.#watched.set(end.id, end);
     else this.#watched.delete(end.id);
-    end.host.hasNews = true;
+    end.host.noteNews();
   }
 
   noteHanded(end: ConnectionEnd): void {
     this.#withHanded[end.host.index]?.push(end);
   }
 
-  /** Sends what the programs of a host have written, in an order that does not depend on the kernel. */
+  /** Sends what the programs of a host have handed over. */
+  flush({ index }: Host): void {
+    const ends = this.#withHanded[index] as ConnectionEnd[];
+    if (ends.length > 0) for (const end of ends.splice(0)) end.flush();
+  }
+
+  /** A descriptor that is readable if `collect` would find something. */
+  pollerOf({ index }: Host): number {
+    return this.#pollers[index] as number;
+  }
+
+  /** Sends what the programs of a host have written to their sockets, in an order that does not depend on the kernel. */
   collect({ index }: Host): void {
-    for (const end of this.#withHanded[index]?.splice(0) ?? []) end.flush();
     const { address, view } = this.#events;
     const count = syscall(CALL.epoll_wait, this.#pollers[index], address, EPOLL.eventsMax, 0);
     if (count <= 0) return;

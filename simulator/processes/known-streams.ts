@@ -1,4 +1,5 @@
 import type { Socket } from '../network/socket.ts';
+import { KeptPollers } from './kept-pollers.ts';
 import type { Process } from './process.ts';
 
 /** `socket` null: a pipe, an eventfd or a real socket. */
@@ -9,6 +10,7 @@ type KnownStream = Readonly<{ process: Process; socket: Socket | null }>;
  * four system calls each time. Every call that closes a descriptor or changes its flags has to make it forget.
  */
 export class KnownStreams {
+  readonly pollers: KeptPollers = new KeptPollers();
   readonly #byNumber = new Map<number, KnownStream>();
 
   /** Undefined: the descriptor has to be inspected. */
@@ -23,10 +25,12 @@ export class KnownStreams {
 
   forget(descriptor: number): void {
     this.#byNumber.delete(descriptor);
+    this.pollers.forget(descriptor);
   }
 
   /** Copies of a descriptor share their flags, also between processes. */
   forgetAll(): void {
     this.#byNumber.clear();
+    this.pollers.forget(null);
   }
 }

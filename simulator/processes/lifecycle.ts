@@ -153,7 +153,7 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
   syscall(CALL.close, process.pidfd);
   for (const cleanUp of process.cleanUps) cleanUp();
   host.processes.delete(process.pid);
-  host.hasNews = true;
+  host.noteNews();
   process.onExit?.(exitOf(ended));
   if (!tellsOthers) return;
   wakeRobustFutexes(host);

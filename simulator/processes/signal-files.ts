@@ -28,7 +28,7 @@ export function updateSignalFiles(process: Process, pending: () => bigint): void
     const file = signalFiles.of(copy);
     if (file !== undefined && (pending() & file.mask) !== 0n) {
       addEvent(copy);
-      process.host.hasNews = true;
+      process.host.noteNews();
     }
     syscall(CALL.close, copy);
     return file !== undefined;

@@ -32,7 +32,7 @@ export type Wait = Readonly<{
   /** Absent: signals do not end the wait. */
   onSignal?: () => void;
   /** Present: the wait ends when its process is stopped and continued. */
-  onPause?: () => void;
+  onPause?: (() => void) | undefined;
   /** The signals that are blocked during the wait, if the call names them. */
   mask?: bigint | null;
   /** Signals that it waits for, also if they are ignored. */
@@ -68,6 +68,8 @@ export class Thread {
   signal = 0;
   /** How much it has done since it last waited. */
   busyness = 0;
+  /** Its calls in a row that only looked whether something has changed. */
+  polls = 0;
   /** The closed loop in which its last step has ended. `length` is in instructions. */
   loop: Readonly<{ length: number; sleepNs: number }> | null = null;
   /** Runs when its call is complete, before it goes on. */
@@ -126,6 +128,7 @@ export class Thread {
       for (const [name, value] of Object.entries(changes)) own.setWord(placeOf(call, name).offset, value);
       own.store();
     }
+    this.host.watchers.forget();
     resumeUntilReturn(this.tid);
     const report = this.world.watchdog.waitFor(this, this.tid);
     if (report?.kind !== 'stopped' || report.signal !== RETURN_TRAP) throw this.refusal('was killed from outside');
@@ -146,6 +149,11 @@ export class Thread {
     const copy = syscall(CALL.pidfd_getfd, this.process.pidfd, descriptor, 0);
     if (copy >= 0) this.#copies.push(copy);
     return copy;
+  }
+
+  /** Closes a copy when the call ends. */
+  holdCopy(copy: number): void {
+    this.#copies.push(copy);
   }
 
   inspect(descriptor: number): Descriptor | null {
@@ -173,7 +181,7 @@ export class Thread {
   park(): void {
     this.isAwake = false;
     this.setTimer();
-    if (this.wait?.watched !== undefined) this.host.watching.add(this);
+    if (this.wait?.watched !== undefined) this.host.watchers.threads.add(this);
   }
 
   setTimer(): void {
@@ -192,8 +200,9 @@ export class Thread {
   end(): void {
     this.hasEnded = true;
     this.wait?.onEnd?.();
-    this.wait = null;
     this.#unpark();
+    this.wait = null;
+    this.host.streams.pollers.drop(this);
     this.closeCopies();
     this.process.threads.delete(this);
   }
@@ -205,6 +214,6 @@ export class Thread {
 
   #unpark(): void {
     this.world.agenda.clear(this.#timer);
-    this.host.watching.delete(this);
+    if (this.wait?.watched !== undefined) this.host.watchers.threads.delete(this);
   }
 }

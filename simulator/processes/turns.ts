@@ -45,7 +45,8 @@ export class Turns {
   }
 
   nextClient(): Thread | null {
-    for (let thread = this.#clients.shift(); thread !== undefined; thread = this.#clients.shift()) {
+    while (this.#clients.length > 0) {
+      const thread = this.#clients.shift() as Thread;
       if (this.#canRun(thread)) return thread;
     }
     return null;

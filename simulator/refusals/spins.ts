@@ -17,12 +17,11 @@ const polls: Readonly<Record<string, Loop>> = {
   'stat lstat newfstatat open openat': { deed: 'looks for files', ns: 50 * US, usual: 2000 },
   'read recvfrom recvmsg': reading,
 };
-const pollOf = new Map(
-  Object.entries(polls).flatMap(([names, loop]) => callNumbers(names).map((call) => [call, loop] as const)),
-);
 const ticking: Loop = { deed: 'reads the time stamp counter', ns: 20 * US, usual: 10_000 };
 const forking: Loop = { deed: 'starts processes', ns: 2 * MS, usual: 100 };
-const forks: ReadonlySet<number> = new Set(callNumbers('clone fork vfork'));
+const loopOf: (Loop | undefined)[] = Array.from({ length: 512 });
+for (const [names, loop] of Object.entries({ ...polls, 'clone fork vfork': forking }))
+  for (const call of callNumbers(names)) loopOf[call] = loop;
 const CLONE_THREAD = 0x10000;
 /** A longer time between two forks is a pause. */
 const forkGapNs = MS;
@@ -37,8 +36,6 @@ const lastPreemption = { afterNs: 2 * MS, part: 1 / 4, lastNs: 100 * MS } as con
  * the wait short if every node spins. The watchdog finds the threads that make no call.
  */
 export class Spins {
-  /** For each thread, the calls in a row. */
-  readonly #polls = new WeakMap<Thread, number>();
   readonly #forks = new WeakMap<Thread, Readonly<{ rounds: number; atNs: number }>>();
   readonly #shares = new Map<Thread, number>();
   #sinceNs = 0;
@@ -46,16 +43,15 @@ export class Spins {
 
   /** Whether the last two calls of the thread only looked whether something has changed. */
   isPolling(thread: Thread): boolean {
-    return (this.#polls.get(thread) ?? 0) > 1 && pollOf.get(thread.registers.call) !== reading;
+    return thread.polls > 1 && loopOf[thread.registers.call] !== reading;
   }
 
   /** At each stop before a call. Returns how long the thread has to sleep. @throws Refusal */
   note(thread: Thread): number {
-    const { call } = thread.registers;
-    const poll = pollOf.get(call);
-    if (poll !== undefined) return this.#poll(thread, poll);
-    this.#polls.delete(thread);
-    if (!forks.has(call) || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return 0;
+    const loop = loopOf[thread.registers.call];
+    if (loop !== undefined && loop !== forking) return this.#poll(thread, loop);
+    thread.polls = 0;
+    if (loop === undefined || ((thread.args.flags ?? 0) & CLONE_THREAD) !== 0) return 0;
     const [last, atNs] = [this.#forks.get(thread), thread.world.agenda.nowNs];
     const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
     this.#forks.set(thread, { rounds, atNs });
@@ -68,13 +64,13 @@ export class Spins {
   }
 
   #poll(thread: Thread, loop: Loop): number {
-    let rounds = (this.#polls.get(thread) ?? 0) + 1;
+    let rounds = thread.polls + 1;
     // Looking at the descriptor costs calls, so only some reads are checked.
     if (loop === reading && rounds % 1000 === 0) {
       const source = thread.inspect(thread.args.descriptor ?? -1);
       if (source?.isStream !== true || source.blocks || source.unreadBytes > 0) rounds = 0;
     }
-    this.#polls.set(thread, rounds);
+    thread.polls = rounds;
     return this.#add(thread, loop, rounds);
   }
 

@@ -71,7 +71,7 @@ export class Stall {
       return void this.#holdBriefly(thread, `before ${callName}`, stallNs);
     thread.afterCall = () => {
       thread.closeCopies();
-      this.#host.hasNews = true;
+      this.#host.noteNews();
       this.#holdBriefly(thread, `after ${callName}`, stallNs);
     };
   }

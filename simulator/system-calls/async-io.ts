@@ -133,7 +133,7 @@ function submit(thread: Thread, context: Context, address: number): number {
     [address, result, 0].forEach((word, index) => request.setWord(8 + 8 * index, word));
     context.events.push(request.bytes.subarray(0, 32));
     context.running -= 1;
-    host.hasNews = true;
+    host.noteNews();
     for (const waiter of context.waiters) waiter.wake();
   };
   AsyncCall.start(process, { call, values: [copy, span.address, 1, offset, 0, int(block.flags) & ~hints], onEnd });

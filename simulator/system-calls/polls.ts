@@ -2,7 +2,7 @@
 import type { Arguments } from '#simulator/tracer';
 import type { Deadline } from '../clock/host-clock.ts';
 import { readDuration, timeWords } from '../clock/time-values.ts';
-import { ERROR, MS, POLL, pollNow, US, type Watched } from '../linux.ts';
+import { ERROR, MS, POLL, US, type Watched } from '../linux.ts';
 import { readMask } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers, runInKernel } from './handlers.ts';
@@ -24,7 +24,7 @@ const hastiness = { ofNode: 100, ofClient: 5 } as const;
 export const pollCalls: Handlers = handlers({
   'epoll_wait epoll_pwait epoll_pwait2': (thread, { descriptor, timeoutMs, timeoutAt = 0, maskAt = 0 }) => {
     const timeoutNs = timeoutMs === undefined ? timed(thread, timeoutAt, 1).timeoutNs : inMilliseconds(timeoutMs);
-    const watched = (): readonly Watched[] => [{ descriptor: thread.copyOf(descriptor), events: POLL.IN }];
+    const watched = (): readonly Watched[] => thread.host.streams.pollers.of(thread, descriptor);
     poll(thread, { watched, timeoutNs, maskAt, endsAtPause: true });
   },
   poll: (thread, args) => poll(thread, { ...pollList(thread, args), timeoutNs: inMilliseconds(args.timeoutMs) }),
@@ -53,9 +53,10 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPaus
     if (result === null) thread.execute();
     thread.memory.writeWords(left.address, ...timeWords(host.clock.leftNs(deadline), left.unitNs));
   };
+  const interrupt = (): void => complete(-ERROR.EINTR);
   thread.waitUntil({
     watched,
-    isReady: () => pollNow(watched) > 0,
+    isReady: () => host.watchers.isReady(watched),
     onReady: () => complete(null),
     deadline,
     onTimeout: () => {
@@ -63,9 +64,9 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPaus
       complete(0);
     },
     mask,
-    ...(endsAtPause && { onPause: () => complete(-ERROR.EINTR) }),
+    onPause: endsAtPause ? interrupt : undefined,
     // Only the kernel can run the handler with the mask of the call.
-    onSignal: mask === null ? () => complete(-ERROR.EINTR) : runInKernel,
+    onSignal: mask === null ? interrupt : runInKernel,
   });
 }
 

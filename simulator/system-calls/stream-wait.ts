@@ -1,5 +1,5 @@
 import { NativeBuffer, syscall } from '#simulator/tracer';
-import { CALL, ERROR, MS, POLL, pollNow, SECOND, US } from '../linux.ts';
+import { CALL, ERROR, MS, POLL, SECOND, US } from '../linux.ts';
 import { OPTION } from '../network/socket-options.ts';
 import { SOL_SOCKET } from '../network/unix-sockets.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
@@ -17,7 +17,7 @@ export function streamWait(thread: Thread, stream: Descriptor, direction: 'in' |
   const limitNs = stream.isSocket ? limitOf(thread, stream, timeLimits[direction]) : 0;
   return {
     watched,
-    isReady: () => pollNow(watched) > 0,
+    isReady: () => thread.host.watchers.isReady(watched),
     onReady: onReady ?? runInKernel,
     deadline: limitNs === 0 ? null : thread.host.clock.after(limitNs),
     onTimeout: () => thread.answer(-ERROR.EAGAIN),

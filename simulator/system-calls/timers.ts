@@ -149,7 +149,7 @@ function expire(file: TimerFile): void {
     syscall(CALL.close, copy);
     if (!isFound) continue;
     file.place = place;
-    file.host.hasNews = true;
+    file.host.noteNews();
     return;
   }
   file.interval.set(null, 0);

@@ -132,7 +132,7 @@ function writeInParts(thread: Thread, target: Descriptor, spans: readonly Span[]
         : syscall(CALL.write, target.copy, transfer.address, size);
       if (written < 0) break;
       done += written;
-      thread.host.hasNews = true;
+      thread.host.noteNews();
     }
     return true;
   };

@@ -165,12 +165,15 @@ for (const [calls, signature] of Object.entries(signatures)) {
 
 const getters = {};
 for (const [name, byCall] of places) {
+  // Each stop reads several arguments, and a byte is found faster than an object. Offsets are even, and an `int` adds 1.
+  const codes = new Uint8Array(512);
+  byCall.forEach((place, call) => void (codes[call] = (place?.offset ?? 0) + Number(place?.isInt)));
   Object.defineProperty(getters, name, {
     get(this: Readonly<{ registers: Source }>): number | undefined {
       const { registers } = this;
-      const place = byCall[registers.call];
-      if (place === undefined) return undefined;
-      return place.isInt ? registers.view.getInt32(place.offset, true) : registers.word(place.offset);
+      const code = codes[registers.call] ?? 0;
+      if (code === 0) return undefined;
+      return code % 2 === 1 ? registers.view.getInt32(code - 1, true) : registers.word(code);
     },
   });
 }

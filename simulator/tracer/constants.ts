@@ -13,6 +13,7 @@ const ownCalls = `
 /** The system calls that the tracer and the supervisor make themselves, or inject. `callNumber` knows all others. */
 export const SYS: Readonly<Record<Words<typeof ownCalls>, number>> = callTable(ownCalls);
 
-export const ERRNO: typeof constants.errno = constants.errno;
+/** A copy, because V8 keeps the original as a hash table, and would search it at each call. */
+export const ERRNO: typeof constants.errno = { ...constants.errno };
 
 export const SIGNAL = { TRAP: 5, KILL: 9, SEGV: 11, CONT: 18, STOP: 19 } as const;

@@ -53,7 +53,7 @@ export class NativeBuffer {
 
   setWord(offset: number, value: number): void {
     this.view.setUint32(offset, value >>> 0, true);
-    this.view.setInt32(offset + 4, Math.floor(value / 2 ** 32), true);
+    this.view.setInt32(offset + 4, Math.floor(value / 2 ** 32) | 0, true);
   }
 }
 

@@ -59,7 +59,7 @@ export class Registers extends NativeBuffer {
 
   /** The number of the system call at which the thread stands. */
   get call(): number {
-    return this.word(REGISTER.call);
+    return this.view.getInt32(REGISTER.call, true);
   }
 }
 
