@@ -9,6 +9,7 @@ import {
   explanationLimits,
 } from './explain/explain-verdict.ts';
 import type { Explanation } from './explain/explanation.ts';
+import { withFirstViolation } from './explain/first-violation.ts';
 import { transactionsHeadline } from './explain/transactions-headline.ts';
 import { failedWriteHint } from './failed-write-hint.ts';
 import type { Doubt } from './history/doubt.ts';
@@ -283,8 +284,14 @@ function checkAsObject(
   { table, explain, limits, startMs, isNilKnown }: Check,
   model: AnyModel | string,
 ): HistoryVerdict {
-  const verdict = checkLinearizability(table, model, limits);
-  if (verdict.kind !== 'invalid') return verdict;
+  const checked = checkLinearizability(table, model, limits);
+  if (checked.kind !== 'invalid') return checked;
+  const verdict = explain
+    ? {
+        ...checked,
+        violations: withFirstViolation(table, model, checked.violations, explanationLimits(limits, startMs)),
+      }
+    : checked;
   const explanations = explain ? explainResult(table, model, verdict, explanationLimits(limits, startMs)) : [];
   const evidence = explainedEvidence(verdict, explanations);
   const culprit = culpritOf(explanations) ?? verdict.violations[0]?.operations[0];
