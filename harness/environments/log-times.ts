@@ -10,7 +10,7 @@ export type LogMark = readonly [sizeBytes: number, atMs: number | null];
 /** When the lines of a node's log were written, in milliseconds since the run began. Stored beside the log. */
 export type LogTimes = Readonly<{
   version: 1;
-  /** How much later than its line a mark may be; null: the marks are time stamps of the container engine. */
+  /** How much later than its line a mark may be; null: the marks are time stamps of the container engine or the simulator. */
   lateMs: number | null;
   marks: readonly LogMark[];
 }>;

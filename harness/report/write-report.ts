@@ -11,6 +11,7 @@ import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
+import { traitsOf } from '../plan/environment-traits.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -72,6 +73,7 @@ export async function writeReport(
   const logs = pageLogs(nodeFiles(files, judgement.plan.nodes, observations), {
     events: logEvents(ops, data, leaders),
     exits: judgement.facts.unexpectedExits,
+    isVirtual: traitsOf(judgement.plan.environment).isVirtual,
   });
   const faults =
     judgement.verdict === 'invalid' ? faultContext(judgement.facts, data.operations, neededWindows(files)) : [];

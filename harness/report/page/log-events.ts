@@ -41,7 +41,7 @@ function faultEvents(op: Op): readonly LogEvent[] {
   ];
 }
 
-/** The table of faults and the chart begin a window at its first proof, so the log shows that moment too. */
+/** The operations of a window are counted from its first proof, so the log shows that moment too. */
 function stepOf(event: NemesisEvent): string | null {
   if (event.phase === 'probe') return event.when === 'injected' && event.effective ? 'is proved to be in force' : null;
   return steps[event.phase] ?? null;

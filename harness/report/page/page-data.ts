@@ -5,6 +5,7 @@ import { describeFault } from '#nemesis';
 import { faultWindows } from '../../judge/fault-windows.ts';
 import type { WindowFacts } from '../../judge/run-facts.ts';
 import type { LeaderSpan } from '../../run/leader-spans.ts';
+import { windowStartMs } from '../window-start.ts';
 import { faultWords } from './fault-words.ts';
 import { leaderLane } from './leader-lane.ts';
 
@@ -88,20 +89,19 @@ export function pageData(
     },
     functions: functions.all,
     keys: keys.all,
-    windows: windows.map(({ number, text, targets, outcome, startMs, endMs }) => ({
-      number,
-      text: faultWords({ text, targets }),
-      outcome,
-      startMs,
-      endMs,
+    windows: windows.map((window) => ({
+      number: window.number,
+      text: faultWords(window),
+      outcome: window.outcome,
+      startMs: windowStartMs(window),
+      endMs: window.endMs,
     })),
     laneNames: leaders.length === 0 ? nodes : [...nodes, 'leader'],
     lanes: [
-      ...faultWindows(ops).flatMap(({ fault, startNs, endNs }) =>
-        fault === null
-          ? []
-          : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs: ms(startNs), endMs: ms(endNs) })),
-      ),
+      ...faultWindows(ops).flatMap(({ kind, fault, injectedNs, startNs, endNs }) => {
+        const startMs = windowStartMs({ kind, startMs: ms(startNs), injectedMs: ms(injectedNs) });
+        return fault === null ? [] : lanesOf(fault, nodes).map((lane) => ({ ...lane, startMs, endMs: ms(endNs) }));
+      }),
       ...leaderLane(leaders, runMs).map((span) => ({ ...span, node: nodes.length })),
     ],
   };

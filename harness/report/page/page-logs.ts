@@ -33,7 +33,13 @@ export type PageLogs = Readonly<{
 /** Older runs may lack the time. */
 type Crash = Omit<UnexpectedExit, 'atNs'> & Readonly<{ atNs?: number }>;
 
-export type PageLogsParts = Readonly<{ events: readonly LogEvent[]; exits: readonly Crash[]; budgetBytes?: number }>;
+/** `isVirtual`: the run was simulated, so the times of its lines are exact (default: false). */
+export type PageLogsParts = Readonly<{
+  isVirtual?: boolean;
+  events: readonly LogEvent[];
+  exits: readonly Crash[];
+  budgetBytes?: number;
+}>;
 
 const pageBytes = 4_000_000;
 /** The error of a crash is searched in this time before the exit was noticed, and in at most this many lines. */
@@ -43,7 +49,7 @@ const crashLinesMax = 20_000;
 /** Merges the logs of the nodes. Of long logs it keeps the lines around `events` and crashes. Null: no node has a log. */
 export function pageLogs(
   files: readonly Pick<CollectedNode, 'node' | 'log'>[],
-  { events, exits, budgetBytes = pageBytes }: PageLogsParts,
+  { events, exits, budgetBytes = pageBytes, isVirtual = false }: PageLogsParts,
 ): PageLogs | null {
   if (files.every(({ log }) => log === null)) return null;
   const logs = files.map(({ node, log }, place) =>
@@ -68,7 +74,7 @@ export function pageLogs(
       .toSorted(([one], [other]) => (one ?? Number.MAX_VALUE) - (other ?? Number.MAX_VALUE)),
     events: sorted,
     openAtMs: opening?.atMs ?? null,
-    notes: [...timeNotes(logs), ...logs.flatMap(({ notes }) => notes)],
+    notes: [...(isVirtual ? [] : timeNotes(logs)), ...logs.flatMap(({ notes }) => notes)],
     crashes: crashes.map(({ text }) => text),
   };
 }
@@ -86,7 +92,7 @@ type NodeLog = Readonly<{
 function nodeLog(
   node: string,
   path: string | null,
-  { place, events, exits, budgetBytes }: Required<PageLogsParts> & Readonly<{ place: number }>,
+  { place, events, exits, budgetBytes }: Required<Omit<PageLogsParts, 'isVirtual'>> & Readonly<{ place: number }>,
 ): NodeLog {
   using log = openedLog(path);
   const crashes = exits.map((exit) => crashOf(exit, log));

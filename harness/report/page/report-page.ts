@@ -5,6 +5,7 @@ import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
 import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
+import { windowStartMs } from '../window-start.ts';
 import { browserScript } from './browser-script.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
@@ -150,9 +151,9 @@ function windowRows({ facts }: Judgement): readonly (readonly Cell[])[] {
   const seconds = (ms: number): string => (ms / 1000).toFixed(1);
   return [
     ['Window', 'From s', 'To s', 'Fault', 'Effect', 'ok', 'fail', 'unknown', 'Targets', 'Observed'],
-    ...facts.windows.map(({ number, startMs, endMs, text, outcome, counts, targets, evidence }) => [
+    ...facts.windows.map(({ number, endMs, text, outcome, counts, targets, evidence, ...window }) => [
       number,
-      seconds(startMs),
+      seconds(windowStartMs(window)),
       seconds(endMs),
       text,
       outcome,

@@ -28,7 +28,11 @@ test('a violation between the injection of a fault and its first proof is placed
   const at = (ms: number): string =>
     faultContext(factsOfAGoodRun({ windows: slowlyProved }), { startMs: [ms], isBlamed: [1] }, null).join(' ');
   expect(at(300)).toMatch('before the first window');
-  expect(at(700)).toMatch(/Active at the time: window 1 .* The injection of window 1 began at 0.40 s/);
+  expect(at(700)).toMatch('Active at the time: window 1 (kill n2, 0.40 s to 2.00 s). One run');
+  const armed = factsOfAGoodRun({ windows: slowlyProved.map((window) => ({ ...window, kind: 'crash' as const })) });
+  expect(faultContext(armed, { startMs: [700], isBlamed: [1] }, null).join(' ')).toMatch(
+    /1.00 s to 2.00 s\). The injection of window 1 began at 0.40 s/,
+  );
   expect(at(1500)).not.toMatch('injection');
   expect(at(2500)).toMatch('after window 1');
   expect(at(3200)).toMatch('Active at the time: window 2');

@@ -1,4 +1,5 @@
 import type { RunFacts, WindowFacts } from '../../judge/run-facts.ts';
+import { windowStartMs } from '../window-start.ts';
 import { faultWords } from './fault-words.ts';
 import type { PageData } from './page-data.ts';
 
@@ -65,9 +66,11 @@ function timeSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[], n
     ? ' Healing began before the last operation of the violation.'
     : '';
   const early = around
-    .filter(({ startMs }) => startMs > fromMs)
+    .filter((window) => windowStartMs(window) > fromMs)
     .flatMap(({ number, injectedMs }) =>
-      injectedMs === undefined ? [] : [` The injection of window ${number} began at ${seconds(injectedMs)}.`],
+      injectedMs === undefined || injectedMs > fromMs
+        ? []
+        : [` The injection of window ${number} began at ${seconds(injectedMs)}.`],
     )
     .join('');
   const others = around.filter((window) => !needed.includes(window));
@@ -76,7 +79,7 @@ function timeSentence({ fromMs, toMs }: Span, windows: readonly WindowFacts[], n
 }
 
 function windowText(window: WindowFacts): string {
-  return `window ${window.number} (${faultWords(window)}, ${seconds(window.startMs)} to ${seconds(window.endMs)})`;
+  return `window ${window.number} (${faultWords(window)}, ${seconds(windowStartMs(window))} to ${seconds(window.endMs)})`;
 }
 
 function seconds(ms: number): string {
