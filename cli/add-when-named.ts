@@ -11,6 +11,7 @@ const modules: Readonly<Record<string, () => Promise<Add>>> = {
   nightly: async () => (await import('./nightly.ts')).addNightly,
   quorum: async () => (await import('./quorum/commands.ts')).addQuorum,
   replay: async () => (await import('./simulation/commands.ts')).addReplay,
+  retest: async () => (await import('./simulation/retest.ts')).addRetest,
   run: async () => (await import('./run-options.ts')).addRun,
   shrink: async () => (await import('./simulation/commands.ts')).addShrink,
   systems: async () => (await import('./systems/commands.ts')).addSystems,

@@ -72,6 +72,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('hunt').description('try random workloads and faults until a run fails');
   program.command('replay').description('repeat a run, and say whether it fails again');
   program.command('shrink').description('reduce a failing run to a small one that still fails');
+  program.command('retest').description('say whether a change of your program has fixed a simulated failure');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.commandsGroup('Results and examples:');
   program.command('check').description('check a stored run or a history file');

@@ -42,6 +42,10 @@ export type SystemProfile = Readonly<{
   isBundled?: boolean;
   /** The directory of the stored run from which the plan comes; absent: the plan is new. */
   repeats?: string;
+  /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
+  earlierFiles?: Readonly<Record<string, string>>;
+  /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
+  hasNewImages?: boolean;
   /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
   version?(): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */

@@ -31,6 +31,8 @@ export type SimulationRequest = Readonly<{
   shown: readonly string[];
   /** The real paths of unpacked images, and of what containers mount. Programs never see them, so the controller knows only their keys. */
   sources: Readonly<Record<string, string>>;
+  /** Files that are shown in place of the real ones, or of missing ones, by the real path (default: none). */
+  earlierFiles?: Readonly<Record<string, string>>;
   /** What the command has prepared for the controller. */
   prepared: unknown;
   /** The file for the trace, in `directory`. */

@@ -6,4 +6,5 @@ export { loadSystem, systemNamed, systemOptions } from './load-system.ts';
 export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';
 export type { FindingReport } from './reproduce-finding.ts';
+export { retestedSystems, type SystemChange } from './retested-systems.ts';
 export { FindingUnavailable, tryFinding } from './try-finding.ts';

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
 import { firstDifference, relocatedPath } from '#simulator';
+import { programsOf } from './kept-programs.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 import { modelOf, readSimulationRecord, type SimulationRecord } from './simulation-record.ts';
 
@@ -50,6 +51,22 @@ export function changedInputs(one: RunFiles, other: RunFiles, commit: string | n
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
+  ];
+}
+
+/** The images, files and definition in which the programs of two simulated runs differ, in words. */
+export function changedPrograms(one: RunFiles, other: RunFiles): readonly string[] {
+  const [before, now] = [recordOf(one), recordOf(other)];
+  const [was = {}, is = {}] = [relocatedFiles(before, now), now.files].map((files) =>
+    Object.fromEntries(programsOf({ files })),
+  );
+  const images = changedImages(one, other);
+  return [
+    ...(images.length === 0
+      ? []
+      : [images.length === 1 ? images.join() : `the images of ${images.length} containers have changed`]),
+    ...changedHashes(was, is, 'read').map((change) => `the file ${change}`),
+    ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
   ];
 }
 

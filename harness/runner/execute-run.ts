@@ -2,8 +2,10 @@ import { NoRoute, OperatingError, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
+import { keepPrograms } from '../run/kept-programs.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { openRun, type RunFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { environmentNamed, faultsOfPlan } from './environment-named.ts';
 import { isSupervised, superviseRun } from './supervise-run.ts';
@@ -42,7 +44,11 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     await (isSupervised(test) ? superviseRun(run, execution) : testCluster(run, execution));
     observe({ kind: 'phase', phase: 'judge' });
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
-    return { files, judgement: await judgeRun({ files, plan, profile }, limits) };
+    const judgement = await judgeRun({ files, plan, profile }, limits);
+    const record =
+      judgement.verdict === 'invalid' && profile.earlierFiles === undefined ? readSimulationRecord(files) : null;
+    if (record !== null) await keepPrograms(record);
+    return { files, judgement };
   } catch (error) {
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
     throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {

@@ -64,7 +64,8 @@ export async function superviseRun(
   const folders = { home: homeFolder(), project: place?.project ?? null };
   const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
   const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
-  const variables = variablesOf(unpacked, folders, stored);
+  const { earlierFiles } = profile;
+  const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, stored);
   const args = [
     // One thread and one seed, so that the clients repeat too.
     '--single-threaded',
@@ -85,10 +86,15 @@ export async function superviseRun(
     {
       seed: plan.seed,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
-      ...(await simulatedHosts(system, { files, repeats: profile.repeats, signal: AbortSignal.any([stop, abandon]) })),
+      ...(await simulatedHosts(system, {
+        files,
+        repeats: profile.hasNewImages === true ? undefined : profile.repeats,
+        signal: AbortSignal.any([stop, abandon]),
+      })),
       directory: files.directory,
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],
+      ...(earlierFiles !== undefined && { earlierFiles }),
       trace: basename(files.trace),
       controller: {
         file: process.execPath,

@@ -5,5 +5,6 @@ export type { RepeatableRun } from './plan-search.ts';
 export { replayedPlanText, replayPlan } from './replay-plan.ts';
 export { replayedSimulationText, replaySimulation } from './replay-simulation.ts';
 export { replayUntil, stoppedReplayText } from './replay-until.ts';
+export { type ChangedSystem, retest, retestedText, usualSeeds } from './retest.ts';
 export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';
 export { nothingTried, triedLines, triedTogether } from './tried.ts';

@@ -75,7 +75,7 @@ export function planSearch(
 }
 
 /** A few listed operations are too little evidence for the verdict `valid`, but they can show that a failure is gone. */
-function hasPassedChecks({ verdict, facts }: Judgement): boolean {
+export function hasPassedChecks({ verdict, facts }: Judgement): boolean {
   const isSound = facts.contradictions.length === 0 && facts.ops.ok > 0;
   return verdict !== 'invalid' && isSound && facts.verdicts.every((one) => one.verdict.kind === 'valid');
 }

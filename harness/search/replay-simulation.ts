@@ -99,7 +99,7 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
       : [
           'Inputs that differ:',
           ...changes,
-          'Restore them to repeat the stored run. To test a fix, use "hunt": a changed program makes another run of each seed.',
+          'Restore them to repeat the stored run. To test a fix, use "retest": a changed program makes another run of each seed.',
         ];
   return [...differenceLines(difference, ['stored', 'new']), ...causes];
 }

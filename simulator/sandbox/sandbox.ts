@@ -9,6 +9,7 @@ import { machineFiles } from '../machine/machine-files.ts';
 import { nodePlaces, packagesFolder, places } from '../places.ts';
 import type { SimulationRequest } from '../protocol.ts';
 import { projectLevels } from '../user-folders.ts';
+import { showEarlierFiles } from './earlier-files.ts';
 import { bindDirectory, mountMemory } from './mounts.ts';
 
 const O_PATH = 0x200000;
@@ -16,9 +17,10 @@ const F_SETFD = 2;
 const FD_CLOEXEC = 1;
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
-export function prepareSandbox({ directory, folders, nodes, networks }: SimulationRequest): void {
+export function prepareSandbox({ directory, folders, nodes, networks, earlierFiles = {} }: SimulationRequest): void {
   if (process.pid !== 1) throw new Error('the supervisor has to be the first process of its own namespaces');
   process.umask(0o022);
+  showEarlierFiles(earlierFiles);
   const shown = [
     [directory, places.run],
     [folders.home, places.home],

@@ -1,0 +1,66 @@
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
+import { askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
+import { exitStatus } from '#harness/judge';
+import { runFiles } from '#harness/run';
+import { retest, retestedText, usualSeeds } from '#harness/search';
+import { retestedSystems, type SystemChange } from '#systems';
+import { jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
+import { printResult } from '../print.ts';
+import { terminalRunner } from '../terminal-runner.ts';
+
+type RetestOptions = SystemChange &
+  Readonly<{ seeds?: string; timeLimit: string; workers?: string; store: string; json?: boolean }>;
+
+/** Adds options and the action to the `retest` command. */
+export function addRetest(command: Command, end: (status: number) => void): void {
+  command
+    .argument('<run>', 'directory of a failing simulated run, such as store/latest or a result of "shrink"')
+    .option('--system <file>', 'definition of the new program (default: that of the run, as it is now)')
+    .option(
+      '--set <key=value>',
+      'a setting of the new program; can be given several times',
+      (one: string, others: readonly string[] = []) => [...others, one],
+    )
+    .option('--image <name>', 'image of the new program')
+    .option(
+      '--seeds <n>',
+      `number of seeds (default: ${usualSeeds}; more if the old program fails rarely, fewer if the new one fails)`,
+    )
+    .option(
+      '--time-limit <time>',
+      'time limit, in seconds or such as 2m; the seeds that have ended by then count',
+      '10m',
+    )
+    .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
+    .option('--store <dir>', storeHelp, storeDefault)
+    .option('--json', jsonHelp)
+    .addHelpText('after', retestHelp)
+    .action(async (run: string, options: RetestOptions) => end(await retestCommand(run, options)));
+}
+
+async function retestCommand(directory: string, options: RetestOptions): Promise<number> {
+  const { store } = options;
+  const seeds = options.seeds === undefined ? null : wholeNumber('--seeds', options.seeds, 1, 1_000_000);
+  const timeLimitMs = durationMs('--time-limit', options.timeLimit, { bare: 'seconds' });
+  const workers = askedWorkers(options.workers);
+  if (!existsSync(runFiles(directory).plan))
+    throw new UsageError(`${directory} is not the directory of a run; give one such as store/latest.`);
+  const { run, changed } = await retestedSystems(directory, options);
+  using runner = terminalRunner(store, {
+    stopping: 'stopping: the seeds that have ended are the result',
+    isQuiet: true,
+  });
+  const result = await retest(run, changed, { runner, store, seeds, timeLimitMs, workers });
+  printResult(options, result, () => retestedText(result));
+  return exitStatus[result.verdict];
+}
+
+const retestHelp = `
+A changed program makes another run of each seed, so one replay proves no fix. This command runs the plan under many seeds,
+on the program that failed and on the one that is there now. Rebuild in place: your cache has the old program.
+A failing run of the new program stays in STORE/tries.
+
+Exit status: 0 the failure is gone, 1 the new program fails, in the same way or another, 2 the old program fails too rarely
+to tell or the new one serves less, 254 wrong usage, nothing has changed or the old program is gone, 255 Ballotproof itself failed.
+Example: ballotproof retest store/latest`;

@@ -1,0 +1,42 @@
+import { hash } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { keepPrograms, keptProgram } from './kept-programs.ts';
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'kept-programs-'));
+  vi.stubEnv('XDG_CACHE_HOME', folder);
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** Writes a file for each text, and returns the inputs of a run that has read them. */
+function inputs(...texts: readonly string[]): { files: Record<string, string> } {
+  for (const text of texts) writeFileSync(join(folder, text), text);
+  return { files: Object.fromEntries(texts.map((text) => [join(folder, text), hash('sha256', text)])) };
+}
+
+test('a file is kept only if it is still the one that ran', async () => {
+  const record = inputs('same', 'rebuilt');
+  writeFileSync(join(folder, 'rebuilt'), 'new');
+  await keepPrograms(record);
+  expect(readFileSync((await keptProgram(hash('sha256', 'same'))) ?? '', 'utf8')).toBe('same');
+  expect(await keptProgram(hash('sha256', 'rebuilt'))).toBeNull();
+});
+
+test('the cache does not outgrow its limit', async () => {
+  const texts = ['a', 'b', 'c', 'd', 'e', 'f'];
+  await keepPrograms(inputs(...texts), 4);
+  const kept = await Promise.all(texts.map((text) => keptProgram(hash('sha256', text))));
+  expect(kept.filter((path) => path !== null)).toHaveLength(4);
+});
+
+test('the hash in a run cannot name another file', async () => {
+  await keepPrograms(inputs('key'));
+  expect(await keptProgram('../../key')).toBeNull();
+});

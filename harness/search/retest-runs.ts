@@ -1,0 +1,86 @@
+import { join } from 'node:path';
+import { readHistory } from '#checker';
+import { errorLine, OperatingError, UsageError } from '#foundation';
+import { triesFolder } from '../environments/left-overs/index.ts';
+import type { PlannedTest } from '../plan/tested-system.ts';
+import type { RunEvent } from '../run/run-event.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { fingerprintOf, hasPassedChecks, type SearchPlace } from './plan-search.ts';
+import { removeRun } from './remove-run.ts';
+import type { ServedAttempt } from './retest-verdict.ts';
+
+/** `cost`: grows with the CPU time of the run, but is the same on every machine. */
+export type RetestAttempt = ServedAttempt & Readonly<{ cost: number }>;
+
+/** Starting and judging a run takes about as long as this many system calls. */
+const callsOfStart = 20_000;
+
+/** Runs the simulations of a retest, and owns their directories: when it is disposed, it removes all that were not kept. */
+export class RetestRuns implements Disposable {
+  readonly #place: Required<Omit<SearchPlace, 'tries'>>;
+  readonly #owned = new Set<string>();
+
+  constructor(place: Required<Omit<SearchPlace, 'tries'>>) {
+    this.#place = place;
+  }
+
+  get isOver(): boolean {
+    return this.#place.runner.stop.aborted || this.#place.deadline.aborted;
+  }
+
+  /** Null: it was interrupted. `mustStart`: a refusal is thrown, and not counted as `unknown`. @throws UsageError */
+  async once(test: PlannedTest, unwanted: AbortSignal, mustStart: boolean = false): Promise<RetestAttempt | null> {
+    const { runner, store, deadline } = this.#place;
+    const abandon = AbortSignal.any([deadline, unwanted, runner.stop]);
+    if (abandon.aborted) return null;
+    const startMs = performance.now();
+    const observe = (event: RunEvent): void => {
+      if (event.kind === 'opened') this.#owned.add(event.directory);
+    };
+    try {
+      const { judgement, results, files } = await runner.run(test, {
+        store: join(store, triesFolder),
+        abandon,
+        observe,
+      });
+      if (abandon.aborted) return null;
+      const served: Record<string, number> = {};
+      for (const { type, f } of (await readHistory(files.history)).ops)
+        if (type === 'ok') served[f] = (served[f] ?? 0) + 1;
+      // A short plan is too little evidence for `valid`, but it can show that a failure is gone.
+      const { final } = judgement.facts;
+      const hasPassed = hasPassedChecks(judgement) && (final === null || final.ok === final.wanted);
+      return {
+        verdict: hasPassed ? 'valid' : results.verdict,
+        sentence: results.sentence,
+        fingerprint: fingerprintOf(judgement),
+        directory: files.directory,
+        tookMs: performance.now() - startMs,
+        served,
+        cost: callsOfStart + (readSimulationRecord(files)?.calls ?? 0),
+      };
+    } catch (error) {
+      if (abandon.aborted) return null;
+      if (!(error instanceof OperatingError) || (mustStart && error instanceof UsageError)) throw error;
+      const tookMs = performance.now() - startMs;
+      return {
+        verdict: 'unknown',
+        sentence: errorLine(error),
+        fingerprint: null,
+        directory: null,
+        tookMs,
+        served: {},
+        cost: callsOfStart,
+      };
+    }
+  }
+
+  /** Keeps or removes a run now. */
+  settle(directory: string | null, isKept: boolean): void {
+    if (directory !== null && this.#owned.delete(directory) && !isKept) removeRun(directory, this.#place.runner.say);
+  }
+
+  [Symbol.dispose](): void {
+    for (const directory of this.#owned) this.settle(directory, false);
+  }
+}

@@ -1,0 +1,89 @@
+import type { VerdictKind } from '#checker';
+import { counted } from '#foundation';
+import type { Attempt } from './search.ts';
+import { outcomeOf, type Tally, tallyOf } from './tally.ts';
+
+/** `served`: the operations that succeeded, by function. */
+export type ServedAttempt = Attempt & Readonly<{ served: Readonly<Record<string, number>> }>;
+
+/** The runs of one seed on the old and the new program. */
+export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;
+
+export type RetestVerdict = Readonly<{
+  verdict: VerdictKind;
+  outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'too-rare';
+  sentence: string;
+  before: Tally;
+  now: Tally;
+}>;
+
+/**
+ * If a change has no effect, a seed that fails on only one program is as likely to fail on the new one. So this many fail only on the old
+ * one by a chance of 1 in 128, wherever the search stops.
+ */
+export const curedMin = 7;
+
+/** Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. */
+export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fingerprint: string): RetestVerdict {
+  const [before, now] = [
+    tallyOf(
+      pairs.map((pair) => pair.before),
+      fingerprint,
+    ),
+    tallyOf(
+      pairs.map((pair) => pair.now),
+      fingerprint,
+    ),
+  ];
+  const counts = `failed ${before.same} of ${before.tries} before, ${now.same} of ${now.tries} now`;
+  const ended = (verdict: VerdictKind, outcome: RetestVerdict['outcome'], sentence: string): RetestVerdict => ({
+    verdict,
+    outcome,
+    sentence,
+    before,
+    now,
+  });
+  const ofFirst = first === null ? null : outcomeOf(first, fingerprint);
+  if (now.same > 0) return ended('invalid', 'still-fails', `it still fails: ${counts}`);
+  if (ofFirst === 'same')
+    return ended(
+      'invalid',
+      'still-fails',
+      `it still fails, with the stored plan and seed${pairs.length === 0 ? '' : `; other seeds ${counts}`}`,
+    );
+  if (now.other > 0 || ofFirst === 'other')
+    return ended(
+      'invalid',
+      'fails-otherwise',
+      `the new program fails in another way${pairs.length === 0 ? '' : `; in the stored way it ${counts}`}`,
+    );
+  const loss = lostService(pairs, before, now);
+  if (loss !== null) return ended('unknown', 'serves-less', `${counts}, but ${loss}`);
+  const cured = pairs.filter(
+    (pair) => outcomeOf(pair.before, fingerprint) === 'same' && pair.now.verdict === 'valid',
+  ).length;
+  if (cured >= curedMin) return ended('valid', 'fixed', `the failure is gone: ${counts}`);
+  return ended(
+    'unknown',
+    'too-rare',
+    `the old program fails too rarely to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured} did`,
+  );
+}
+
+/** A program that serves nobody never gives a wrong answer. Null: the new one serves about as well as the old one. */
+function lostService(pairs: readonly Pair[], before: Tally, now: Tally): string | null {
+  // A run that failed before may have been `unknown` without its failure. The margins are two standard deviations.
+  const excused = before.unknown + before.same + before.other;
+  const isMore = (many: number, few: number): boolean => many - few > 2 * Math.sqrt(many + few);
+  const isMostlyUnknown = now.unknown > now.tries / 2 && isMore(now.unknown, before.unknown);
+  if (isMostlyUnknown || isMore(now.unknown, excused))
+    return `${counted(now.unknown, 'run')} of the new program ended unknown, and ${before.unknown} of the old one`;
+  const total = (side: keyof Pair, f: string): number =>
+    pairs.reduce((sum, pair) => sum + (pair[side].served[f] ?? 0), 0);
+  for (const f of new Set(pairs.flatMap((pair) => Object.keys(pair.before.served)))) {
+    const [was, is] = [total('before', f), total('now', f)];
+    if (is < was / 2 && isMore(was, is))
+      return `"${f}" succeeded ${counted(was, 'time')} before, and only ${counted(is, 'time')} now`;
+  }
+  return null;
+}

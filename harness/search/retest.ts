@@ -1,0 +1,215 @@
+import { existsSync } from 'node:fs';
+import { counted, shellQuoted, UsageError, visibleText } from '#foundation';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { PlannedTest } from '../plan/tested-system.ts';
+import { changedPrograms } from '../run/run-difference.ts';
+import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { readPlan } from '../run/stored-run.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
+import { earlierProgram } from './earlier-program.ts';
+import { inOrder, type Job } from './in-order.ts';
+import { type RepeatableRun, storedFingerprint } from './plan-search.ts';
+import { type NamedPlan, retestPlans } from './retest-plans.ts';
+import { type RetestAttempt, RetestRuns } from './retest-runs.ts';
+import { type Pair, type RetestVerdict, retestVerdict } from './retest-verdict.ts';
+import type { ShrunkPlan } from './shrink-plan.ts';
+import { attemptText, outcomeOf } from './tally.ts';
+
+/** The system after a change. `changes`: what the user has named, such as a setting, in words. */
+export type ChangedSystem = Readonly<{ open: RepeatableRun['open']; changes: readonly string[] }>;
+
+/** `seeds` null: at least `usualSeeds`, and then until there is an answer. */
+export type RetestPlace = Readonly<{
+  runner: TestRunner;
+  store: string;
+  seeds: number | null;
+  timeLimitMs: number;
+  workers: number;
+}>;
+
+/** The output of `retest --json`. */
+export type Retested = RetestVerdict &
+  Readonly<{
+    version: 1;
+    /** The differences between the programs, in words. */
+    changed: readonly string[];
+    /** The plan that the counts belong to, in words; null: only the stored seed has run. */
+    plan: string | null;
+    /** Whether Ctrl-C or the time limit has ended it. */
+    isCutShort: boolean;
+    /** The run of the new program that explains the verdict; null: there is none. */
+    kept: Readonly<{ sentence: string; directory: string }> | null;
+  }>;
+
+export const usualSeeds = 100;
+/** The choice of a plan ends when one has failed this often, or after this share of the time or this many runs. */
+const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
+const changesShownMax = 5;
+
+type Retest = RetestPlace &
+  Readonly<{ runs: RetestRuns; fingerprint: string; old: RepeatableRun['open']; say: (line: string) => void }>;
+
+/** Runs the plan of a failing simulated run under other seeds, on the program that it had and on the changed one. @throws UsageError */
+export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, place: RetestPlace): Promise<Retested> {
+  const { files, plan } = run;
+  const { runner, store, seeds, timeLimitMs, workers } = place;
+  const [fingerprint, record] = [storedFingerprint(files), readSimulationRecord(files)];
+  if (fingerprint === null || record === null)
+    throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
+  const earlierFiles = await earlierProgram(files, record, (await run.open(plan)).profile);
+  const old = async (one: RunPlan): Promise<PlannedTest> => withProfile(await run.open(one), { earlierFiles });
+  const current = async (one: RunPlan): Promise<PlannedTest> =>
+    withProfile(await changedSystem.open(one), { hasNewImages: true });
+  using runs = new RetestRuns({
+    runner,
+    store,
+    deadline: AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1))),
+  });
+  const say = (line: string): void => runner.say(visibleText(line));
+  const context: Retest = { ...place, runs, fingerprint, old, say };
+
+  // Only a run tells which files and images the new program has.
+  const first = await runs.once(await current(plan), runner.stop, true);
+  const changed = [
+    ...changedSystem.changes,
+    ...(first?.directory == null ? [] : changedPrograms(files, runFiles(first.directory))),
+  ];
+  if (first?.directory != null && changed.length === 0)
+    throw new UsageError(
+      `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
+    );
+  if (first !== null) say(`the stored seed on the new program: ${attemptText(first, fingerprint)}`);
+
+  const pairs: Pair[] = [];
+  const hasAnswer = (): boolean => {
+    const { outcome } = retestVerdict(first, pairs, fingerprint);
+    return seeds === null
+      ? outcome === 'still-fails' || (pairs.length >= usualSeeds && outcome !== 'too-rare')
+      : pairs.length >= seeds;
+  };
+  // Of each outcome, the first run of the new program stays until the end.
+  const examples = new Map(first === null ? [] : [[outcomeOf(first, fingerprint), first]]);
+  const chosen =
+    hasAnswer() || runs.isOver ? null : await likeliestPlan(retestPlans(plan, planBeforeShrinking(files)), context);
+  function* jobs(one: RunPlan): Iterator<Job<readonly [number, RetestAttempt | null, RetestAttempt | null]>> {
+    for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
+      const seeded = { ...one, seed: laterSeed(plan, choice.runsMax + count) };
+      yield async (unwanted) => [
+        seeded.seed,
+        await runs.once(await old(seeded), unwanted),
+        await runs.once(await current(seeded), unwanted),
+      ];
+    }
+  }
+  for await (const [seed, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
+    if (before === null || now === null) break;
+    pairs.push({ before, now });
+    const outcome = outcomeOf(now, fingerprint);
+    runs.settle(before.directory, false);
+    if (examples.has(outcome)) runs.settle(now.directory, false);
+    else examples.set(outcome, now);
+    const failed = (side: keyof Pair): number =>
+      pairs.filter((pair) => outcomeOf(pair[side], fingerprint) === 'same').length;
+    if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
+      say(
+        `seed ${seed}: failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now${outcome === 'other' ? `; the new program ${attemptText(now, fingerprint)}` : ''}`,
+      );
+    if (hasAnswer()) break;
+  }
+
+  const verdict = retestVerdict(first, pairs, fingerprint);
+  const shown =
+    examples.get('same') ??
+    examples.get('other') ??
+    (verdict.verdict === 'valid' ? undefined : examples.get('unknown'));
+  runs.settle(shown?.directory ?? null, true);
+  const kept = shown?.directory == null ? null : { sentence: shown.sentence, directory: shown.directory };
+  return { version: 1, ...verdict, changed, plan: chosen?.name ?? null, isCutShort: !hasAnswer(), kept };
+}
+
+/**
+ * The plan with which the old program fails most often for its CPU time. Each plan gets about the same time. The seeds are not used again, so
+ * the choice does not favour the new program. If none fails, it is the last plan, which is the least special.
+ */
+async function likeliestPlan(
+  plans: readonly NamedPlan[],
+  { runs, old, fingerprint, workers, timeLimitMs, seeds, say }: Retest,
+): Promise<NamedPlan | null> {
+  const scores = plans.map((named) => ({ named, begun: 0, ended: 0, failed: 0, cost: 0 }));
+  type Score = (typeof scores)[number];
+  const endMs = performance.now() + timeLimitMs * choice.timeShare;
+  const spent = ({ begun, ended, cost }: Score): number =>
+    ended === 0 ? begun * Number.MAX_SAFE_INTEGER : (begun * cost) / ended;
+  function* jobs(): Iterator<Job<readonly [Score, RetestAttempt | null]>> {
+    for (let count = 1; count <= Math.min(choice.runsMax, seeds ?? choice.runsMax); count++) {
+      const score = scores.reduce((least, other) => (spent(other) < spent(least) ? other : least));
+      const { plan } = score.named;
+      score.begun += 1;
+      yield async (unwanted) => [
+        score,
+        await runs.once(await old({ ...plan, seed: laterSeed(plans[0]?.plan ?? plan, count) }), unwanted),
+      ];
+    }
+  }
+  if (plans.length === 1) return plans[0] ?? null;
+  say(`trying ${counted(plans.length, 'plan')} on the old program`);
+  for await (const [score, attempt] of inOrder(jobs(), workers)) {
+    if (attempt === null) return null;
+    runs.settle(attempt.directory, false);
+    score.ended += 1;
+    score.cost += attempt.cost;
+    if (outcomeOf(attempt, fingerprint) === 'same') score.failed += 1;
+    if (score.failed >= choice.failures || performance.now() > endMs) break;
+  }
+  for (const { named, failed, ended } of scores) say(`  ${named.name}: failed ${failed} of ${counted(ended, 'time')}`);
+  const rate = ({ failed, cost }: Score): number => failed / Math.max(1, cost);
+  return scores.reduce((best, other) => (rate(other) >= rate(best) ? other : best)).named;
+}
+
+/** Far from the stored seed, because `hunt` and `shrink` have selected among its neighbours. */
+function laterSeed({ seed }: RunPlan, count: number): number {
+  return (seed + 1_000_000 + count) % 2 ** 31;
+}
+
+/** Null: the run is no result of `shrink`, or the run that was shrunk is gone. */
+function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
+  const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
+  return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
+}
+
+function withProfile(test: PlannedTest, more: Partial<PlannedTest['profile']>): PlannedTest {
+  return { ...test, profile: { ...test.profile, ...more } };
+}
+
+export function retestedText({
+  verdict,
+  outcome,
+  sentence,
+  before,
+  now,
+  changed,
+  plan,
+  isCutShort,
+  kept,
+}: Retested): string {
+  const more = changed.length - changesShownMax;
+  const apart = (what: string, count: 'other' | 'unknown'): readonly string[] =>
+    before[count] + now[count] === 0 ? [] : [`${what}: ${before[count]} before, ${now[count]} now.`];
+  const lines = [
+    `${verdict.toUpperCase()}: ${sentence}.`,
+    ...(kept === null ? [] : [`  ${kept.sentence}`]),
+    ...apart('Failed in another way', 'other'),
+    ...apart('Ended unknown', 'unknown'),
+    ...(changed.length === 0
+      ? []
+      : [`Changes: ${[...changed.slice(0, changesShownMax), ...(more > 0 ? [`and ${more} more`] : [])].join('; ')}.`]),
+    ...(plan === null ? [] : [`Plan: ${plan}.`]),
+    ...(isCutShort ? [`Stopped early, after ${counted(now.tries, 'seed')}.`] : []),
+    ...(outcome === 'too-rare' ? [`Raise ${isCutShort ? '--time-limit' : '--seeds'}, or use "hunt".`] : []),
+    ...(kept === null
+      ? []
+      : [`Files: ${kept.directory}`, `Repeat: npx ballotproof replay ${shellQuoted(kept.directory)}`]),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
