@@ -46,6 +46,8 @@ export type SystemProfile = Readonly<{
   earlierFiles?: Readonly<Record<string, string>>;
   /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
   hasNewImages?: boolean;
+  /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
+  capture?: string;
   /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
   version?(): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */

@@ -33,6 +33,7 @@ every(lookEveryNs, lookOutside);
 every(60 * SECOND, () => memoryBytes.push(process.memoryUsage.rss()));
 trapOwnCpuid();
 const reason = run();
+const inspected = world.inspector?.close();
 for (const host of world.hosts) killProcesses([...host.processes.values()]);
 for (const host of world.hosts) host.log.save();
 for (const { disk } of world.nodes) disk?.save();
@@ -46,6 +47,7 @@ tellCommand({
   cpuMs: cpuMs(),
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
+  ...(inspected !== undefined && { inspected }),
   machine: { processor: seenProcessor, lowLimits },
   gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
 });

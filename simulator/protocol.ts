@@ -40,8 +40,33 @@ export type SimulationRequest = Readonly<{
   controller: Command;
   /** They never reach a log. */
   secrets: Secrets;
-  /** Ends all programs at this time since `Control.begin`; null: the controller decides. */
+  /** Ends all programs at this time since `Control.beginHistory`; null: the controller decides. */
   untilNs: number | null;
+  inspection?: Inspection;
+}>;
+
+/** What to find out about a run, which that does not change. */
+export type Inspection = Readonly<{
+  /** The file for its packets and other events, in `directory`. */
+  capture?: string | undefined;
+  /** Ends it like `untilNs`: at a write of a node to a socket, counted from 1; when a log gets a line; or at the first crash in `cores`. */
+  stop?:
+    | Readonly<{ kind: 'write'; number: number }>
+    | Readonly<{ kind: 'line'; node: string; line: number }>
+    | Readonly<{ kind: 'crash' }>
+    | undefined;
+  /** The nodes whose processes leave a core when they crash, and when the run is ended early. */
+  cores?: readonly string[] | undefined;
+}>;
+
+/** `folder`, in the run's directory, has the file `core`, and `root` with the program and its libraries. `crash`: how it was about to end. */
+export type Core = Readonly<{
+  node: string;
+  folder: string;
+  program: string;
+  isGo: boolean;
+  atNs: number;
+  crash: string | null;
 }>;
 
 /**
@@ -70,6 +95,8 @@ export type SimulationEnd = Readonly<{
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
+  /** Only with an inspection. Its times are those of the history. */
+  inspected?: Readonly<{ endNs: number; cores: readonly Core[] }>;
 }>;
 
 /**
@@ -130,6 +157,8 @@ export interface Control {
   begin(ports: Readonly<Record<string, readonly number[]>>, delaysMs: readonly (readonly number[])[]): void;
   /** Gives the clients new random bytes and process ids. So those that Node has used for loading code do not matter. */
   realign(): void;
+  /** Now is the time 0 of the history. */
+  beginHistory(): void;
   /** Passes a message to the command. */
   tell(message: unknown): void;
   /** From now on the controller gets these events of the nodes, and no others. */

@@ -3,6 +3,7 @@ import type { Exit, NodeEvent } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import type { Arguments } from '#simulator/tracer';
 import { Agenda } from './clock/agenda.ts';
+import { Inspector } from './inspection/inspector.ts';
 import { Host } from './machine/host.ts';
 import { Network } from './network/network.ts';
 import { places } from './places.ts';
@@ -43,6 +44,8 @@ export class World {
   readonly turns: Turns;
   readonly trace: Trace;
   readonly network: Network;
+  /** Null: nobody looks at the run. */
+  readonly inspector: Inspector | null;
   readonly nodes: readonly Host[];
   readonly clients: Host;
   /** The threads that wait in memory that processes share, by file and offset. */
@@ -63,6 +66,7 @@ export class World {
     this.nodes = request.nodes.map((name, index) => new Host(this, name, index));
     this.clients = new Host(this, clientsSender, this.nodes.length);
     this.network = new Network(this);
+    this.inspector = request.inspection === undefined ? null : new Inspector(this, request.inspection);
     this.control = controlOf(this);
   }
 

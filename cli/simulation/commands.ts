@@ -14,7 +14,7 @@ import {
   withSystemOptions,
 } from './hunt-system.ts';
 import { type ShrinkOptions, shrinkCommand, shrinkDefaults } from './shrink.ts';
-import { type PlanOptions, planDefaults, replayPlanCommand, storedPlan } from './stored-plan.ts';
+import { type InspectOptions, type PlanOptions, planDefaults, replayPlanCommand, storedPlan } from './stored-plan.ts';
 
 /** Adds options and the action to the `hunt` command. */
 export function addHunt(command: Command, end: (status: number) => void): void {
@@ -48,10 +48,18 @@ export function addReplay(command: Command, end: (status: number) => void): void
     .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
     .option(
       '--until <moment>',
-      'stop a simulated run at a time such as 12.4s (built-in node: after this event number)',
+      'stop a simulated run at a time such as 12.4s, at op=NUMBER, log=TEXT or NODE:LINE (built-in node: after this event number)',
+    )
+    .option(
+      '--core <node>',
+      'stop, and leave core files: of these nodes, at --until or at their first crash; or "answer", in the call that sends the wrong answer',
+    )
+    .option('--messages', 'add the messages of a simulated run to its page, as text, and as a capture for Wireshark')
+    .option(
+      '--around <what>',
+      'with --messages, the time that the page shows; built-in node: only events near an instance (3), a time (1200ms) or a node (n1)',
     );
   withSharedOptions(command)
-    .option('--around <what>', 'show only events near an instance (3), a time (1200ms) or a node (n1)')
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
     .option('--svg <file>', 'write the diagram as SVG')
@@ -59,9 +67,13 @@ export function addReplay(command: Command, end: (status: number) => void): void
     .action(async (run: string, options: ReplayOptions & PlanOptions) => end(await replayCommand(run, options)));
 }
 
-async function replayCommand(what: string, options: ReplayOptions & PlanOptions): Promise<number> {
+async function replayCommand(what: string, options: ReplayOptions & PlanOptions & InspectOptions): Promise<number> {
   const run = await storedPlan(findRun(what, options), 'replay', options.system);
   if (run !== null) return replayPlanCommand(run, options);
+  if (options.core !== undefined || options.messages !== undefined)
+    throw new UsageError(
+      '--core and --messages work only for simulated runs of a defined system. The built-in node has a diagram without them.',
+    );
   if (options.tries !== undefined) {
     throw new UsageError(
       '--tries works only for runs of a defined system; the built-in node is replayed exactly, once.',
@@ -132,7 +144,7 @@ A run of a defined system is run again --tries times, with its plan and the targ
 So is a shrunk plan of the built-in node on real nodes.
 A simulated run of a defined system is run once and compared with the stored run; the first difference is shown.
 Exit status: 1 it failed again, 0 it never did, 2 unknown.
-With --until it stops at that time of the history, and leaves the files and logs of the nodes in STORE/moments.
+With --until or --core it stops early, and leaves the files, logs and cores of the nodes in STORE/moments.
 Exit status: 0 it was the same run up to then, 2 it was not.
 
 The built-in node repeats exactly. A simulated run is repeated and compared byte by byte;
@@ -140,7 +152,8 @@ with --until up to that event, and without a verdict.
 A run on processes or containers is repeated for each node separately, without a diagram.
 Exit status: 0 no violation (processes, containers: every node matched the record), 1 a violation, 2 it differs from the record,
 254 wrong usage, 255 Ballotproof itself failed.
-Example: ballotproof replay store/latest
+Example: ballotproof replay store/latest --messages
+Example: ballotproof replay store/latest --core answer
 Example: ballotproof replay testdata/directed/10-no-k2a.json --around 1`;
 
 const shrinkHelp = `

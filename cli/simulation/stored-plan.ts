@@ -3,9 +3,11 @@ import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber 
 import { exitStatus } from '#harness/judge';
 import { writeJson } from '#harness/run';
 import {
+  messageLines,
   type RepeatableRun,
   replayedPlanText,
   replayedSimulationText,
+  replayMessages,
   replayPlan,
   replaySimulation,
   replayUntil,
@@ -19,6 +21,9 @@ import { terminalRunner } from '../terminal-runner.ts';
 
 /** The options of `replay` and `shrink` for plans. */
 export type PlanOptions = Readonly<{ system?: string; tries?: string; store: string; json?: boolean }>;
+
+/** The options of `replay` that look into a simulated run. */
+export type InspectOptions = Readonly<{ until?: string; core?: string; messages?: boolean; around?: string }>;
 
 export const planDefaults = { tries: '5', timeLimit: '20m' } as const;
 
@@ -35,18 +40,36 @@ export async function storedPlan(
 }
 
 /** `replay` for a run of a defined system. Exit status 1: it failed again; 0: it never did; 2: unknown. */
-export async function replayPlanCommand(
-  run: RepeatableRun,
-  options: PlanOptions & Readonly<{ until?: string }>,
-): Promise<number> {
-  refuseOptions(options, ['around', 'all', 'svg'], 'only runs of the built-in node have diagrams');
-  if (!run.isSupervised) refuseOptions(options, ['until'], 'only runs with --environment sim repeat exactly');
-  if (options.until !== undefined) return replayUntilCommand(run, options.until, options);
+export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions & InspectOptions): Promise<number> {
+  const { until, core, messages, around } = options;
+  refuseOptions(options, ['all', 'svg'], 'only runs of the built-in node have these diagrams');
+  if (!run.isSupervised)
+    refuseOptions(options, ['until', 'core', 'messages', 'around'], 'only runs with --environment sim repeat exactly');
+  if (around !== undefined && messages !== true)
+    throw new UsageError('--around needs --messages for this run. Add it.');
+  const aroundMs = around === undefined ? undefined : durationMs('--around', around, { bare: 'seconds' });
+  const stopping = until === undefined ? (core === undefined ? null : '--core') : '--until';
+  const other = (['tries', 'messages'] as const).find((name) => name in options);
+  if (stopping !== null && other !== undefined) throw new UsageError(`${stopping} and --${other} cannot be combined.`);
+  if (messages === true && 'tries' in options) throw new UsageError('--messages and --tries cannot be combined.');
+  if (
+    (messages === true || core !== undefined) &&
+    Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0
+  )
+    say(
+      `the ${core === undefined ? 'messages' : 'cores'} may hold the secrets of the definition, so do not pass them on`,
+    );
+  if (stopping !== null) return replayUntilCommand(run, options);
   const place = placeOf({ ...(run.isSupervised && { tries: '1' }), ...options });
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',
     isQuiet: true,
   });
+  if (messages === true) {
+    const shown = await replayMessages(run, { ...place, runner }, aroundMs);
+    printResult(options, shown, () => replayedSimulationText(shown, shown.messages && messageLines(shown.messages)));
+    return exitStatus[shown.verdict];
+  }
   if (run.isSupervised) {
     const simulated = await replaySimulation(run, { ...place, runner });
     printResult(options, simulated, () => replayedSimulationText(simulated));
@@ -58,11 +81,9 @@ export async function replayPlanCommand(
 }
 
 /** Exit status 0: up to that time it was the stored run; 2: it was not. */
-async function replayUntilCommand(run: RepeatableRun, until: string, options: PlanOptions): Promise<number> {
-  if (options.tries !== undefined) throw new UsageError('--until and --tries cannot be combined.');
-  const untilMs = durationMs('--until', until, { bare: 'seconds' });
+async function replayUntilCommand(run: RepeatableRun, options: PlanOptions & InspectOptions): Promise<number> {
   using runner = terminalRunner(options.store, { stopping: 'stopping', isQuiet: true });
-  const stopped = await replayUntil(run, { runner, store: options.store, untilMs });
+  const stopped = await replayUntil(run, { runner, store: options.store, until: options.until, core: options.core });
   if (stopped === null) say('interrupted before that time; no files are kept');
   else printResult(options, stopped, () => stoppedReplayText(stopped));
   return stopped?.isSame === true ? exitStatus.valid : exitStatus.unknown;

@@ -47,6 +47,7 @@ export const entryGroups = [
   // These are embedded in a page.
   ['harness/report/page/browser.ts'],
   ['harness/report/page/log-browser.ts'],
+  ['harness/report/page/message-browser.ts'],
 ];
 
 /** This module resolves paths relative to itself, so it gets its own chunk, one level below `dist`. */

@@ -15,6 +15,7 @@ import { traitsOf } from '../plan/environment-traits.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
+import { writeMessages } from './messages/write-messages.ts';
 import { neededWindows } from './needed-windows.ts';
 import { logEvents } from './page/log-events.ts';
 import { overviewSvg } from './page/overview-svg.ts';
@@ -37,12 +38,13 @@ export type RunResults = Readonly<{
 
 /**
  * Writes `results.json` and `summary.txt` and returns both, and draws the run in `report.html` and `report.svg`. Explains an invalid
- * history in `violation.html` and the related files.
+ * history in `violation.html` and the related files. `aroundMs`: the time at which the page shows the messages, if the run has them.
  */
 export async function writeReport(
   run: Pick<JudgedRun, 'files' | 'profile'>,
   judgement: Judgement,
   commit: string | null,
+  aroundMs?: number,
 ): Promise<Readonly<{ results: RunResults; summary: string }>> {
   const { files, profile } = run;
   const { directory } = files;
@@ -59,13 +61,7 @@ export async function writeReport(
   const explained = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
   const explanation = explanationForms(explanations, explained?.verdict.anomaly);
   const violation = writeViolation(files, explanation);
-  // the page explains the first one, and zooms to it
-  const blamed = new Set(
-    explanations
-      .slice(0, 1)
-      .flatMap(operationsOf)
-      .map(({ invokeIndex }) => invokeIndex),
-  );
+  const blamed = blamedOperations(judgement);
   const { ops } = await readHistory(files.history);
   const observations = readObservations(files);
   const leaders = observations?.leaders ?? [];
@@ -75,17 +71,33 @@ export async function writeReport(
     exits: judgement.facts.unexpectedExits,
     isVirtual: traitsOf(judgement.plan.environment).isVirtual,
   });
+  const messages = await writeMessages(files, { ops, blamed, logs, aroundMs });
   const faults =
     judgement.verdict === 'invalid' ? faultContext(judgement.facts, data.operations, neededWindows(files)) : [];
   writeFileSync(
     files.report.html,
-    reportPage({ judgement, data, logs, faults, reproduce, explanation, drawing: drawingOf(run, judgement, ops) }),
+    reportPage({
+      judgement,
+      data,
+      logs,
+      messages,
+      faults,
+      reproduce,
+      explanation,
+      drawing: drawingOf(run, judgement, ops),
+    }),
   );
   writeFileSync(files.report.svg, overviewSvg(data).text);
   const summary = summaryText(judgement, { directory, reproduce, page: files.report.html, violation, faults });
   writeJson(files.results, results);
   writeFileSync(files.summary, summary);
   return { results, summary };
+}
+
+/** The positions of the invocations in the violation that the page explains, and zooms to. */
+export function blamedOperations({ facts }: Pick<Judgement, 'facts'>): ReadonlySet<number> {
+  const [first] = facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
+  return new Set(first === undefined ? [] : operationsOf(first).map(({ invokeIndex }) => invokeIndex));
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */

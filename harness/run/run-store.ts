@@ -20,6 +20,8 @@ export type RunFiles = Readonly<{
   images: string;
   /** Only in such a run, if they are small: copies of its definition and scripts. */
   project: string;
+  /** Only after `replay --messages` or `shrink`: what the simulator saw, as a list for people, and for Wireshark. */
+  messages: Readonly<{ capture: string; text: string; packets: string }>;
   /** The run as a page, and as a picture. */
   report: Readonly<{ html: string; svg: string }>;
   /** The explanation of an invalid history: a page, a picture and a minimal history. */
@@ -45,6 +47,7 @@ export function runFiles(directory: string): RunFiles {
     trace: inside('trace.gz'),
     images: inside('images.json'),
     project: inside('project'),
+    messages: { capture: inside('capture.gz'), text: inside('messages.txt'), packets: inside('packets.pcapng') },
     report: { html: inside('report.html'), svg: inside('report.svg') },
     violation: {
       html: inside('violation.html'),

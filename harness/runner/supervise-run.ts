@@ -6,6 +6,7 @@ import type { NemesisEvent } from '#nemesis';
 import {
   type Gap,
   homeFolder,
+  type Inspection,
   insidePath,
   outsidePath,
   places,
@@ -38,6 +39,9 @@ export type ControllerMessage =
   | Readonly<{ kind: 'events'; events: readonly RunEvent[] }>
   | Readonly<{ kind: 'failed'; isUsage: boolean; sentence: string }>;
 
+/** `untilMs`: a time of the history. */
+export type EarlyEnd = Pick<Inspection, 'stop' | 'cores'> & Readonly<{ untilMs?: number }>;
+
 /** A program did something that the supervisor does not simulate. */
 export class NotSimulated extends UsageError {}
 
@@ -47,14 +51,14 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
 }
 
 /**
- * Lets a supervised controller test the cluster, and stores the record of the simulation. `untilMs`: the time at which everything ends,
- * with the files as they are then.
+ * Lets a supervised controller test the cluster, and stores the record of the simulation. `early`: when everything ends, with the files as they
+ * are then.
  * @throws NotSimulated; the errors of the controller
  */
 export async function superviseRun(
   { files }: StoredRun,
   { plan, system, profile, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
-  untilMs: number | null = null,
+  early: EarlyEnd | null = null,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const unpacked = await unpack(system.name, system.process?.version, AbortSignal.any([stop, abandon]));
@@ -102,7 +106,10 @@ export async function superviseRun(
         env: controllerVariables({ ...variables, ...ofUpgrade }),
       },
       secrets: system.secrets ?? {},
-      untilNs: untilMs === null ? null : Math.round(untilMs * 1e6),
+      untilNs: early?.untilMs === undefined ? null : Math.round(early.untilMs * 1e6),
+      ...((early ?? profile.capture) !== undefined && {
+        inspection: { capture: profile.capture, stop: early?.stop, cores: early?.cores },
+      }),
     },
     { onMessage, stop, abandon },
   );
@@ -129,13 +136,13 @@ export async function superviseRun(
   const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
-  for (const [setting, version] of untilMs === null ? Object.entries(versions) : []) {
+  for (const [setting, version] of early === null ? Object.entries(versions) : []) {
     if (version === null || Object.keys(record.files).some((path) => path.startsWith(`${version.folder}/`))) continue;
     throw new UsageError(
       `--set ${setting}: ${system.name} ran no program of ${version.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
     );
   }
-  if (untilMs === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
+  if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
   if (place !== null) keepScripts(files, place, { system, seen: end.files, record });

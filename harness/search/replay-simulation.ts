@@ -72,13 +72,18 @@ export function isOfOtherVersion(files: RunFiles): boolean {
   return record !== null && modelOf(record) !== simulationModel;
 }
 
-export function replayedSimulationText({ verdict, sentence, runs, ...comparison }: ReplayedSimulation): string {
+/** `more`: further lines. */
+export function replayedSimulationText(
+  { verdict, sentence, runs, ...comparison }: ReplayedSimulation,
+  more: readonly string[] = [],
+): string {
   const last = runs.at(-1);
   const lines = [
     `${verdict.toUpperCase()}: ${sentence}.`,
     ...(last === undefined || last.verdict === 'valid' ? [] : [`  ${last.sentence}`]),
     ...comparisonLines(comparison),
     ...(last === undefined ? [] : [`Files: ${last.directory}`]),
+    ...more,
   ];
   return visibleText(`${lines.join('\n')}\n`);
 }

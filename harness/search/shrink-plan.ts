@@ -8,6 +8,7 @@ import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
 import { operationCount, planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
+import { addMessages, type MessageFiles, messageLines } from './replay-messages.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
 import { type Tally, tallyText } from './tally.ts';
@@ -30,6 +31,8 @@ export type ShrunkPlan = Readonly<{
   tally: Tally;
   /** A failing run of the smallest plan; null: there was none. */
   shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  /** Only in the output, for a simulated run without secrets. */
+  messages?: MessageFiles;
 }>;
 
 /** `window`: counted from 1. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
@@ -92,8 +95,15 @@ export async function shrinkPlan(
   writeJson(files.shrink, result);
   // The page and the summary say which faults are needed.
   const judged = readJson(files.results) as RunResults;
-  await writeReport({ files, profile: (await run.open(one)).profile }, judged, judged.commit);
-  return result;
+  const { profile, system } = await run.open(one);
+  await writeReport({ files, profile }, judged, judged.commit);
+  if (!run.isSupervised || runner.stop.aborted) return result;
+  if (Object.keys(system.secrets ?? {}).length > 0) {
+    runner.say('the messages may hold secrets, so only "replay --messages" writes them');
+    return result;
+  }
+  const messages = await addMessages({ ...run, files, plan: one }, place);
+  return messages === null ? result : { ...result, messages };
 }
 
 async function keptFaults(
@@ -139,7 +149,7 @@ function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
 }
 
 export function shrunkPlanText(
-  { fromSentence, before, after, isComplete, runs, tally, shrunk }: ShrunkPlan,
+  { fromSentence, before, after, isComplete, runs, tally, shrunk, messages }: ShrunkPlan,
   isExact = false,
 ): string {
   if (shrunk === null) {
@@ -159,6 +169,7 @@ export function shrunkPlanText(
     ...(faults.length === 0 ? ['Faults: no fault is needed.'] : ['Faults:', ...faults.map(faultLine)]),
     `Failure rate: ${tallyText(tally)}.`,
     `Files: ${directory}`,
+    ...(messages === undefined ? [] : messageLines(messages)),
     `Repeat: ${command}`,
   ];
   return visibleText(`${lines.join('\n')}\n`);

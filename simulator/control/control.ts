@@ -56,6 +56,8 @@ export class Controller implements ControlChannel {
   exited(host: Host, exit: Exit): void {
     const hasFailed = 'code' in exit ? exit.code !== 0 : !['SIGKILL', 'SIGTERM'].includes(exit.signal);
     if (hasFailed) this.#world.gaps.noteFailure(host);
+    if (hasFailed)
+      this.#world.inspector?.capture?.note(host, `ends with ${'code' in exit ? `status ${exit.code}` : exit.signal}`);
     if (host.root.isContainer) killProcesses([...host.processes.values()]);
     if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
     else this.#world.end ??= { kind: 'exited', exit };
@@ -77,6 +79,7 @@ function controlOf(world: World): Control {
     for (const thread of world.named(node).threads()) thread.setTimer();
     rescheduleTimers(world.named(node));
   };
+  const note = (node: string, text: string): void => world.inspector?.capture?.note(world.named(node), text);
   const executions = new Executions();
   const interferences: BegunInterference[] = [];
   return {
@@ -85,6 +88,9 @@ function controlOf(world: World): Control {
         for (const table of [network.tcp, network.udp]) table.assign(node, ports[node.name] ?? []);
         for (const to of world.nodes) network.route(node, to).extraNs = (delaysMs[index]?.[to.index] ?? 0) * MS;
       }
+    },
+    beginHistory: () => {
+      world.inspector?.beginHistory();
       if (request.untilNs !== null) agenda.after(request.untilNs, () => (world.end ??= { kind: 'until' }));
     },
     realign: () => {
@@ -99,6 +105,7 @@ function controlOf(world: World): Control {
     prepared: () => request.prepared,
     install: (node, container) => world.named(node).replaceRoot(new ImageRoot(world.named(node), container)),
     start: (node, command) => {
+      note(node, 'starts');
       network.plugIn(world.named(node));
       startProgram(world.named(node), command);
     },
@@ -107,6 +114,7 @@ function controlOf(world: World): Control {
     pathOf: (node, path) => world.named(node).root.outside(path, true),
     signal: (node, signal) => {
       const host = world.named(node);
+      if (host.processes.size > 0) note(node, `gets ${signal}`);
       const isForAll = !host.root.isContainer || ['SIGKILL', 'SIGSTOP', 'SIGCONT'].includes(signal);
       const processes = [...host.processes.values()].filter((process) => isForAll || process === host.main);
       if (signal === 'SIGKILL') killProcesses(processes);
@@ -144,10 +152,12 @@ function controlOf(world: World): Control {
     hits: (node) => world.named(node).rules.hits,
     announceHit: (node) => world.named(node).rules.announceHit(),
     losePower: (node, keepsNames) => {
+      note(node, 'loses power, and what it has not synced');
       world.named(node).root.loseMemory();
       return disk(node).losePower(keepsNames);
     },
     erase: (node) => {
+      note(node, 'loses all its data');
       world.named(node).replaceRoot(null);
       disk(node).erase();
     },

@@ -3,6 +3,7 @@ import { NativeBuffer, syscall } from '#simulator/tracer';
 import { Timer } from '../clock/agenda.ts';
 import { CALL, ERROR, MESSAGE, MS, POLL, pollNow, US } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
+import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { Address } from './addresses.ts';
 import type { PacketFate } from './connection-trouble.ts';
@@ -10,8 +11,14 @@ import { nextRetryNs, type Route } from './route.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
 import { type TimedConnection, Timeouts } from './timeouts.ts';
 
-/** `number` counts the packets for one end, in the order of their sending. */
-type Packet = { readonly number: number; readonly kind: PacketKind; atNs: number; data: Buffer };
+/** `number` counts the packets for one end, in the order of their sending. `captured`: its number in the capture. */
+type Packet = {
+  readonly number: number;
+  readonly kind: PacketKind;
+  atNs: number;
+  data: Buffer;
+  captured?: number | undefined;
+};
 
 /** So much unread data makes a unix socket unwritable, which is how a program sees a connect in progress. */
 const ballastBytes = 65_536;
@@ -93,9 +100,10 @@ export class ConnectionEnd implements TimedConnection {
   }
 
   /** Call it before each write of the program. */
-  noteWrite(): void {
+  noteWrite(thread: Thread): void {
     if (this.#hasWritten && this.host.world.network.route(this.host, this.peer.host).leavesAlone()) this.collect();
     this.#hasWritten = true;
+    thread.world.inspector?.atSend(thread, this);
   }
 
   /** Whether `hand` can take so many bytes now. Those that the program has written to its socket must go first. */
@@ -185,34 +193,41 @@ export class ConnectionEnd implements TimedConnection {
     const arriving = this.peer.#arriving;
     const [count, last] = [arriving.length, arriving.at(-1)];
     this.#hasWritten = false;
-    for (const segment of route.segmentsOf(data, count === 0)) this.#send('DATA', segment);
+    for (const [place, segment] of route.segmentsOf(data, count === 0).entries())
+      this.#send('DATA', segment, place > 0);
     if (last?.kind === 'DATA' && route.waitsForNext()) last.atNs = Math.max(last.atNs, arriving[count]?.atNs ?? 0);
   }
 
-  #send(kind: PacketKind, data: Buffer = nothing): void {
+  #send(kind: PacketKind, data: Buffer = nothing, continues = false): void {
     const { peer, host } = this;
-    const { agenda, network, trace } = host.world;
+    const { agenda, network, trace, inspector } = host.world;
     const atNs = agenda.nowNs + network.route(host, peer.host).delayNs(data.length, agenda.nowNs);
     trace.addPacket(host, peer.host, kind, data);
+    const captured = inspector?.capture?.packet(kind, [this, peer], data, {
+      write: inspector.lastWriteOf(this),
+      continues,
+    });
     peer.#arrivingBytes += data.length;
-    if (peer.#arriving.push({ number: ++peer.#lastQueued, kind, atNs, data }) === 1) agenda.set(peer.#timer, atNs);
+    if (peer.#arriving.push({ number: ++peer.#lastQueued, kind, atNs, data, captured }) === 1)
+      agenda.set(peer.#timer, atNs);
   }
 
   #deliver(): void {
     const { agenda, network } = this.host.world;
-    const route = network.route(this.peer.host, this.host);
+    const [route, capture] = [network.route(this.peer.host, this.host), this.host.world.inspector?.capture];
     for (let packet = this.#arriving[0]; packet !== undefined; packet = this.#arriving[0]) {
       if (packet.atNs > agenda.nowNs) return agenda.set(this.#timer, packet.atNs);
       if (packet.kind === 'SYN' && this.peer.#hasGivenUp()) return this.peer.#close();
       const fate = this.#fateOf(packet, route);
       this.isHeld = fate === 'hold';
       this.hasBeenHeld ||= this.isHeld;
-      if (this.isHeld) return;
+      if (this.isHeld) return capture?.fate(packet.captured, 'held');
       if (fate === 'reset-before') this.sever();
       // A listener with a full backlog ignores a SYN, as a cut link does.
       this.#isIgnored = packet.kind === 'SYN' && !this.isClosed && network.tcp.isBacklogFull(this);
       if (this.#isIgnored) this.#retryNs = Math.max(this.#retryNs, 500 * MS);
       if (!route.admits() || this.#isIgnored) {
+        if (!this.#isIgnored) capture?.fate(packet.captured, 'cut');
         this.peer.timeouts.noteStuck();
         this.#retryNs = nextRetryNs(this.#retryNs);
         return agenda.set(this.#timer, agenda.nowNs + this.#retryNs);
@@ -224,6 +239,8 @@ export class ConnectionEnd implements TimedConnection {
       this.host.noteNews();
       const size = packet.data.length;
       const left = this.#take(packet);
+      if (left === 0)
+        capture?.fate(packet.captured, this.isClosed && packet.data.length === size ? 'closed' : 'delivered');
       if (fate === 'reset-after') this.sever();
       this.#arrivingBytes -= size - left;
       this.#isFull = left > 0;

@@ -1,4 +1,6 @@
 /** The way of a UDP datagram. Nothing repairs what a link does to it. */
+import type { Endpoint } from '../inspection/capture.ts';
+import type { Fate } from '../inspection/capture-events.ts';
 import { ERROR } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -22,11 +24,19 @@ export function sendDatagram(thread: Thread, sender: Socket, datagram: Datagram)
     return;
   }
   const target = udp.hostAt(thread, to);
-  transmit({ from: host, to: target }, 'UDP', data, () => {
-    if (deliver(target, datagram) || sender.peer === null) return;
-    transmit({ from: target, to: host }, 'ICMP', nothing, () => {
-      if (hearsFrom(sender, to)) sender.inbox?.fail(ERROR.ECONNREFUSED);
-    });
+  const [here, there] = [
+    { host, address: from },
+    { host: target, address: to },
+  ];
+  world.inspector?.atSend(thread, here);
+  const refuse = (): boolean => {
+    if (hearsFrom(sender, to)) sender.inbox?.fail(ERROR.ECONNREFUSED);
+    return true;
+  };
+  transmit([here, there], 'UDP', data, () => {
+    if (deliver(target, datagram)) return true;
+    if (sender.peer !== null) transmit([there, here], 'ICMP', nothing, refuse);
+    return false;
   });
 }
 
@@ -34,14 +44,17 @@ export function multicastRefusal(thread: Thread): Error {
   return thread.refusal('uses multicast or broadcast, which is not simulated');
 }
 
-/** `arrive` runs for each copy that gets through. */
-function transmit(link: Readonly<{ from: Host; to: Host }>, kind: PacketKind, data: Buffer, arrive: () => void): void {
-  const { agenda, network, trace } = link.from.world;
-  const route = network.route(link.from, link.to);
-  trace.addPacket(link.from, link.to, kind, data);
-  if (!route.admits()) return;
+/** `arrive` runs for each copy that gets through, and returns whether a socket took it. */
+function transmit(ends: readonly [Endpoint, Endpoint], kind: PacketKind, data: Buffer, arrive: () => boolean): void {
+  const [{ host: from }, { host: to }] = ends;
+  const { agenda, network, trace, inspector } = from.world;
+  const route = network.route(from, to);
+  trace.addPacket(from, to, kind, data);
+  const captured = inspector?.capture?.packet(kind, ends, data, { write: inspector.lastWriteOf(ends[0]) });
+  const note = (fate: Fate): void => inspector?.capture?.fate(captured, fate);
+  if (!route.admits()) return note('cut');
   for (const delayNs of route.datagramDelaysNs(data.length, agenda.nowNs))
-    agenda.after(delayNs, () => route.admits() && arrive());
+    agenda.after(delayNs, () => note(route.admits() ? (arrive() ? 'delivered' : 'closed') : 'cut'));
 }
 
 /** Returns whether a socket is there. A connected one comes first. SO_REUSEPORT gives all datagrams of a sender to one socket. */

@@ -30,7 +30,8 @@ export const execCalls: Handlers = handlers({
 
 export const processCalls: Handlers = handlers({
   'clone fork vfork': ({ world, host }) => world.ids.prepare(host),
-  exit_group: (thread) => {
+  exit_group: (thread, { status }) => {
+    thread.world.inspector?.atExit(thread, status & 255);
     thread.mayEndOthers = true;
   },
   // The kernel would not report the end of the main thread before that of the others, so it ends last.

@@ -42,7 +42,14 @@ export const syncCalls: Handlers = handlers({
 export function sync(thread: Thread, disk: Disk | null, request: SyncRequest, result: number): void {
   if (disk === null) return thread.answer(result);
   thread.host.announce('sync');
-  const end = disk.cache.beginSync(request);
+  const [endSync, noteEnd] = [
+    disk.cache.beginSync(request),
+    thread.host.isNode ? thread.world.inspector?.capture?.sync(thread) : undefined,
+  ];
+  const end = (isDone: boolean): void => {
+    endSync(isDone);
+    noteEnd?.(isDone);
+  };
   const onEnd = (): void => end(false);
   const proceed = (): void =>
     thread.waitUntil({

@@ -44,6 +44,8 @@ export const writeCalls: Handlers = handlers({
     const target = thread.inspect(descriptor);
     if (datagramSocket(thread, target) !== null) return answerMissing(thread, 'sendfile with UDP', 'EINVAL');
     if (target?.isFile === true) writeFile(thread, target, null, size);
+    const end = thread.world.network.socketOf(target)?.end;
+    if (end) thread.world.inspector?.atSend(thread, end);
     if (target === null || answerError(thread, target, 'out') || !target.blocks) return;
     thread.waitUntil(streamWait(thread, target, 'out', () => thread.execute({ size: Math.min(size, sureBytes) })));
   },
@@ -92,7 +94,7 @@ function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev se
     const datagrams = datagramSocket(thread, target);
     if (datagrams !== null) return offset === null ? sendDatagrams(thread, datagrams) : thread.answer(-ERROR.ESPIPE);
     if (!target.isStream || answerError(thread, target, 'out')) return;
-    socket?.end?.noteWrite();
+    socket?.end?.noteWrite(thread);
     if (!target.blocks) return streams.add(thread.process, descriptor, socket);
     if ((flags & MESSAGE.DONT_WAIT) !== 0) return;
     const spans = spansOf(thread.memory, args);
@@ -109,7 +111,7 @@ function write(thread: Thread, args: Arguments<'write writev pwrite64 pwritev se
 function sendDirectly(thread: Thread, socket: Socket | null): void {
   const end = socket?.end ?? null;
   if (end === null) return;
-  end.noteWrite();
+  end.noteWrite(thread);
   const spans = spansOf(thread.memory, thread.args);
   const size = lengthOf(spans);
   if (!end.hasRoomFor(size)) return;

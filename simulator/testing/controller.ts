@@ -21,6 +21,7 @@ createServer((socket) => {
   });
 }).listen(port, '0.0.0.0', () => {
   ask('begin', ...begin);
+  ask('beginHistory');
   ask('start', 'n1', command);
 });
 

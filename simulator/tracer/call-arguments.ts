@@ -89,6 +89,7 @@ const signatures = {
   'clone personality': 'int flags',
   wait4: 'int pid, ptr exitStatusAt, int options, ptr usageAt',
   waitid: 'int idType, int id, ptr infoAt, int options, ptr usageAt',
+  exit_group: 'int status',
   kill: 'int pid, int signal',
   tkill: 'int tid, int signal',
   tgkill: 'int pid, int tid, int signal',

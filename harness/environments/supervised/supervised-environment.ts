@@ -60,12 +60,15 @@ export class SupervisedEnvironment implements Environment {
         Object.fromEntries(all),
         nodes.map((from) => nodes.map((to) => (from === to ? 0 : delays({ from, to })))),
       );
-      return {
-        ...(setup === undefined
+      const members =
+        setup === undefined
           ? await imageNodes(system, { events, readyTimeoutMs }, signal)
           : {
               drivers: nodes.map((node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade })),
-            }),
+            };
+      ask('beginHistory'); // the cluster starts its clock next
+      return {
+        ...members,
         links: supervisedLinks(),
         listeners: events.listeners,
         interferences: supervisedInterferences,

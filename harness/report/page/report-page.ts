@@ -3,6 +3,8 @@ import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, mark
 import type { SystemDrawing, SystemTable } from '#interfaces';
 import type { Judgement } from '../../judge/judge-run.ts';
 import { coverageTable } from '../coverage-rows.ts';
+import { messagesSection, messagesStyle } from '../messages/messages-section.ts';
+import type { PageMessages } from '../messages/page-messages.ts';
 import { operationRows } from '../operation-rows.ts';
 import { findingGroups, simulationSentences, verdictSentence } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
@@ -18,6 +20,8 @@ export type ReportPageParts = Readonly<{
   data: PageData;
   /** Null: no node has a log. */
   logs: PageLogs | null;
+  /** Null or absent: the run has none. */
+  messages?: PageMessages | null;
   /** The sentences about the faults of an invalid run. */
   faults: readonly string[];
   /** The command that repeats the run. */
@@ -34,11 +38,11 @@ const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Mo
 
 /** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
 export function reportPage(parts: ReportPageParts): string {
-  const { judgement, data, logs, faults, reproduce, explanation, drawing } = parts;
+  const { judgement, data, logs, messages = null, faults, reproduce, explanation, drawing } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
-  return htmlPage({ title, style: pageStyle }, [
+  return htmlPage({ title, style: pageStyle + (messages === null ? '' : messagesStyle) }, [
     markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${verdictSentence(judgement)}</h1>
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
@@ -46,6 +50,7 @@ export function reportPage(parts: ReportPageParts): string {
     logs !== null && markup`<p><a href="#logs">Logs of the nodes</a></p>`,
     logs !== null && logs.crashes.length > 0 && foldedSection('Nodes that ended by themselves', logs.crashes),
     explanation !== null && violationSection(explanation),
+    messages !== null && messagesSection(messages),
     findingSections(judgement),
     systemTable(facts.system.violation),
     drawing !== null && drawingSection(drawing),
@@ -59,6 +64,7 @@ export function reportPage(parts: ReportPageParts): string {
     systemTable(facts.system.table && { ...facts.system.table, rows: [['', ''], ...facts.system.table.rows] }),
     scriptWithData(browserScript('chart'), { id: 'data', data }),
     logs !== null && scriptWithData(browserScript('logs'), { id: 'log-data', data: logs }),
+    messages !== null && scriptWithData(browserScript('messages'), { id: 'message-data', data: messages }),
   ]);
 }
 

@@ -1,0 +1,45 @@
+import { isUtf8 } from 'node:buffer';
+import { visibleText } from '#foundation';
+
+const labelLength = 160;
+const readBytes = 2048;
+
+/** Null: the bytes are no text. */
+export function textOf(data: Buffer): string | null {
+  const text = isUtf8(data) ? data.toString() : null;
+  return text === null || /[^\P{Cc}\t\n\r]/u.test(text) ? null : text;
+}
+
+/** The bytes in one short line. A text loses the headers of HTTP. */
+export function labelOf(data: Buffer): string {
+  const text = textOf(data)?.slice(0, readBytes);
+  const line =
+    text === undefined
+      ? binaryLabel(data.subarray(0, readBytes))
+      : text.replace(/(?: HTTP\/1\.\d)?(?:\r\n[\w-]+: [^\r]*)+\r\n\r\n/, '\n').replace(/^HTTP\/1\.\d /, '');
+  const flat = line
+    .trim()
+    .replaceAll(/[\r\n]+/g, ' ⏎ ')
+    .replaceAll('\t', ' ');
+  return visibleText(flat.length > labelLength ? `${flat.slice(0, labelLength)}…` : flat);
+}
+
+/** Structures in memory are mostly small numbers, so they are shown as such. Other bytes are hexadecimal, with their words in quotes. */
+function binaryLabel(data: Buffer): string {
+  const numbers = Array.from({ length: data.length % 4 === 0 ? data.length / 4 : 0 }, (_, place) =>
+    data.readUInt32LE(4 * place),
+  );
+  if (numbers.filter((number) => number < 2 ** 16).length > 0.6 * numbers.length) {
+    const shown = numbers.map((number, place) => {
+      const letters = data.toString('latin1', 4 * place, 4 * place + 4).replace(/\0+$/, '');
+      return /^[\w-]{2,}$/.test(letters) ? `"${letters}"` : String(number);
+    });
+    return `u32 ${shown.join(' ').replaceAll(/(?: 0){6,}(?= |$)/g, (zeros) => ` 0×${zeros.length / 2}`)}`;
+  }
+  const parts = data.toString('latin1').split(/([ -~]{3,})/);
+  const hex = (part: string): string => Buffer.from(part, 'latin1').toString('hex');
+  return parts
+    .map((part, place) => (place % 2 === 1 ? `"${part}"` : hex(part)))
+    .filter(Boolean)
+    .join(' ');
+}

@@ -1,0 +1,95 @@
+import { createReadStream } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { pipeline } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { errorMessage, OperatingError } from '#foundation';
+import type { CapturedHost, CapturedPacket, CaptureEvent, Fate } from '#simulator';
+
+/** `obstacle`: what kept it back; null: nothing did. `arrivedNs` null: it never arrived. `isTaken`: an open socket got it. */
+export type Packet = Omit<CapturedPacket, 'data'> & {
+  readonly sentNs: number;
+  readonly data: Buffer;
+  arrivedNs: number | null;
+  isTaken: boolean;
+  obstacle: Extract<Fate, 'held' | 'cut'> | null;
+};
+
+export type NodeEvent = Extract<CaptureEvent, { host: number }>;
+
+/** Its times are those of the history. `wallNs`: the true wall time at time 0, since 1970. */
+export type Capture = Readonly<{
+  hosts: readonly CapturedHost[];
+  wallNs: bigint;
+  packets: readonly Packet[];
+  events: readonly NodeEvent[];
+}>;
+
+/** @throws OperatingError RUN_UNREADABLE */
+export async function readCapture(path: string): Promise<Capture> {
+  const lines: CaptureEvent[] = [];
+  try {
+    const text = pipeline(createReadStream(path), createGunzip(), () => undefined);
+    const failed = new Promise<never>((_, reject) => text.once('error', reject));
+    const read = async (): Promise<void> => {
+      for await (const line of createInterface({ input: text })) lines.push(JSON.parse(line) as CaptureEvent);
+    };
+    await Promise.race([read(), failed]);
+    return captureOf(lines);
+  } catch (error) {
+    throw new OperatingError('RUN_UNREADABLE', `${path} cannot be read (${errorMessage(error)}). Remove it.`);
+  }
+}
+
+export function captureOf(lines: readonly CaptureEvent[]): Capture {
+  const [start] = lines;
+  if (start?.is !== 'start' || start.version !== 1) throw new Error('it is not a capture of version 1');
+  const beganNs = lines.find(({ is }) => is === 'history')?.atNs ?? 0;
+  const [packets, events]: [Packet[], NodeEvent[]] = [[], []];
+  for (const line of lines) {
+    const atNs = line.atNs - beganNs;
+    if (line.is === 'packet')
+      packets.push({
+        ...line,
+        sentNs: atNs,
+        data: Buffer.from(line.data, 'base64'),
+        arrivedNs: null,
+        isTaken: false,
+        obstacle: null,
+      });
+    else if (line.is === 'fate') noteFate(packets[line.packet] as Packet, line.fate, atNs);
+    else if ('host' in line) events.push({ ...line, atNs, ...(line.is === 'sync' && { endNs: line.endNs - beganNs }) });
+  }
+  // Only the first packet of a connection meets the obstacle. The others wait behind it.
+  const latest = new Map<number | undefined, Packet>();
+  for (const packet of packets.filter(({ end }) => end !== undefined)) {
+    const before = latest.get(packet.end);
+    if (before !== undefined && (before.arrivedNs ?? Number.POSITIVE_INFINITY) > packet.sentNs)
+      packet.obstacle ??= before.obstacle;
+    latest.set(packet.end, packet);
+  }
+  return {
+    hosts: start.hosts,
+    wallNs: BigInt(start.epochSeconds) * 10n ** 9n + BigInt(Math.round(beganNs)),
+    packets,
+    events,
+  };
+}
+
+function noteFate(packet: Packet, fate: Fate, atNs: number): void {
+  if (fate === 'held' || fate === 'cut') packet.obstacle ??= fate;
+  else if (packet.arrivedNs === null) [packet.arrivedNs, packet.isTaken] = [atNs, fate === 'delivered'];
+}
+
+/** What became of a packet, in words; empty if it arrived in the usual way. */
+export function fateText({
+  arrivedNs,
+  isTaken,
+  obstacle,
+  kind,
+}: Pick<Packet, 'arrivedNs' | 'isTaken' | 'obstacle' | 'kind'>): string {
+  const cause = obstacle === null ? [] : [obstacle === 'held' ? 'held by a fault' : 'link down'];
+  if (arrivedNs === null) return [...cause, 'never arrived'].join(', ');
+  const late = obstacle === null ? [] : [`arrived at ${(arrivedNs / 1e9).toFixed(4)} s`];
+  const isLost = !isTaken && kind !== 'RST' && kind !== 'FIN';
+  return [...cause, ...late, ...(isLost ? [kind === 'SYN' ? 'refused' : 'its socket was closed'] : [])].join(', ');
+}

@@ -1,0 +1,146 @@
+import type { Operation } from '#checker';
+import { visibleText } from '#foundation';
+import type { PageLogs } from '../page/page-logs.ts';
+import { heartbeatsOf } from './heartbeats.ts';
+import type { Message } from './messages.ts';
+import { labelOf } from './payload-text.ts';
+import { type Capture, fateText, type NodeEvent } from './read-capture.ts';
+
+/**
+ * `heartbeat`: a message that tells nothing new. `routine`: a connection that opens or closes in order, traffic within a node, or a question of
+ * the controller. Both are folded.
+ */
+export type RowKind = 'message' | 'heartbeat' | 'routine' | 'operation' | 'disk' | 'log' | 'fault';
+
+/** Something that happened. `lane` null: it concerns the whole cluster. */
+export type Row = Readonly<{
+  atMs: number;
+  kind: RowKind;
+  lane: string | null;
+  text: string;
+  /** Of a message: its receiver, and what went wrong. */
+  to?: string;
+  fate?: string;
+  /** When a message arrived or a sync ended; null: never. */
+  endMs?: number | null;
+  data?: Buffer;
+  isBlamed?: true;
+}>;
+
+export type TimelineParts = Readonly<{
+  capture: Capture;
+  messages: readonly Message[];
+  operations: readonly Operation[];
+  /** The positions of the invocations that the verdict is based on. */
+  blamed: ReadonlySet<number>;
+  logs: PageLogs | null;
+}>;
+
+const controller = 'controller';
+const valueLength = 100;
+
+/** All that happened in a run, by time. */
+export function timelineOf({ capture, messages, operations, blamed, logs }: TimelineParts): readonly Row[] {
+  const names = capture.hosts.map(({ name }) => name);
+  const clients = names.length - 1;
+  const heartbeats = heartbeatsOf(messages.filter(({ from, to }) => from !== clients && to !== clients));
+  const blame = (operation: Operation | null): Pick<Row, 'isBlamed'> =>
+    operation !== null && blamed.has(operation.invokeIndex) ? { isBlamed: true } : {};
+  // A connection that cannot be made is tried again and again.
+  const lastFates = new Map<string, string>();
+  const messageRow = (message: Message): Row => {
+    const { kind, from, to, data, operation, sentNs, arrivedNs } = message;
+    const laneOf = (host: number): string =>
+      host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
+    const [fate, link] = [fateText(message), `${from} ${to} ${kind}`];
+    const outcome = fate.replace(/ at .*/, '');
+    const isNews = data.length > 0 || (kind === 'SYN' && outcome !== (lastFates.get(link) ?? ''));
+    lastFates.set(link, outcome);
+    const isRoutine = !isNews || from === to || [laneOf(from), laneOf(to)].includes(controller);
+    return {
+      atMs: sentNs / 1e6,
+      kind: isRoutine ? 'routine' : heartbeats.has(message) ? 'heartbeat' : 'message',
+      lane: laneOf(from),
+      to: laneOf(to),
+      text: data.length > 0 ? labelOf(data) : kind === 'SYN' ? `connects to port ${message.toPort}` : kind,
+      endMs: arrivedNs === null ? null : arrivedNs / 1e6,
+      ...(fate !== '' && { fate }),
+      ...(data.length > 0 && { data }),
+      ...blame(operation),
+    };
+  };
+  const steps = (step: (operation: Operation) => readonly [number | null, string]): readonly Row[] =>
+    operations.flatMap((operation) => {
+      const [atNs, text] = step(operation);
+      return atNs === null
+        ? []
+        : {
+            atMs: atNs / 1e6,
+            kind: 'operation',
+            lane: clientLane(operation),
+            text: visibleText(text),
+            ...blame(operation),
+          };
+    });
+  return [
+    ...(logs?.events ?? []).flatMap(({ kind, atMs, text }): Row[] =>
+      kind === 'violation' ? [] : [{ atMs, kind: 'fault', lane: null, text }],
+    ),
+    ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${told(one)}`]),
+    ...steps((one) => [
+      one.invokeNs,
+      `op ${one.invokeIndex}: ${asked(one)}${one.node === null ? '' : ` at ${one.node}`}`,
+    ]),
+    ...capture.events.map((event) => eventRow(event, names[event.host] ?? '')),
+    ...messages.map(messageRow),
+    ...(logs?.rows ?? []).flatMap(([atMs, node, line, text]): Row[] =>
+      atMs === null || line === 0
+        ? []
+        : [{ atMs, kind: 'log', lane: logs?.nodes[node] ?? '', text: `log:${line} ${text}` }],
+    ),
+  ].toSorted((one, other) => one.atMs - other.atMs);
+}
+
+function clientLane({ process }: Operation): string {
+  return `client ${process}`;
+}
+
+function asked({ f, key, input }: Operation): string {
+  return [f, key, input === null || input === undefined ? null : short(input)]
+    .filter((word) => word !== null)
+    .join(' ');
+}
+
+function told({ type, output, error }: Operation): string {
+  return type === 'ok'
+    ? `ok ${short(output ?? null)}`
+    : `${type === 'fail' ? 'failed' : 'unknown'}${error === null ? '' : ` ${short(error)}`}`;
+}
+
+function short(value: unknown): string {
+  const text = JSON.stringify(value);
+  return text.length > valueLength ? `${text.slice(0, valueLength)}…` : text;
+}
+
+function eventRow(event: NodeEvent, lane: string): Row {
+  const atMs = event.atNs / 1e6;
+  if (event.is === 'note') return { atMs, lane, kind: 'fault', text: event.text };
+  const path = visibleText(event.path);
+  if (event.is === 'sync')
+    return {
+      atMs,
+      lane,
+      kind: 'disk',
+      text: `sync ${path}`,
+      endMs: event.endNs / 1e6,
+      ...(!event.isDone && { fate: 'did not succeed' }),
+    };
+  const data = Buffer.from(event.data, 'base64');
+  return {
+    atMs,
+    lane,
+    kind: 'disk',
+    text: `write ${event.size} bytes to ${path}: ${labelOf(data)}`,
+    data,
+  };
+}

@@ -1,0 +1,33 @@
+import { createWriteStream, existsSync } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import { type Op, pairOps } from '#checker';
+import type { RunFiles } from '../../run/run-store.ts';
+import type { PageLogs } from '../page/page-logs.ts';
+import { messagesOf } from './messages.ts';
+import { type PageMessages, pageMessages } from './page-messages.ts';
+import { pcapngBlocks } from './pcapng.ts';
+import { readCapture } from './read-capture.ts';
+import { timelineOf } from './timeline.ts';
+import { timelineLines } from './timeline-text.ts';
+
+/** `aroundMs`: the time at which the page opens (default: that of the violation). */
+type Parts = Readonly<{
+  ops: readonly Op[];
+  blamed: ReadonlySet<number>;
+  logs: PageLogs | null;
+  aroundMs?: number | undefined;
+}>;
+
+/** Writes `messages.txt` and `packets.pcapng`, and returns what the page shows. Null: the run has no capture. @throws OperatingError */
+export async function writeMessages(
+  { messages: files }: RunFiles,
+  { ops, blamed, logs, aroundMs }: Parts,
+): Promise<PageMessages | null> {
+  if (!existsSync(files.capture)) return null;
+  const [capture, operations] = [await readCapture(files.capture), pairOps(ops)];
+  const rows = timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+  await pipeline(pcapngBlocks(capture), createWriteStream(files.packets));
+  await pipeline(timelineLines(rows), createWriteStream(files.text));
+  const lanes = capture.hosts.slice(0, -1).map(({ name }) => name);
+  return pageMessages(rows, lanes, aroundMs ?? rows.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0);
+}

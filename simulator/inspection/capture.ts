@@ -1,0 +1,103 @@
+import { appendFileSync, readlinkSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { orElse } from '#foundation';
+import { spansOf } from '#simulator/tracer';
+import type { Host } from '../machine/host.ts';
+import { nodePlaces } from '../places.ts';
+import type { Descriptor } from '../processes/descriptor.ts';
+import type { Thread } from '../processes/thread.ts';
+import type { PacketKind } from '../trace-file/trace-record.ts';
+import type { World } from '../world.ts';
+import type { CaptureEvent, Fate } from './capture-events.ts';
+
+/** One side of a packet. `id`: that of its end of a TCP connection. */
+export type Endpoint = Readonly<{ host: Host; address: Readonly<{ port: number }>; id?: number }>;
+
+const blockBytes = 2 ** 20;
+const writtenBytesMax = 256;
+
+/** Writes down packets with their bytes, and what happens to disks and nodes. It draws no random number and takes no virtual time. */
+export class Capture {
+  readonly #world: World;
+  readonly #path: string;
+  #lines = '';
+  #packets = 0;
+
+  constructor(world: World, path: string) {
+    this.#world = world;
+    this.#path = path;
+    const hosts = world.hosts.map(({ name, ip }) => ({ name, ip }));
+    this.#add({ is: 'start', atNs: 0, version: 1, epochSeconds: world.request.epochSeconds, hosts });
+  }
+
+  beginHistory(): void {
+    this.#add({ is: 'history', atNs: this.#nowNs });
+  }
+
+  /** Returns the number of the packet. */
+  packet(
+    kind: PacketKind,
+    [from, to]: readonly [Endpoint, Endpoint],
+    data: Buffer,
+    { write, continues = false }: Readonly<{ write?: number | undefined; continues?: boolean }> = {},
+  ): number {
+    this.#add({
+      is: 'packet',
+      atNs: this.#nowNs,
+      kind,
+      from: from.host.index,
+      to: to.host.index,
+      fromPort: from.address.port,
+      toPort: to.address.port,
+      data: data.toString('base64'),
+      ...(from.id !== undefined && { end: from.id }),
+      ...(write !== undefined && data.length > 0 && { write }),
+      ...(continues && { continues }),
+    });
+    return this.#packets++;
+  }
+
+  fate(packet: number | undefined, fate: Fate): void {
+    if (packet !== undefined) this.#add({ is: 'fate', atNs: this.#nowNs, packet, fate });
+  }
+
+  /** The thread is about to write to its disk. */
+  write(thread: Thread, file: Descriptor, size: number): void {
+    const [first] = thread.callName.includes('write') ? spansOf(thread.memory, thread.args) : [];
+    const data =
+      first === undefined
+        ? ''
+        : thread.memory.read(first.address, Math.min(first.length, writtenBytesMax)).toString('base64');
+    this.#add({ is: 'write', atNs: this.#nowNs, host: thread.host.index, path: pathOf(thread.host, file), size, data });
+  }
+
+  /** The thread begins a sync. Call the result at its end. */
+  sync(thread: Thread): (isDone: boolean) => void {
+    const { host, args } = thread;
+    const file = args.descriptor === undefined ? null : thread.inspect(args.descriptor);
+    const [atNs, path] = [this.#nowNs, file === null ? `(${thread.callName})` : pathOf(host, file)];
+    return (isDone) => this.#add({ is: 'sync', atNs, host: host.index, path, endNs: this.#nowNs, isDone });
+  }
+
+  note(host: Host, text: string): void {
+    this.#add({ is: 'note', atNs: this.#nowNs, host: host.index, text });
+  }
+
+  flush(): void {
+    appendFileSync(this.#path, gzipSync(this.#lines, { level: 1 }));
+    this.#lines = '';
+  }
+
+  get #nowNs(): number {
+    return this.#world.agenda.nowNs;
+  }
+
+  #add(event: CaptureEvent): void {
+    this.#lines += `${JSON.stringify(event)}\n`;
+    if (this.#lines.length > blockBytes) this.flush();
+  }
+}
+
+function pathOf({ name }: Host, { copy }: Descriptor): string {
+  return orElse(() => readlinkSync(`/proc/self/fd/${copy}`), '?').replace(`${nodePlaces(name).directory}/`, '');
+}
