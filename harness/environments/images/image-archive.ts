@@ -66,7 +66,7 @@ function onlyOne<Item>(images: readonly Item[]): Item {
 async function partsOf(path: string): Promise<ReadonlyMap<string, Part>> {
   const [parts, links] = [new Map<string, Part>(), new Map<string, string>()];
   for await (const entry of pipeline(createReadStream(path, { highWaterMark: 2 ** 20 }), extract(), () => undefined)) {
-    const { name, type, size = 0, linkname, byteOffset } = entry.header as typeof entry.header & { byteOffset: number };
+    const { name, type, size, linkname, byteOffset } = entry.header as typeof entry.header & { byteOffset: number };
     if (type === 'file') parts.set(posix.normalize(name), { start: byteOffset, size });
     if (type === 'symlink') links.set(posix.normalize(name), posix.join(posix.dirname(name), linkname ?? ''));
     entry.resume();
@@ -86,7 +86,8 @@ function streamOf(path: string, { start, size }: Part): Readable {
 
 async function entriesOf(path: string, part: Part): Promise<Extract> {
   const file = await open(path);
-  const { buffer: first } = await file.read(Buffer.alloc(4), 0, 4, part.start).finally(() => file.close());
+  const { buffer: first } = await file.read(Buffer.alloc(4), 0, 4, part.start);
+  await file.close();
   const kind = first.toString('hex');
   if (kind === magic.zstd && !('createZstdDecompress' in zlib))
     throw new Error('a layer is compressed with zstd, which needs Node 22.15 or newer');

@@ -36,7 +36,7 @@ export async function unpackLayers(layers: readonly (() => Promise<Extract>)[], 
   for (const entriesOf of layers) {
     const written = new Set<string>();
     for await (const entry of await entriesOf()) {
-      const { name, type, mode = 0o644, mtime = new Date(0), linkname } = entry.header;
+      const { name, type, mode, mtime, linkname } = entry.header;
       const outside = (inside: string): string => root + pathInRoot(root, posix.join('/', inside), false);
       const path = outside(name).replace(/\/$/, '');
       const [folder, last] = [posix.dirname(path), posix.basename(path)];

@@ -61,7 +61,7 @@ export function serviceSettings(service: ComposeService, image: ImageSettings): 
     folder: (folder as string | undefined) ?? image.folder,
     ports: [...new Set([...listedPorts(service), ...image.ports])],
     stopSignal: (signal as string | undefined) ?? image.stopSignal,
-    health: healthSettings((service['healthcheck'] ?? {}) as GivenHealth, image.health),
+    health: healthSettings(service['healthcheck'] ?? {}, image.health),
   };
 }
 

@@ -50,6 +50,6 @@ export async function prepareServices(system: System, request: PrepareRequest): 
   return { services, upgrade: upgrade && withoutRoot(upgrade), sources };
 }
 
-function withoutRoot({ root: _, ...image }: UnpackedImage): ServiceImage {
-  return image;
+function withoutRoot({ id, settings, hasShell }: UnpackedImage): ServiceImage {
+  return { id, settings, hasShell };
 }
