@@ -1,7 +1,7 @@
-import { existsSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { drawScenario, type SimOutcome, type SimScenario } from '#cluster-node/simulator';
-import { countIn, UsageError } from '#foundation';
+import { countIn, shellQuoted, UsageError } from '#foundation';
 import { keptRunIn } from './kept-run.ts';
 import { readScenarioFile } from './scenario-file.ts';
 import { drawOptions, firstScenarioFlag, type ScenarioOptions } from './scenario-options.ts';
@@ -28,11 +28,22 @@ export function findRun(named: string, options: ScenarioOptions): RunSource {
   const given = firstScenarioFlag(options);
   if (given !== undefined) throw new UsageError(`${given} works only with a seed, not with ${what}.`);
   if (!statSync(what).isDirectory()) return { kind: 'scenario', scenario: readScenarioFile(what), recorded: null };
+  refuseUnreadable(what);
   const kept = keptRunIn(what);
   if (kept !== null)
     return { kind: 'scenario', scenario: readScenarioFile(kept.scenarioFile), recorded: kept.recorded };
   if (existsSync(join(what, 'plan.json'))) return { kind: 'stored', directory: what };
   throw new UsageError(`${what} is not a run: it contains neither scenario.json nor plan.json.`);
+}
+
+/** The run of another user may be private. */
+function refuseUnreadable(directory: string): void {
+  try {
+    accessSync(join(directory, 'plan.json'), constants.R_OK);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EACCES') return;
+    throw new UsageError(`you may not read ${directory}; its owner can run "chmod -R a+rX ${shellQuoted(directory)}".`);
+  }
 }
 
 /**
