@@ -92,8 +92,10 @@ export class Ports {
     return 0;
   }
 
+  /** Those that other hosts can reach. */
   openAt(host: Host): readonly number[] {
-    return [...this.#bindings.keys()].filter((port) => this.#listeners(host, port).length > 0);
+    const isReached = ({ ip }: Binding): boolean => !(host.hasOwnLoopback && isLoopback(ip));
+    return [...this.#bindings.keys()].filter((port) => this.#listeners(host, port).some(isReached));
   }
 
   /** Whether a host has this port, or has had it. */
