@@ -28,5 +28,5 @@ export function repeatableDefinedRun(
   // Declared quorums and external containers fix the number of nodes.
   const resize = (one: RunPlan, count: number) =>
     quorums !== undefined || isForeign === true ? null : { ...one, nodes: one.nodes.slice(0, count) };
-  return { files: run.files, plan: run.plan, open, resize, isSupervised: isSupervised(run) };
+  return { files: run.files, plan: run.plan, open, resize, isSupervised: isSupervised(run), takesSystem: true };
 }

@@ -44,7 +44,6 @@ export function addHunt(command: Command, end: (status: number) => void): void {
 export function addReplay(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
-    .option('--system <file>', systemHelp)
     .option('--tries <n>', `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1)`)
     .option(
       '--until <moment>',
@@ -88,7 +87,6 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions 
 export function addShrink(command: Command, end: (status: number) => void): void {
   command
     .argument('<run>', runHelp)
-    .option('--system <file>', systemHelp)
     .option(
       '--time-limit <time>',
       `time limit, in seconds or such as 2m; the smallest failure found by then is the result (default: ${planDefaults.timeLimit} for a plan, ${shrinkDefaults.timeLimit} for a scenario)`,
@@ -101,7 +99,8 @@ export function addShrink(command: Command, end: (status: number) => void): void
     .option(
       '--out <file>',
       'file for a copy of the result as JSON, or for the small scenario (default: STORE/shrunk/TIME/scenario.json)',
-    );
+    )
+    .option('--system <file>', systemHelp);
   withSharedOptions(command)
     .option(
       '--keep <what>',

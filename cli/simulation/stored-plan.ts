@@ -34,7 +34,7 @@ export async function storedPlan(
   system?: string,
 ): Promise<RepeatableRun | null> {
   const run = asked.kind === 'stored' ? await repeatableRun(asked.directory, command, system) : null;
-  if (system !== undefined && (run === null || !('system' in run.plan)))
+  if (system !== undefined && run?.takesSystem !== true)
     throw new UsageError('--system does not work for this run: it is not a run of a defined system. Leave it out.');
   return run;
 }

@@ -24,6 +24,8 @@ export type RepeatableRun = Readonly<{
   resize: Resize;
   /** Whether it is a simulated run of a definition. */
   isSupervised: boolean;
+  /** Whether `--system` can name its definition; absent: no. */
+  takesSystem?: boolean;
 }>;
 
 /** `deadline` aborts the current run. */
