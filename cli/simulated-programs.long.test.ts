@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -95,10 +95,14 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
 
   test('a server that spins at its last stop is killed, and gets a verdict with a note', async () => {
     const folder = newFolder();
-    const definition = { process: server(folder, 'count_ticks sigterm 0'), register };
-    const { stdout } = await simulateDefined(folder, definition, `${calm} 0.2`).ended;
-    expect(stdout).toMatch(/- python\S* on n1 spun after the last SIGTERM, and was killed/);
-    expect(existsSync(join(folder, 'latest/results.json'))).toBe(true);
+    const store = `${python()} -S ${join(examples, 'my-kv/server.py')} {node} {port} {nodes} {data}`;
+    const definition = {
+      process: `${store} & ${server(folder, 'count_ticks sigterm 0').replace('{port}', '0')}`,
+      register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' },
+    };
+    const { status, stdout, stderr } = await simulateDefined(folder, definition, `${calm} 1`).ended;
+    expect(stdout, stderr).toMatch(/- python\S* on n1 spun after the last SIGTERM, and was killed/);
+    expect(status).toBe(0);
   });
 
   test('a server that dials a closed port and carries on gets a verdict with a note', async () => {
@@ -151,7 +155,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
     const folder = newFolder();
     const definition = { process: server(folder, `${deed} middle 0`), register };
     const { child, ended } = simulateDefined(folder, definition, `${calm} 3600`);
-    await expect.poll(() => existsSync(join(folder, 'marked')), patience).toBe(true);
+    await expect.poll(() => globSync('*/*/nodes/n1/marked', { cwd: folder }), patience).not.toEqual([]);
     expect(processesOf(folder).length).toBeGreaterThan(3);
     child.kill(signal);
     await ended;

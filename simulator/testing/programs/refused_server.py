@@ -4,11 +4,11 @@ MOMENT is `start`, `exit` (it exits right after the deed), `middle` (at the 20th
 """
 import ctypes, itertools, mmap, os, signal, socket, sys, threading
 
-port, deed, moment, outside, folder = sys.argv[1:]
+port, deed, moment, outside, _folder = sys.argv[1:]
 
 
 def mark():
-    open(f'{folder}/marked', 'w').close()
+    open('marked', 'w').close()  # only the directory of the node is real
 
 
 def spin():
