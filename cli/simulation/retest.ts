@@ -23,10 +23,7 @@ export function addRetest(command: Command, end: (status: number) => void): void
       (one: string, others: readonly string[] = []) => [...others, one],
     )
     .option('--image <name>', 'image of the new program')
-    .option(
-      '--seeds <n>',
-      `number of seeds (default: ${usualSeeds}; more if the old program fails rarely, fewer if the new one fails)`,
-    )
+    .option('--seeds <n>', `number of seeds (default: ${usualSeeds}, or as many as a clear answer takes)`)
     .option(
       '--time-limit <time>',
       'time limit, in seconds or such as 2m; the seeds that have ended by then count',

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { fileHash, fileTextOrNull, shellQuoted, UsageError } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
@@ -26,11 +26,14 @@ export async function earlierProgram(
   const here = { home: homeFolder(), project: place?.project ?? null };
   const copies: Record<string, string> = {};
   for (const [stored, digest] of programsOf(record)) {
-    const path = relocatedPath(stored, record.folders ?? here, here);
+    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
     const now = await fileHash(path).catch(() => null);
     if (now === digest) continue;
     const copy = await keptProgram(digest);
     if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
+    const top = `/${path.split('/')[1]}`;
+    if (!existsSync(top))
+      throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);
     copies[path] = copy;
   }
   for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {

@@ -21,7 +21,8 @@ export type RetestVerdict = Readonly<{
  * If a change has no effect, a seed that fails on only one program is as likely to fail on the new one. So this many fail only on the old
  * one by a chance of 1 in 128, wherever the search stops.
  */
-export const curedMin = 7;
+const curedMin = 7;
+const fewSeeds = 20;
 
 /** Decides whether a change has fixed the failure with this fingerprint. `first`: the stored plan and seed, on the new program. */
 export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fingerprint: string): RetestVerdict {
@@ -63,10 +64,11 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
     (pair) => outcomeOf(pair.before, fingerprint) === 'same' && pair.now.verdict === 'valid',
   ).length;
   if (cured >= curedMin) return ended('valid', 'fixed', `the failure is gone: ${counts}`);
+  const lack = pairs.length < fewSeeds ? 'too few seeds have run' : 'the old program fails too rarely';
   return ended(
     'unknown',
     'too-rare',
-    `the old program fails too rarely to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured} did`,
+    `${lack} to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured} did`,
   );
 }
 

@@ -19,7 +19,7 @@ import { attemptText, outcomeOf } from './tally.ts';
 /** The system after a change. `changes`: what the user has named, such as a setting, in words. */
 export type ChangedSystem = Readonly<{ open: RepeatableRun['open']; changes: readonly string[] }>;
 
-/** `seeds` null: at least `usualSeeds`, and then until there is an answer. */
+/** `seeds` null: `usualSeeds`, or as many as a clear answer takes. */
 export type RetestPlace = Readonly<{
   runner: TestRunner;
   store: string;
@@ -43,6 +43,8 @@ export type Retested = RetestVerdict &
   }>;
 
 export const usualSeeds = 100;
+/** After this many failures of the old program, more seeds tell little. */
+const failuresEnough = 20;
 /** The choice of a plan ends when one has failed this often, or after this share of the time or this many runs. */
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
 const changesShownMax = 5;
@@ -83,10 +85,9 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
 
   const pairs: Pair[] = [];
   const hasAnswer = (): boolean => {
-    const { outcome } = retestVerdict(first, pairs, fingerprint);
-    return seeds === null
-      ? outcome === 'still-fails' || (pairs.length >= usualSeeds && outcome !== 'too-rare')
-      : pairs.length >= seeds;
+    const { outcome, before } = retestVerdict(first, pairs, fingerprint);
+    const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
+    return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
   // Of each outcome, the first run of the new program stays until the end.
   const examples = new Map(first === null ? [] : [[outcomeOf(first, fingerprint), first]]);

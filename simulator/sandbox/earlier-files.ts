@@ -6,12 +6,13 @@ import {
   openSync,
   readdirSync,
   readlinkSync,
+  realpathSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { orElse } from '#foundation';
+import { dirname, join, resolve } from 'node:path';
+import { invariant, orElse } from '#foundation';
 import { bind, makeReadOnly, mountMemory } from './mounts.ts';
 
 const O_PATH = 0x200000;
@@ -22,6 +23,10 @@ export function showEarlierFiles(copies: Readonly<Record<string, string>>): void
   for (const path of Object.keys(copies).filter((file) => !existsSync(file))) {
     let folder = dirname(path);
     while (!existsSync(folder)) folder = dirname(folder);
+    // A mount on the root would not cover it.
+    invariant(path === resolve(path) && realpathSync(folder) !== '/', 'a missing file is made only in memory', {
+      path,
+    });
     if (!inMemory.has(folder)) moveToMemory(folder);
     mkdirSync(dirname(path), { recursive: true });
     for (let made = dirname(path); made !== dirname(folder); made = dirname(made)) inMemory.add(made);
