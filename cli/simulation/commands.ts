@@ -57,7 +57,8 @@ export function addReplay(command: Command, end: (status: number) => void): void
     .option(
       '--around <what>',
       'with --messages, the time that the page shows; built-in node: only events near an instance (3), a time (1200ms) or a node (n1)',
-    );
+    )
+    .option('--system <file>', systemHelp);
   withSharedOptions(command)
     .option('--rows <n>', 'maximum number of diagram rows; the last ones are shown', rowsDefault)
     .option('--all', 'show heartbeats as well')
