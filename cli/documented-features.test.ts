@@ -29,7 +29,7 @@ const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>
     ],
     '`process`': [{ environment: 'process', nodes: programs }],
     '`sim`': [{ environment: 'sim', nodes: programs }],
-    'Compose, running containers': [
+    'Compose or running containers in `docker`': [
       { environment: 'docker', nodes: { compose: 'compose.yaml' } },
       { environment: 'docker', nodes: { containers: 'app=store', prepare: async () => null } },
     ],

@@ -5,7 +5,7 @@ test.each([
   ['', 'systems', 'mutants'],
   ['run', '--system', '--mutant'],
   ['hunt', '--system', '--seed-limit'],
-  ['replay', '--tries', '--around'],
+  ['replay', '--tries', '--rows'],
   ['shrink', '--time-limit', '--keep'],
   ['quorum', '-h,', 'change'],
 ])('"%s --help" begins with %s, and lists %s last, for the built-in node', async (command, first, builtIn) => {

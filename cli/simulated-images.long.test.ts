@@ -2,9 +2,9 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import type { RunResults } from '#cli';
 import { findCompose, findEngine, isEngine } from '#harness/environments';
 import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import type { RunResults } from '../harness/report/write-report.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const isPossible = !isSupervisorAbsent && isEngine(await findEngine()) && (await findCompose()) !== null;

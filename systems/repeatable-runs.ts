@@ -22,7 +22,7 @@ export function repeatableDefinedRun(
     source ??= storedSource(run.files, run.plan.system.source);
     system ??= loadSystem(source);
     const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
-    const test = await (await system).open(plan);
+    const test = (await system).open(plan);
     return { ...test, profile: { ...test.profile, repeats: run.files.directory } };
   };
   // Declared quorums and external containers fix the number of nodes.

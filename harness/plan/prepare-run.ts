@@ -29,7 +29,9 @@ export function prepareRun<Asked, Own extends object>(
   const preset = presetOf(presetName, asked.workload, [...presets, ...tested.presets]);
   const defined = Object.fromEntries(Object.entries(asked).filter(([, value]) => value !== undefined)) as typeof asked;
   refuseUnknownOptions(Object.keys(defined), tested);
-  const withoutEngine = environmentNames.find((name) => traitsOf(name).needs === 'process' && tested.runsIn(name));
+  const withoutEngine = environmentNames.find(
+    (name) => !traitsOf(name).starts.includes('image') && tested.runsIn(name),
+  );
   const given = { environment: withoutEngine ?? usualEnvironment(tested), ...preset.options, ...defined };
   const system = tested.plan(given, preset.name);
   const isAlongQuorums = given.nemesis?.split(',').every((entry) => /^\s*quorum(:|\s*$)/.test(entry)) === true;

@@ -14,7 +14,7 @@ export function table(values: object, others: string, line: (name: string, value
   return rows.map(([name, value]) => `${line(name, value)}\n`).join('');
 }
 
-export const inKilobytes = (name: string, value: unknown): string => `${`${name}:`.padEnd(16)}${value} kB`;
+export const inKilobytes = (name: string, value: unknown): string => `${`${name}:`.padEnd(16)}${String(value)} kB`;
 
 /** Files with one line each, by folder. */
 const lines: Readonly<Record<string, Readonly<Record<string, string | number>>>> = {
@@ -132,6 +132,6 @@ export const kernelFiles: Readonly<Record<string, string>> = {
   '/proc/vmstat': table(
     { nr_free_pages: half / 4 },
     'pgpgin pgpgout pswpin pswpout pgfault pgmajfault oom_kill',
-    (name, value) => `${name} ${value}`,
+    (name, value) => `${name} ${String(value)}`,
   ),
 };

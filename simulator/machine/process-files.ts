@@ -69,7 +69,7 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
     const { name, state, family } = describe(asked);
     const { user, group, groups } = process.user;
     const [size, resident] = [virtualBytes / 1024, 4 * residentPages];
-    const field = (key: string, value: unknown): string => `${key}:\t${value}`;
+    const field = (key: string, value: unknown): string => `${key}:\t${String(value)}`;
     const identity = {
       Name: name,
       State: state,
