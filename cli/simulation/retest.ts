@@ -20,7 +20,7 @@ export function addRetest(command: Command, end: (status: number) => void): void
     .option(
       '--set <key=value>',
       'a setting of the new program; can be given several times',
-      (one: string, others: readonly string[] = []) => [...others, one],
+      (one: string, others: readonly string[] | undefined) => [...(others ?? []), one],
     )
     .option('--image <name>', 'image of the new program')
     .option('--seeds <n>', `number of seeds (default: ${usualSeeds}, or as many as a clear answer takes)`)

@@ -73,11 +73,12 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
 
   // Only a run tells which files and images the new program has.
   const first = await runs.once(await current(plan), runner.stop, true);
+  const firstDirectory = first?.directory ?? null;
   const changed = [
     ...changedSystem.changes,
-    ...(first?.directory == null ? [] : changedPrograms(files, runFiles(first.directory))),
+    ...(firstDirectory === null ? [] : changedPrograms(files, runFiles(firstDirectory))),
   ];
-  if (first?.directory != null && changed.length === 0)
+  if (firstDirectory !== null && changed.length === 0)
     throw new UsageError(
       `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
     );
@@ -124,8 +125,9 @@ export async function retest(run: RepeatableRun, changedSystem: ChangedSystem, p
     examples.get('same') ??
     examples.get('other') ??
     (verdict.verdict === 'valid' ? undefined : examples.get('unknown'));
-  runs.settle(shown?.directory ?? null, true);
-  const kept = shown?.directory == null ? null : { sentence: shown.sentence, directory: shown.directory };
+  const { directory = null, sentence = '' } = shown ?? {};
+  runs.settle(directory, true);
+  const kept = directory === null ? null : { sentence, directory };
   return { version: 1, ...verdict, changed, plan: chosen?.name ?? null, isCutShort: !hasAnswer(), kept };
 }
 
