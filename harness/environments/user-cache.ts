@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 const keptMax = 20;
+const partialMs = 24 * 3_600_000;
 
 /** The path of a folder in the user's cache, which may not exist. */
 export function cachePath(name: string): string {
@@ -15,9 +16,10 @@ export async function madeFolder(path: string): Promise<string> {
   return realpath(path);
 }
 
-/** Keeps the entries that were changed or touched last. Those whose name begins with a dot do not count. */
+/** Keeps the entries that were changed or touched last. Those whose name begins with a dot do not count, but a killed command may have left some. */
 export async function removeOldest(folder: string): Promise<void> {
-  const paths = (await readdir(folder)).filter((name) => !name.startsWith('.')).map((name) => join(folder, name));
+  const names = await readdir(folder);
+  const paths = names.filter((name) => !name.startsWith('.')).map((name) => join(folder, name));
   const timeOf = (path: string): Promise<number> =>
     stat(path).then(
       ({ ctimeMs }) => ctimeMs,
@@ -25,5 +27,7 @@ export async function removeOldest(folder: string): Promise<void> {
     );
   const used = await Promise.all(paths.map(async (path) => ({ path, atMs: await timeOf(path) })));
   const oldest = used.toSorted((one, other) => other.atMs - one.atMs).slice(keptMax);
+  for (const path of names.filter((name) => /^\.(?:saving|unpacking)-/.test(name)).map((name) => join(folder, name)))
+    if ((await timeOf(path)) < Date.now() - partialMs) await rm(path, { recursive: true, force: true });
   for (const { path } of oldest) await rm(path, { recursive: true, force: true });
 }

@@ -89,7 +89,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     ...steps((one) => [one.completeNs, `op ${one.completeIndex}: ${asked(one)} → ${told(one)}`]),
     ...steps((one) => [
       one.invokeNs,
-      `op ${one.invokeIndex}: ${asked(one)}${one.node === null ? '' : ` at ${one.node}`}`,
+      `op ${one.invokeIndex}: ${asked(one)}${one.node === null ? '' : ` at ${one.answeredBy ?? one.node}`}`,
     ]),
     ...capture.events.map((event) => eventRow(event, names[event.host] ?? '')),
     ...messages.map(messageRow),
