@@ -12,7 +12,9 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
   const sentences = [
     `${ops.ok} of ${ops.invoked} operations succeeded (${ops.fail} definitely failed, ${ops.info} unknown).`,
     ...faultKinds.filter(wasReached).map((kind) => faultSentence(kind, facts)),
-    ...(dense === undefined ? [] : [`${dense.writes} writes were acknowledged between the first fault and the last.`]),
+    ...(dense === undefined || windows.length < 2
+      ? []
+      : [`${dense.writes} writes were acknowledged between the first fault and the last.`]),
   ];
   if (faultKinds.includes('link')) sentences.push(`Link faults hit ${facts.linkUnit ?? 'messages'} between the nodes.`);
   if (clocks !== null && clocks.leaseReads !== null) {
