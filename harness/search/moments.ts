@@ -42,7 +42,7 @@ export async function namedMoment(until: string, { files, plan }: RepeatableRun)
   if (!/^[\d.-]/.test(until))
     throw new UsageError(`--until takes a time such as 12.4s, op=NUMBER, log=TEXT or NODE:LINE, not "${until}".`);
   const untilMs = durationMs('--until', until, { bare: 'seconds' });
-  return { name: `${untilMs / 1000}s`, words: null, untilMs };
+  return { name: `${Number((untilMs / 1000).toFixed(9))}s`, words: null, untilMs };
 }
 
 /**

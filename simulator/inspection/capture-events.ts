@@ -29,6 +29,8 @@ export type CapturedPacket = Readonly<{
   data: string;
   /** The number of the last call with which a node wrote to this socket, as in `Inspection.stop`. */
   write?: number;
+  /** The time of that call. The packet may leave some calls later. */
+  writtenNs?: number;
   /** Whether it has more bytes of the same writes as the packet before. */
   continues?: true;
 }>;

@@ -8,10 +8,12 @@ import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 import type { World } from '../world.ts';
-import type { CaptureEvent, Fate } from './capture-events.ts';
+import type { CapturedPacket, CaptureEvent, Fate } from './capture-events.ts';
 
 /** One side of a packet. `id`: that of its end of a TCP connection. */
 export type Endpoint = Readonly<{ host: Host; address: Readonly<{ port: number }>; id?: number }>;
+
+export type Write = Required<Pick<CapturedPacket, 'write' | 'writtenNs'>>;
 
 const blockBytes = 2 ** 20;
 const writtenBytesMax = 256;
@@ -39,7 +41,7 @@ export class Capture {
     kind: PacketKind,
     [from, to]: readonly [Endpoint, Endpoint],
     data: Buffer,
-    { write, continues = false }: Readonly<{ write?: number | undefined; continues?: boolean }> = {},
+    { write, continues = false }: Readonly<{ write?: Write | undefined; continues?: boolean }> = {},
   ): number {
     this.#add({
       is: 'packet',
@@ -51,7 +53,7 @@ export class Capture {
       toPort: to.address.port,
       data: data.toString('base64'),
       ...(from.id !== undefined && { end: from.id }),
-      ...(write !== undefined && data.length > 0 && { write }),
+      ...(write !== undefined && data.length > 0 && write),
       ...(continues && { continues }),
     });
     return this.#packets++;

@@ -9,7 +9,7 @@ import { signalBit, signalState } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import type { Core, Inspection, SimulationEnd } from '../protocol.ts';
 import type { World } from '../world.ts';
-import { Capture } from './capture.ts';
+import { Capture, type Write } from './capture.ts';
 import { writeCore } from './core-file.ts';
 import { copyLoadedFiles } from './loaded-files.ts';
 
@@ -25,7 +25,7 @@ export class Inspector {
   #beganNs = 0;
   readonly #world: World;
   readonly #wanted: Inspection;
-  readonly #lastWrites = new WeakMap<object, number>();
+  readonly #lastWrites = new WeakMap<object, Write>();
   #writes = 0;
   #crashes = 0;
   #log = { bytes: 0, lines: 0 };
@@ -45,12 +45,12 @@ export class Inspector {
   /** The thread is about to write to a socket, or to an end of a connection. */
   atSend(thread: Thread, sender: object): void {
     if (!thread.host.isNode) return;
-    this.#lastWrites.set(sender, ++this.#writes);
+    this.#lastWrites.set(sender, { write: ++this.#writes, writtenNs: this.#world.agenda.nowNs });
     const { stop } = this.#wanted;
     if (stop?.kind === 'write' && stop.number === this.#writes) this.#stop(thread);
   }
 
-  lastWriteOf(sender: object): number | undefined {
+  lastWriteOf(sender: object): Write | undefined {
     return this.#lastWrites.get(sender);
   }
 

@@ -45,7 +45,7 @@ function joined(packets: readonly Packet[]): Message {
   const [first, last] = [packets[0] as Packet, packets.at(-1) as Packet];
   const obstacle = packets.find((packet) => packet.obstacle !== null)?.obstacle ?? null;
   const data = packets.length === 1 ? first.data : Buffer.concat(packets.map((packet) => packet.data));
-  return { ...last, sentNs: first.sentNs, data, obstacle, operation: null };
+  return { ...last, sentNs: first.sentNs, writtenNs: first.writtenNs, data, obstacle, operation: null };
 }
 
 /**

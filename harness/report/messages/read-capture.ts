@@ -6,7 +6,8 @@ import { errorMessage, OperatingError } from '#foundation';
 import type { CapturedHost, CapturedPacket, CaptureEvent, Fate } from '#simulator';
 
 /** `obstacle`: what kept it back; null: nothing did. `arrivedNs` null: it never arrived. `isTaken`: an open socket got it. */
-export type Packet = Omit<CapturedPacket, 'data'> & {
+export type Packet = Omit<CapturedPacket, 'data' | 'writtenNs'> & {
+  readonly writtenNs: number;
   readonly sentNs: number;
   readonly data: Buffer;
   arrivedNs: number | null;
@@ -51,6 +52,7 @@ export function captureOf(lines: readonly CaptureEvent[]): Capture {
       packets.push({
         ...line,
         sentNs: atNs,
+        writtenNs: (line.writtenNs ?? line.atNs) - beganNs,
         data: Buffer.from(line.data, 'base64'),
         arrivedNs: null,
         isTaken: false,

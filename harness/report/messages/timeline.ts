@@ -49,7 +49,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
   // A connection that cannot be made is tried again and again.
   const lastFates = new Map<string, string>();
   const messageRow = (message: Message): Row => {
-    const { kind, from, to, data, operation, sentNs, arrivedNs } = message;
+    const { kind, from, to, data, operation, writtenNs, arrivedNs } = message;
     const laneOf = (host: number): string =>
       host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
     const [fate, link] = [fateText(message), `${from} ${to} ${kind}`];
@@ -58,7 +58,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
     lastFates.set(link, outcome);
     const isRoutine = !isNews || from === to || [laneOf(from), laneOf(to)].includes(controller);
     return {
-      atMs: sentNs / 1e6,
+      atMs: writtenNs / 1e6,
       kind: isRoutine ? 'routine' : heartbeats.has(message) ? 'heartbeat' : 'message',
       lane: laneOf(from),
       to: laneOf(to),
