@@ -137,11 +137,12 @@ links = [server.accept()]`;
     expect(await check()).toEqual([0, expect.arrayContaining(lines)]);
   });
 
-  const grown = 'open("starts", "a").write("x"); size = os.path.getsize("starts")';
+  // The link has the real inode number of the pipe, which grows from run to run.
+  const grown = 'size = int(os.readlink("/proc/self/fd/%d" % os.pipe()[0])[6:-1]) % 1000000';
   test.each([
     [
       'sleeps longer in the second run',
-      `${grown}; time.sleep(size / 100)`,
+      `${grown}; time.sleep(0.01 + size / 1e7)`,
       /^PROBLEM repeat: .* First run: at .* of n1 calls /,
     ],
     [

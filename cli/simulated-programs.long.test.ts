@@ -175,7 +175,7 @@ describe.skipIf(isSupervisorAbsent)('in the simulator', () => {
   });
 
   test.each([
-    ['partition', '!route.isOpen', 'my-kv-process', '0 of \\d links let nothing pass'],
+    ['partition', '!route.admits() || this.#isIgnored', 'my-kv-process', '0 of \\d links let nothing pass'],
     ['disk:full', 'disk.errorOf(room < length && !isShort)', 'renaming-kv', 'the disk of n1 is fine'],
     ['starve:files', 'world.named(node).processes.has(pid)', 'renaming-kv', 'n1 may open up to 65536 files'],
     ['disk:slow', 'disk.drawSyncNs()', 'renaming-kv', 'the disk of n1 is fine'],

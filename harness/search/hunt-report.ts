@@ -158,7 +158,7 @@ function repeatLines({ repeats }: HuntedSystem): readonly string[] {
     `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
     ...differenceLines(first.difference, ['one run', 'the other']),
     ...first.directories.map((directory) => `  ${directory}`),
-    'A program or a client depends on something that is not simulated, such as a file that it changes outside {data}.',
+    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
   ];
 }
 

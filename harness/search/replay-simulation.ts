@@ -98,7 +98,7 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
   const causes =
     changes.length === 0
       ? [
-          'No recorded input differs. A program or a client depends on something that is not simulated, such as a file that it changes outside {data}.',
+          'No recorded input differs. A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
           'Remove that dependency, and test it with "ballotproof systems check --environment sim".',
         ]
       : [

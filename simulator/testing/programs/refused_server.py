@@ -8,7 +8,7 @@ port, deed, moment, outside, _folder = sys.argv[1:]
 
 
 def mark():
-    open('marked', 'w').close()  # only the directory of the node is real
+    open('/run/ballotproof/run/nodes/n1/marked', 'w').close()  # only the directory of the node is real
 
 
 def spin():
