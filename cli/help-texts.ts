@@ -14,6 +14,18 @@ export const jsonHelp = 'print the result as JSON';
 /** The heading of the commands and options that a user's own system does not need. It is the last one in every help. */
 export const builtInHeading = 'Built-in node:';
 
+export const clusterHeading = 'Kubernetes:';
+
+/** Every command takes these options. */
+export const clusterOptionHelps: readonly (readonly [flag: string, help: string])[] = [
+  ['--namespace <name>', 'namespace for the pods'],
+  ['--context <name>', 'context of your kubeconfig (default: the current one)'],
+  ['--registry <name>', 'registry that gets the images (default: the hosts have to have them)'],
+  ['--base-image <name>', 'Debian image with the programs that clients and "process" need'],
+];
+
+export const clusterHelp = 'Kubernetes needs --namespace; "ballotproof --help" has its other options.';
+
 /** The parser of an option that can be given several times. */
 export function collected(given: string, before: readonly string[] = []): readonly string[] {
   return [...before, given];

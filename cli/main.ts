@@ -4,7 +4,15 @@ import { errorLine, NoRoute, packageRoot } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
 import { addWhenNamed } from './add-when-named.ts';
-import { builtInHeading, exitStatuses, jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
+import {
+  builtInHeading,
+  clusterHeading,
+  clusterOptionHelps,
+  exitStatuses,
+  jsonHelp,
+  storeDefault,
+  storeHelp,
+} from './help-texts.ts';
 import { say } from './print.ts';
 import { errorStatus } from './print-error.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
@@ -18,12 +26,21 @@ export async function main(argv: readonly string[]): Promise<number> {
   const program = commandLine((ended) => {
     status = ended;
   });
+  let store = storeDefault;
+  program.hook('preAction', (_program, named) => {
+    store = named.opts<{ store?: string }>().store ?? store;
+  });
   try {
     await program.parseAsync(withHelpLast(argv), { from: 'user' }).catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
+      const { engineOrThrow, OutsideOfCluster } = await import('#harness/environments');
+      if (error instanceof OutsideOfCluster) {
+        const { inCluster } = await import('./in-cluster.ts');
+        status = await inCluster(argv, { place: program.opts(), system: error.system, store });
+        return;
+      }
       say(`${error.fact}, so the command starts again in a container`);
-      const { inController } = await import('./in-controller.ts');
-      status = await inController(await (await import('#harness/environments')).engineOrThrow(), argv);
+      status = await (await import('./in-controller.ts')).inController(await engineOrThrow(), argv);
     });
     return status;
   } catch (error) {
@@ -65,6 +82,8 @@ export function commandLine(end: (status: number) => void): Command {
       writeErr: () => undefined, // errors are printed once, by `main`
     })
     .exitOverride();
+  program.optionsGroup(clusterHeading);
+  for (const [flag, help] of clusterOptionHelps) program.option(flag, help);
   addWhenNamed(program, end);
   program.commandsGroup('Test your system:');
   program.command('systems').description('write and try the definition of your system, or list the bundled ones');
@@ -96,8 +115,11 @@ export function commandLine(end: (status: number) => void): Command {
   program
     .command('doctor')
     .description('show which environments work on this machine and how to enable the others')
-    .addHelpText('after', '\nExample: ballotproof doctor')
-    .action(async () => end(await (await import('./doctor.ts')).doctorCommand()));
+    .addHelpText(
+      'after',
+      '\nWith --namespace it checks that namespace of Kubernetes instead.\nExample: ballotproof doctor',
+    )
+    .action(async () => end(await (await import('./doctor.ts')).doctorCommand(program.opts())));
   program
     .command('clean')
     .description('clean up after killed runs: remove their processes, containers and networks')

@@ -2,7 +2,16 @@ import type { Command } from 'commander';
 import { type OptionHelp, runOptions } from '#harness/plan';
 import { namedFaults, targetWords } from '#nemesis';
 import { knownSystems, systemOptions } from '#systems';
-import { collected, exitStatuses, inLines, jsonHelp, storeDefault, storeHelp, unitsHelp } from './help-texts.ts';
+import {
+  clusterHelp,
+  collected,
+  exitStatuses,
+  inLines,
+  jsonHelp,
+  storeDefault,
+  storeHelp,
+  unitsHelp,
+} from './help-texts.ts';
 import { type RunCommandOptions, runCommand } from './run.ts';
 
 const systemOption: OptionHelp = {
@@ -44,6 +53,7 @@ ${namedFaults.map(({ word, variants }) => `  ${word.padEnd(10)} ${inLines(varian
 Targets: ${targetWords.join(', ')}, a node such as n1, zone or zone:NAME, and for link faults one link such as n1>n2.
 delay, crash and error hit system calls, also only of some files, and can end in a kill or power failure: delay:write=wal+kill.
 
+${clusterHelp}
 ${unitsHelp}
 ${exitStatuses}
 Example: ballotproof run register --system examples/systems/my-kv-process.yaml --environment sim

@@ -32,8 +32,11 @@ export class NoRoute extends Error {
   /** The message without the remedy. */
   readonly fact: string;
 
-  constructor(fact: string) {
-    super(`${fact}. Use the command "ballotproof", or run this program in a container of the same engine.`);
+  constructor(
+    fact: string,
+    remedy = 'Use the command "ballotproof", or run this program in a container of the same engine',
+  ) {
+    super(`${fact}. ${remedy}.`);
     this.fact = fact;
   }
 }

@@ -28,6 +28,7 @@ export { RestartFault } from './faults/restart-fault.ts';
 export { StarveFault } from './faults/starve-fault.ts';
 export { supportedFaults } from './faults/supported-faults.ts';
 export { waitOnClock } from './faults/wait-on-clock.ts';
+export { OutsideOfCluster } from './kubernetes/index.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
 export type { CuttableLinks, LinkObservation } from './links/cuttable-links.ts';
 export { LinkFault } from './links/link-fault.ts';

@@ -28,6 +28,7 @@ const table = {
     needs: 'simulation',
     where: 'in the simulator',
   },
+  kubernetes: { isVirtual: false, hasContainers: true, starts: ['image'], needs: 'container', where: 'in pods' },
 } as const satisfies Record<string, EnvironmentTraits>;
 
 /** The traits of an environment. An unknown name counts as plain processes, until the parser of `--environment` refuses it. */

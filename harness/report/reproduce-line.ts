@@ -1,5 +1,6 @@
 import { shellQuoted } from '#foundation';
 import type { GivenOption, SystemProfile } from '#interfaces';
+import { clusterOptions } from '../environments/kubernetes/pod-api.ts';
 import { runOptions } from '../plan/run-options.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
@@ -15,7 +16,12 @@ export function reproduceLine(
   const ofRun = { name: ['run', plan.scenario], given: common.toSpliced(1, 0, ...profile.options) };
   const { name, given } =
     plan.isEdited === true ? { name: ['replay', directory], given: [] } : (profile.command ?? ofRun);
-  const line = ['npx ballotproof', ...name.map(shellQuoted), ...given.flatMap(optionText)].join(' ');
+  const line = [
+    'npx ballotproof',
+    ...name.map(shellQuoted),
+    ...given.flatMap(optionText),
+    ...clusterOptions().map(shellQuoted),
+  ].join(' ');
   return `${line}${commit === null ? '' : `   # at Ballotproof commit ${commit}`}`;
 }
 

@@ -2,6 +2,7 @@ import { OperatingError, UsageError } from '#foundation';
 import type { Capabilities, Environment, SystemProfile } from '#interfaces';
 import { plannedWords } from '#nemesis';
 import { DockerEnvironment, findEngine, isEngine } from '../environments/docker/index.ts';
+import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
 import { ProcessEnvironment } from '../environments/process/index.ts';
 import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -10,7 +11,7 @@ import { type TestedSystem } from '../plan/tested-system.ts';
 const docker = new DockerEnvironment({ announce: (line) => void process.stderr.write(`${line}\n`) });
 
 /** The environments with real nodes. A system that can be simulated brings its own `sim`. */
-export const environments: readonly Environment[] = [docker, new ProcessEnvironment()];
+export const environments: readonly Environment[] = [docker, new ProcessEnvironment(), new KubernetesEnvironment()];
 
 /** The default for `--environment`, with the reason: `docker` if a container engine can be used, else `process`. */
 export async function defaultEnvironment(): Promise<Readonly<{ name: string; reason: string }>> {

@@ -17,6 +17,7 @@ import {
   tryTracing,
   workingPacketFilter,
 } from '../environments/index.ts';
+import { KubernetesEnvironment } from '../environments/kubernetes/index.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { environments } from '../runner/environment-named.ts';
 import { trySimulation } from './try-simulation.ts';
@@ -45,6 +46,7 @@ export async function checkMachine(
     await checkSupervisor(),
     await checkCompose(),
     ...(await checkEnvironments(ofEngine, builtInSimulation)),
+    { what: 'environment kubernetes', state: 'absent', detail: 'not checked; add --namespace NAME' },
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
   ];
 }
@@ -108,7 +110,11 @@ async function checkEnvironments(
 ): Promise<readonly Requirement[]> {
   const lacking = ofEngine.find(({ state }) => state !== 'ok');
   return Promise.all(
-    [...environments, new SupervisedEnvironment(), builtInSimulation].map(async (environment): Promise<Requirement> => {
+    [
+      ...environments.filter((one) => !(one instanceof KubernetesEnvironment)),
+      new SupervisedEnvironment(),
+      builtInSimulation,
+    ].map(async (environment): Promise<Requirement> => {
       const { available, remedies, faults, missing } = await environment.capabilities();
       const what = `environment ${environment.name}${environment === builtInSimulation ? ', built-in node' : ''}`;
       if (available && traitsOf(environment.name).hasContainers && lacking !== undefined) {

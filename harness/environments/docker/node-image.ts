@@ -31,16 +31,17 @@ const nodeDoesNotStart = /code: 86\b/;
 
 /**
  * The image for nodes and holders, built if the engine does not have it. Its tag is a hash of all its inputs. `announce` is
- * called when it has to be built, which takes a few seconds.
+ * called when it has to be built, which takes a few seconds. `givenBase`: the id of a Debian image that replaces the usual base.
  * @throws OperatingError IMAGE_NOT_BUILT
  */
 export async function ensureNodeImage(
   engine: Engine,
   announce: () => void = () => {},
   signal?: AbortSignal,
+  givenBase?: string,
 ): Promise<string> {
   const { docker, architecture } = engine;
-  const builds = await possibleBuilds(engine);
+  const builds = await possibleBuilds(engine, givenBase);
   for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return tag;
   let problem = `the image needs Node for linux ${architecture}`;
   if (builds.length > 0) announce();
@@ -74,10 +75,10 @@ type ImageBuild = Readonly<{
 }>;
 
 /** One build for each Node that may work, best first. */
-async function possibleBuilds(engine: Engine): Promise<readonly ImageBuild[]> {
+async function possibleBuilds(engine: Engine, givenBase?: string): Promise<readonly ImageBuild[]> {
   const { docker, architecture } = engine;
   const ownBase = await imageId(docker, baseImages.own);
-  const base = ownBase === null ? baseImages.public : baseImages.own;
+  const base = givenBase ?? (ownBase === null ? baseImages.public : baseImages.own);
   const files = await contextFiles();
   const user = nodeUser(engine);
   const baseId = ownBase ?? (await imageId(docker, baseImages.public)) ?? 'not yet pulled';

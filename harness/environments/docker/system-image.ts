@@ -20,6 +20,8 @@ export type SystemImageRequest = Readonly<{
   source: ImageSource;
   /** Where runs are stored. */
   store: string;
+  /** The image into which packages are installed (default: Debian 12). */
+  base?: string | undefined;
   announce(line: string): void;
 }>;
 
@@ -128,12 +130,12 @@ async function runsInContext(folder: string, store: string): Promise<string | nu
 /** Installs Debian packages. */
 async function imageOfPackages(
   engine: Engine,
-  { system, packages, announce }: SystemImageRequest & Readonly<{ packages: readonly string[] }>,
+  { system, packages, base, announce }: SystemImageRequest & Readonly<{ packages: readonly string[] }>,
   signal: AbortSignal,
 ): Promise<HeldImage> {
   const install = `apt-get update && apt-get install -y --no-install-recommends ${packages.join(' ')}`;
   const dockerfile = [
-    ...debianPreamble(await baseImage(engine)),
+    ...debianPreamble(base ?? (await baseImage(engine))),
     `RUN ${install} && rm -rf /var/lib/apt/lists/*`,
     `RUN ${recordDebianVersion(packages[0]?.split(/[=/\s]/)[0] ?? '')} || true\n`, // a virtual package has no version
   ].join('\n');

@@ -1,0 +1,1 @@
+export { KubernetesEnvironment, OutsideOfCluster } from './kubernetes-environment.ts';

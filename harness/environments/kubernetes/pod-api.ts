@@ -1,0 +1,42 @@
+import type { ImageSource } from '#interfaces';
+import type { ImageSettings } from '../images/image-settings.ts';
+
+/** An image as pods name it. */
+export type PodImage = Readonly<{ image: string; imagePullPolicy: 'Never' | 'IfNotPresent' }>;
+
+/** The `spec` of a pod: https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#PodSpec */
+export type PodSpec = Readonly<Record<string, unknown>>;
+
+/** A pod that is to be created. Its name in the namespace begins with that of the Job. */
+export type NewPod = Readonly<{ name: string; labels?: Readonly<Record<string, string>>; spec: PodSpec }>;
+
+/** A pod whose containers run. */
+export type RunningPod = Readonly<{ name: string; address: string; host: string }>;
+
+/**
+ * All that the controller in its pod can do with the cluster. That pod has no credentials, so the user's machine does it, and only to pods of
+ * this command.
+ */
+export interface PodApi {
+  /** An image of a system, or that of Ballotproof, which has Node, iptables, the agents and a static `/bin/busybox`. @throws UsageError */
+  image(source: ImageSource | 'ballotproof'): Promise<PodImage & Readonly<{ settings: ImageSettings }>>;
+  /** Creates pods, and waits until all their containers run. @throws UsageError with the reason why they cannot */
+  create(pods: readonly NewPod[]): Promise<readonly RunningPod[]>;
+  /** Deletes the pods with these names of `NewPod`, and waits until they are gone. They need not exist. */
+  remove(names: readonly string[]): Promise<void>;
+  /** The capabilities among these that the namespace does not let a container add, each with the reason and the remedy. */
+  refusedCapabilities(names: readonly string[]): Promise<Readonly<Record<string, string>>>;
+}
+
+/** A call of `PodApi`, as a message from the controller to its parent process. */
+export type PodCall = Readonly<{ kind: 'pod-call'; id: number; method: keyof PodApi; argument: unknown }>;
+
+export type PodReply = Readonly<{ id: number; result?: unknown; error?: Readonly<{ code: string; message: string }> }>;
+
+/** Set in the pod of the controller. Its value is a JSON list of the options that name the cluster. */
+export const podVariable = 'BALLOTPROOF_POD';
+
+/** The options that name the cluster of this controller; none outside of a pod. */
+export function clusterOptions(): readonly string[] {
+  return JSON.parse(process.env[podVariable] ?? '[]') as readonly string[];
+}

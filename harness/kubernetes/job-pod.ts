@@ -1,0 +1,100 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir } from 'node:fs/promises';
+import { text } from 'node:stream/consumers';
+import { OperatingError } from '#foundation';
+import { installedInImage } from '../environments/docker/node-image.ts';
+import { commandStarter, followCommand, type RemoteCommand } from '../environments/remote-command.ts';
+import type { Kubectl } from './kubectl.ts';
+
+/** Variables that change the output, and name nothing of this machine. */
+const passedOn = /^(?:NO_COLOR|FORCE_COLOR|TZ|CI|BALLOTPROOF_SENDS_RESULTS)$/;
+/** A lost host does not close its connections. */
+const silenceMaxMs = 60_000;
+const copyTimeoutMs = 30 * 60_000;
+
+/** A running pod of `waitingPod`. It gets files of this machine at their own paths, so that paths in reports hold on both sides. */
+export class JobPod implements Disposable {
+  readonly name: string;
+  readonly #kubectl: Kubectl;
+  readonly #children = new Set<ChildProcessWithoutNullStreams>();
+
+  constructor(kubectl: Kubectl, name: string) {
+    this.#kubectl = kubectl;
+    this.name = name;
+  }
+
+  /** Copies files, folders and links, by their absolute paths. Those of the image stay. @throws OperatingError */
+  async send(paths: readonly string[]): Promise<void> {
+    const pack = this.#own(spawn('tar', ['-czf', '-', '-C', '/', '--null', '-T', '-'], { detached: true }));
+    pack.stdin.end(paths.map((path) => `.${path}\0`).join(''));
+    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', '/', '--no-same-owner', '--skip-old-files']), 'to');
+  }
+
+  /** Copies `entries` of a folder of the pod into a folder of this machine. A folder that does not exist is empty. @throws OperatingError */
+  async fetch(from: string, to: string, entries: readonly string[] = ['.']): Promise<void> {
+    await mkdir(to, { recursive: true });
+    // Status 1: a file has changed meanwhile.
+    const script = 'mkdir -p "$0" && cd "$0" && { tar -czf - -- "$@" || [ $? = 1 ]; }';
+    const pack = this.#exec(['sh', '-c', script, from, ...entries]);
+    pack.stdin.end();
+    await this.#pipe(pack, this.#own(spawn('tar', ['-xzof', '-', '-C', to], { detached: true })), 'from');
+  }
+
+  /** Runs a command of Ballotproof, and returns its exit status. @throws OperatingError POD_LOST */
+  async run(command: RemoteCommand, variables: Readonly<Record<string, string>>): Promise<number> {
+    const child = this.#exec([installedInImage.node, '-e', commandStarter]);
+    const complaints = text(child.stderr);
+    const env = {
+      ...Object.fromEntries(Object.entries(process.env).filter(([name]) => passedOn.test(name))),
+      HOME: '/root',
+      ...variables,
+    };
+    const silence = setTimeout(() => child.kill(), silenceMaxMs);
+    child.stdout.on('data', () => silence.refresh());
+    const status = await followCommand({ input: child.stdin, output: child.stdout }, command, env);
+    clearTimeout(silence);
+    child.stdin.end();
+    if (status !== null) return status;
+    const said = (await complaints).trim().split('\n').at(-1) || 'it does not answer';
+    throw new OperatingError('POD_LOST', `pod ${this.name} was lost: ${said}.`);
+  }
+
+  /** Ends the connections to the pod, so that all waits for it fail. */
+  [Symbol.dispose](): void {
+    for (const child of this.#children) child.kill();
+  }
+
+  #exec(command: readonly string[]): ChildProcessWithoutNullStreams {
+    return this.#own(this.#kubectl.exec(this.name, command));
+  }
+
+  #own(child: ChildProcessWithoutNullStreams): ChildProcessWithoutNullStreams {
+    this.#children.add(child);
+    child.on('error', () => {}); // its status tells
+    child.stdin.on('error', () => {});
+    return child.on('close', () => this.#children.delete(child));
+  }
+
+  async #pipe(
+    pack: ChildProcessWithoutNullStreams,
+    unpack: ChildProcessWithoutNullStreams,
+    way: string,
+  ): Promise<void> {
+    pack.stdout.pipe(unpack.stdin);
+    unpack.stdout.resume();
+    unpack.on('close', (status) => void (status === 0 ? pack.stdout.resume() : pack.kill()));
+    const timer = setTimeout(() => this[Symbol.dispose](), copyTimeoutMs);
+    const failures = await Promise.all(
+      [pack, unpack].map(async (child) => {
+        const [said, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+        return status === 0 ? [] : [said.trim().split('\n')[0] || `${child.spawnfile} was ended`];
+      }),
+    ).finally(() => clearTimeout(timer));
+    if (failures.flat().length > 0)
+      throw new OperatingError(
+        'POD_LOST',
+        `files could not be copied ${way} pod ${this.name}: ${failures.flat().join('; ')}.`,
+      );
+  }
+}

@@ -1,0 +1,96 @@
+import { errorLine, OperatingError, waitUntil } from '#foundation';
+import type { NewPod, PodApi, PodCall, PodReply, RunningPod } from '../environments/kubernetes/pod-api.ts';
+import type { ClusterImages } from './cluster-images.ts';
+import type { LeasedJob } from './leased-job.ts';
+import { type ListedPod, podState } from './pod-state.ts';
+import { capabilityRefusal } from './rights.ts';
+
+type Parts = Readonly<{ job: LeasedJob; images: ClusterImages; say(line: string): void; signal: AbortSignal }>;
+
+/** A cluster may have to add a host, and pull the images. */
+const startTimeoutMs = 600_000;
+const removeTimeoutMs = 60_000;
+/** After this time the user hears why a pod waits. */
+const patienceMs = 20_000;
+const methods: readonly string[] = ['image', 'create', 'remove', 'refusedCapabilities'] satisfies (keyof PodApi)[];
+
+/** The pods of one Job. No other pod can be named. */
+export class OwnedPods implements PodApi {
+  readonly #parts: Parts;
+  readonly #refusals = new Map<string, Promise<string | null>>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  image(source: Parameters<PodApi['image']>[0]): ReturnType<PodApi['image']> {
+    return this.#parts.images.offer(source);
+  }
+
+  async create(pods: readonly NewPod[]): Promise<readonly RunningPod[]> {
+    const { job } = this.#parts;
+    await job.kubectl.create(pods.map((pod) => job.pod(pod)));
+    return this.running((listed) =>
+      pods.map(({ name }) => listed.find((pod) => pod.metadata.name === `${job.name}-${name}`) ?? null),
+    );
+  }
+
+  /** Waits until the chosen pods run. Null: that pod is lost; undefined: it is still to come. @throws UsageError, OperatingError */
+  async running(
+    choose: (listed: readonly ListedPod[]) => readonly (ListedPod | null | undefined)[],
+  ): Promise<readonly RunningPod[]> {
+    const { job, images, say, signal } = this.#parts;
+    let [running, obstacle, sayAtMs] = [[] as RunningPod[], '', performance.now() + patienceMs];
+    const allRun = async (): Promise<boolean> => {
+      const chosen = choose(await job.pods());
+      running = [];
+      for (const pod of chosen) {
+        if (pod === null) throw new OperatingError('POD_LOST', `a pod of ${job.name} was deleted before it started.`);
+        const state =
+          pod === undefined ? ({ kind: 'waiting', reason: 'the Job has not created it' } as const) : podState(pod);
+        if (state.kind === 'running') running.push(state.pod);
+        else
+          obstacle = `pod ${pod?.metadata.name ?? `of ${job.name}`} does not run: ${state.reason.replace(/\.$/, '')}`;
+        if (state.kind === 'lacks-image') throw images.missing(state.reason);
+        if (state.kind === 'failed') throw new OperatingError('POD_LOST', `${obstacle}.`);
+      }
+      if (running.length === chosen.length) return true;
+      if (performance.now() > sayAtMs) say(`waiting, because ${obstacle}`);
+      if (performance.now() > sayAtMs) sayAtMs += 3 * patienceMs;
+      return false;
+    };
+    if (await waitUntil(allRun, { timeoutMs: startTimeoutMs, everyMs: 500, pauseShare: 0.1, signal })) return running;
+    throw new OperatingError('POD_LOST', `after ${startTimeoutMs / 60_000} minutes, ${obstacle}.`);
+  }
+
+  async remove(names: readonly string[]): Promise<void> {
+    const { job } = this.#parts;
+    const own = names.map((name) => `${job.name}-${name}`);
+    if (own.length === 0) return;
+    await job.kubectl.run(['delete', 'pod', '--wait=false', '--ignore-not-found', ...own]);
+    // The pod of a lost host stays in the list. The cluster removes it with the host.
+    const areGone = async (): Promise<boolean> =>
+      !(await job.pods()).some(({ metadata }) => own.includes(metadata.name));
+    await waitUntil(areGone, { timeoutMs: removeTimeoutMs, everyMs: 500 });
+  }
+
+  async refusedCapabilities(names: readonly string[]): ReturnType<PodApi['refusedCapabilities']> {
+    const { kubectl } = this.#parts.job;
+    for (const name of names) if (!this.#refusals.has(name)) this.#refusals.set(name, capabilityRefusal(kubectl, name));
+    const reasons = await Promise.all(names.map(async (name) => [name, await this.#refusals.get(name)] as const));
+    return Object.fromEntries(reasons.flatMap(([name, reason]) => (reason ? [[name, reason]] : [])));
+  }
+
+  /** Never rejects. */
+  async answer({ id, method, argument }: PodCall): Promise<PodReply> {
+    try {
+      if (!methods.includes(method)) throw new Error(`there is no call "${method}"`);
+      return { id, result: await this[method](argument as never) };
+    } catch (error) {
+      return {
+        id,
+        error: { code: error instanceof OperatingError ? error.code : 'KUBERNETES_FAILED', message: errorLine(error) },
+      };
+    }
+  }
+}
