@@ -39,7 +39,7 @@ const helps: Readonly<Record<string, string>> = {
   set: 'a setting of every run; can be given several times (default: drawn if the definition offers it)',
   nemesis: 'faults of every run, as for "run" (default: drawn from those that the system has to survive)',
   when: 'make every run dense, with faults at these events, as for "run" (default: most simulated runs are dense)',
-  environment: 'docker, process or sim (default: as for "run")',
+  environment: 'docker, process, sim or kubernetes (default: as for "run")',
 };
 
 /** Adds `--system` and the options of `run` to the `hunt` command. */

@@ -20,7 +20,10 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .command('check')
     .description('start a system once and report problems that would break a run')
     .argument('<system>', 'the file of a definition, or the name of a system')
-    .option('--environment <name>', 'docker, process or sim (default: docker, if the definition describes containers)')
+    .option(
+      '--environment <name>',
+      'docker, process, sim or kubernetes (default: docker, if the definition describes containers)',
+    )
     .option('--workload <name>', 'workload whose clients are tried (default: the first one of the definition)')
     .option('--set <key=value>', 'a setting of the system; can be given several times', collected)
     .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')

@@ -27,7 +27,7 @@ export type TestCluster = Readonly<{
 
 const script = join(import.meta.dirname, 'kubernetes-in-namespaces.sh');
 const program = join(import.meta.dirname, '../../bin/ballotproof.mjs');
-const packages = ['kubernetes-server=1.34.3', 'kubernetes-node=1.34.3', 'kubernetes-client=1.34.3', 'etcd=3.5'];
+const packages = ['kubernetes-server=1.34.3', 'kubernetes-node=1.34.3', 'kubernetes-client=1.34.3', 'etcd=3.4.16'];
 
 /**
  * Starts a cluster for the tests of a file, and removes it after them. It needs root, cgroup v1, `micromamba`, and Debian's `containerd`,

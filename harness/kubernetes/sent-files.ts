@@ -7,8 +7,6 @@ import { definitionPlace } from '../run/definition-place.ts';
 
 const source = /\.(?:ya?ml|json|[cm]?[jt]s|py|sh|rb)$/;
 const importedPackage = /(?:from|import|require)\s*\(?\s*['"]((?:@[\w.-]+\/)?\w[\w.-]*)[\w./-]*['"]/g;
-/** A Python module is named without its ending. */
-const endings = ['', '.py', '/__init__.py'];
 const readBytesMax = 2 ** 20;
 
 /** Absolute paths: Ballotproof, what the command line names, and what those files name in their project. `store` is not sent as a whole. */
@@ -62,7 +60,7 @@ class SentFiles {
     const words = new Set(text.match(/[\w@./+-]+/g));
     const named = [...words].flatMap((word) => [
       ...[folder, process.cwd()].flatMap((from) => [resolve(from, word), resolve(from, word, 'Dockerfile')]),
-      ...(path.endsWith('.py') ? endings.map((ending) => resolve(folder, word.replaceAll('.', '/') + ending)) : []),
+      ...(path.endsWith('.py') ? pythonFiles(word).map((file) => resolve(folder, file)) : []),
     ]);
     const isInProject = (other: string): boolean =>
       [project, folder, process.cwd()].some((root) => root !== sep && other.startsWith(root + sep));
@@ -101,6 +99,14 @@ function ownFiles(root: string): readonly string[] {
     (path) => /\.js(?:on)?$/.test(path) && !stale.has(`/${path}`),
   );
   return [join(root, 'package.json'), join(root, 'bin/ballotproof.mjs'), ...bundles.map((path) => join(dist, path))];
+}
+
+/** The files that an import of `name` may load. */
+function pythonFiles(name: string): readonly string[] {
+  const parts = name.split('.').filter((part) => part !== '');
+  return parts
+    .map((_, at) => parts.slice(0, at + 1).join('/'))
+    .flatMap((path) => [`${path}.py`, `${path}/__init__.py`]);
 }
 
 function lookUp(folder: string, name: string): string | null {

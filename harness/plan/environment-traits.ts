@@ -9,6 +9,8 @@ export type EnvironmentTraits = Readonly<{
   isVirtual: boolean;
   /** Whether a container engine runs the nodes. */
   hasContainers: boolean;
+  /** Whether the nodes run on other machines, to which the command has to move (default: false). */
+  isRemote?: boolean;
   /** The forms of nodes that it starts. A run takes the first one that its definition has. */
   starts: readonly [NodeForm, ...NodeForm[]];
   /** What a system has to offer to run in it. */
@@ -28,7 +30,14 @@ const table = {
     needs: 'simulation',
     where: 'in the simulator',
   },
-  kubernetes: { isVirtual: false, hasContainers: true, starts: ['image'], needs: 'container', where: 'in pods' },
+  kubernetes: {
+    isVirtual: false,
+    hasContainers: true,
+    isRemote: true,
+    starts: ['image'],
+    needs: 'container',
+    where: 'in pods',
+  },
 } as const satisfies Record<string, EnvironmentTraits>;
 
 /** The traits of an environment. An unknown name counts as plain processes, until the parser of `--environment` refuses it. */

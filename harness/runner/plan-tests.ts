@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { wholeNumber } from '#foundation';
-import { usualEnvironment } from '../plan/environment-traits.ts';
+import { traitsOf, usualEnvironment } from '../plan/environment-traits.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunRequest } from '../plan/run-options.ts';
 import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
-import { environmentFor } from './environment-named.ts';
+import { environmentFor, environmentNamed, faultsOfPlan } from './environment-named.ts';
 import { type CleanUpOptions, removeAllLeftOvers } from './remove-all-left-overs.ts';
 
 /** The options of `run`, with those of the system. `testCount`: the number of runs, with consecutive seeds (default: 1). */
@@ -35,6 +35,13 @@ export async function prepareTests(
   { store, say }: Omit<CleanUpOptions, 'environment'>,
 ): Promise<readonly PlannedTest[]> {
   const tests = planTests(system, request); // wrong options are refused before the slow search for an engine
+  const [first] = tests;
+  if (first !== undefined && traitsOf(first.plan.environment).isRemote === true) {
+    const { plan, profile, system: opened } = first;
+    const environment = await environmentNamed(plan.environment, faultsOfPlan(plan), profile);
+    await environment.reach?.(opened, new AbortController().signal); // before anything is printed, because the command starts again
+    return tests;
+  }
   await removeAllLeftOvers({ store, environment: request.environment, say });
   if (request.environment !== undefined) return tests;
   const { name, reason } = await environmentFor(system);

@@ -1,0 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { packageRoot } from '#foundation';
+import { roleRules } from './rights.ts';
+
+test('the documented Role has exactly the rights that are checked', () => {
+  const [role] = parseAllDocuments(readFileSync(new URL('examples/ci/kubernetes-role.yaml', packageRoot), 'utf8'));
+  expect(role?.toJS()).toMatchObject({ kind: 'Role', rules: roleRules });
+});

@@ -1,0 +1,66 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { sentFiles } from './sent-files.ts';
+
+function project(files: Readonly<Record<string, string>>): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-sent-')));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return folder;
+}
+
+function sentOf(folder: string, args: readonly string[]): readonly string[] {
+  const sent = sentFiles(args, join(folder, 'store')).filter((path) => path.startsWith(folder));
+  return sent.map((path) => relative(folder, path)).toSorted();
+}
+
+test('a pod gets the files that a definition names, and no others', () => {
+  const folder = project({
+    'kv/kv.yaml': 'dockerfile: .\nclient: python3 client.py {port} --ca certs/ca.pem ../beside.txt',
+    'kv/Dockerfile': 'COPY server.go /',
+    'kv/server.go': '',
+    'kv/client.py': 'import wire.frames',
+    'kv/wire/frames.py': '',
+    'kv/wire/__init__.py': '',
+    'kv/certs/ca.pem': '',
+    'kv/certs/ca-key.pem': '',
+    'kv/.env': '',
+    'beside.txt': '',
+  });
+  const expected = ['Dockerfile', 'certs/ca.pem', 'client.py', 'kv.yaml', 'wire/__init__.py', 'wire/frames.py'];
+  expect(sentOf(folder, ['run', `--system=${folder}/kv/kv.yaml`])).toEqual(expected.map((path) => `kv/${path}`));
+});
+
+test('a module brings its imports, and their packages theirs', () => {
+  const folder = project({
+    'kv.mjs': "import { open } from './wire.mjs';",
+    'wire.mjs': "import driver from '@db/driver/promises';",
+    'package.json': '{"dependencies": {"unused": "1"}}',
+    'node_modules/@db/driver/package.json': '{"dependencies": {"pool": "1"}}',
+    'node_modules/pool/package.json': '{}',
+    'node_modules/unused/package.json': '{}',
+  });
+  expect(sentOf(folder, [join(folder, 'kv.mjs')])).toEqual([
+    'kv.mjs',
+    'node_modules/@db/driver',
+    'node_modules/pool',
+    'package.json',
+    'wire.mjs',
+  ]);
+});
+
+test('a stored run goes with the link that names it, and with its definition', () => {
+  const folder = project({ 'kv.yaml': '', 'store/register/1/plan.json': '', 'store/register/2/plan.json': '' });
+  writeFileSync(
+    join(folder, 'store/register/1/plan.json'),
+    JSON.stringify({ system: { source: `${folder}/kv.yaml` } }),
+  );
+  symlinkSync('register/1', join(folder, 'store/latest'));
+  const args = ['replay', join(folder, 'store/latest'), '--store', join(folder, 'store')];
+  expect(sentOf(folder, args)).toEqual(['kv.yaml', 'store/latest', 'store/register/1']);
+});
