@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, Help, type ParseOptionsResult } from 'commander';
-import { errorLine, NoRoute, packageRoot } from '#foundation';
+import { errorLine, NoRoute, packageRoot, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { sendResult } from '#harness/nightly';
+import { traitsOf } from '#harness/plan';
 import { addWhenNamed } from './add-when-named.ts';
 import {
   builtInHeading,
@@ -29,6 +30,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   let store = storeDefault;
   program.hook('preAction', (_program, named) => {
     store = named.opts<{ store?: string }>().store ?? store;
+    refuseUnusedCluster(program, named);
   });
   try {
     await program.parseAsync(withHelpLast(argv), { from: 'user' }).catch(async (error: unknown) => {
@@ -51,6 +53,16 @@ export async function main(argv: readonly string[]): Promise<number> {
     await sendResult({ kind: 'error', sentence });
     return isUsage ? exitStatus.usage : errorStatus(error);
   }
+}
+
+/** @throws UsageError if a command would ignore the options of Kubernetes, and load this machine */
+function refuseUnusedCluster(program: Command, named: Command): void {
+  const { environment = '', on } = named.opts<{ environment?: string; on?: string }>();
+  const given = program.options.find((option) => program.getOptionValueSource(option.attributeName()) === 'cli');
+  if (given === undefined || on !== undefined || traitsOf(environment).isRemote === true) return;
+  // These may find the environment in a stored run.
+  if (['doctor', 'replay', 'shrink'].includes(named.name())) return;
+  throw new UsageError(`${given.long} needs --environment kubernetes, or --on kubernetes for a hunt or a night.`);
 }
 
 /** Turns `help run` into `run --help`, because a command gets its options only when the command line names it. */
