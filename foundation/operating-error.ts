@@ -19,6 +19,13 @@ export class UsageError extends OperatingError {
   }
 }
 
+/** Somebody else has taken a node away, for example with its host. The run is `unknown`. */
+export class NodeLost extends OperatingError {
+  constructor(message: string) {
+    super('NODE_LOST', message);
+  }
+}
+
 /** No source has the version that a run asks for. Another try would not help. */
 export class VersionUnavailable extends UsageError {}
 

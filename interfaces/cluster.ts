@@ -65,6 +65,10 @@ export interface Cluster extends AsyncDisposable {
   readonly faults: FaultInjector;
   /** Null or absent unless the cluster was started `steered`. */
   readonly steering?: Steering | null;
+  /** The host of each node; absent: all run on this machine. */
+  readonly hosts?: Readonly<Record<string, string>> | undefined;
+  /** Aborts with a `NodeLost` when somebody else has taken a node away. Nothing that happens then is evidence. Absent: nobody can. */
+  readonly lost?: AbortSignal | undefined;
   /** Absent: its nodes cannot be watched. */
   readonly listen?: NodeEvents;
   /** Opens a client of `node`. It connects on its first attempt. */

@@ -17,6 +17,8 @@ export type RunPlace = Readonly<{
   runId: string;
   directory: string;
   seed: number;
+  /** The faults of the run, as `kind` or `kind:variant` (default: only signals). An environment may prepare its nodes only for these. */
+  faults?: readonly string[];
   /** How clock faults change the clocks of the nodes; null or absent: the run has no clock faults. */
   clockMode?: ClockMode | null;
   /** Whether `Cluster.steering` decides which messages pass. The system has to be started for it. */

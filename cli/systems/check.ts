@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { testedDefinition } from '#definitions';
-import { shellQuoted, UsageError } from '#foundation';
+import { NodeLost, shellQuoted, UsageError } from '#foundation';
+import { exitStatus } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { newDirectory, workloadOfRun } from '#harness/run';
 import { environmentNamed, timeStamp } from '#harness/runner';
@@ -56,7 +57,13 @@ export async function checkSystemCommand(
     await checkSimulation({ test, directory, tell }, interrupts.stop);
   } else {
     const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
-    await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
+    try {
+      await checkSystem({ test, directory, tell, ...parts }, interrupts.stop);
+    } catch (error) {
+      if (!(error instanceof NodeLost)) throw error;
+      process.stdout.write(`UNKNOWN: ${error.message}.\n`);
+      return exitStatus.unknown;
+    }
   }
   if (problems > 0) {
     process.stdout.write(

@@ -43,6 +43,7 @@ export const entryGroups = [
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
   ['harness/environments/docker/holder/agent.ts'],
+  ['harness/environments/docker/holder/pod-agent.ts'],
   ['harness/environments/clock/agent/main.ts'],
   // These are embedded in a page.
   ['harness/report/page/browser.ts'],

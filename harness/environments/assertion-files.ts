@@ -5,7 +5,7 @@ import { type SeenAssertion, sdkAssertions } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
 
 /** Scripts append to the first. An SDK may truncate the second. */
-const names = ['sdk.jsonl', 'local.jsonl'] as const;
+export const assertionFileNames = ['sdk.jsonl', 'local.jsonl'] as const;
 const chunkBytes = 1 << 16;
 const detailsLengthMax = 300;
 /** Messages that contain numbers must not fill the memory. Failures have a share of their own. */
@@ -13,14 +13,14 @@ const keptMax = 5000;
 
 /** The variables that make the Antithesis SDKs write to `folder`, which is a path as the node sees it. */
 export function assertionVariables(folder: string): Readonly<Record<string, string>> {
-  return { ANTITHESIS_OUTPUT_DIR: folder, ANTITHESIS_SDK_LOCAL_OUTPUT: `${folder}/${names[1]}` };
+  return { ANTITHESIS_OUTPUT_DIR: folder, ANTITHESIS_SDK_LOCAL_OUTPUT: `${folder}/${assertionFileNames[1]}` };
 }
 
 /** Creates the folder and its missing files, to which any user of a container may write. */
 export function createAssertionFiles(folder: string): void {
   mkdirSync(folder, { recursive: true });
   chmodSync(folder, 0o755);
-  for (const path of names.map((name) => join(folder, name))) {
+  for (const path of assertionFileNames.map((name) => join(folder, name))) {
     if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) continue;
     writeFileSync(path, '', { flag: 'wx' });
     chmodSync(path, 0o666);
@@ -50,7 +50,7 @@ export class AssertionFiles implements Disposable {
 
   /** Reads the files. `renews`: the next start gets new ones, so no process may have them open. */
   read({ renews }: Readonly<{ renews: boolean }>): void {
-    for (const path of names.map((name) => join(this.#folder, name))) {
+    for (const path of assertionFileNames.map((name) => join(this.#folder, name))) {
       const status = lstatSync(path, { throwIfNoEntry: false });
       if (status?.isFile() !== true || status.size === 0) continue;
       for (const line of linesOf(path)) for (const seen of sdkAssertions(line, this.#node)) this.#keep(seen);

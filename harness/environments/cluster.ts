@@ -53,6 +53,8 @@ class NodeCluster implements Cluster {
   readonly faults: FaultInjector;
   readonly steering: Steering | null;
   readonly listen: NodeEvents;
+  readonly hosts: Cluster['hosts'];
+  readonly lost: Cluster['lost'];
   readonly #listeners: NodeListeners;
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
@@ -71,6 +73,8 @@ class NodeCluster implements Cluster {
     this.#parts = parts;
     this.#resources = resources;
     this.nodes = system.nodes;
+    this.hosts = resources.hosts;
+    this.lost = resources.lost;
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
     this.#adminPorts = new AdminPorts(runDirectory);

@@ -86,6 +86,9 @@ export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks'
     steering?: LinkSteering | null;
     /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */
     listeners?: NodeListeners;
+    /** As in `Cluster`. */
+    hosts?: Cluster['hosts'];
+    lost?: Cluster['lost'];
     /** Whether the first node has to be ready before the others start (default: false). */
     startsFirstAlone?: boolean;
   }>;

@@ -6,7 +6,7 @@ import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
-import { readObservations } from '../run/stored-run.ts';
+import { readLoss, readObservations } from '../run/stored-run.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { evidenceOf } from './evidence.ts';
@@ -42,6 +42,7 @@ export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal 
  */
 export async function judgeRun({ files, plan, profile }: JudgedRun, limits: JudgingLimits): Promise<Judgement> {
   const observations = readObservations(files);
+  const loss = readLoss(files);
   const { ops } = await readHistory(files.history);
   const record = { ops, digests: observations?.digests ?? null, alarms: observations?.alarms ?? [] };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
@@ -60,7 +61,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     audit,
     oracles: judgeRecords({ nodes: plan.nodes, ops, records: observations?.records ?? {}, profile, audit }),
     contradictions: checkRecord({ plan, profile, ops, observations }),
-    mishaps: observations?.mishaps ?? [],
+    mishaps: loss === null ? (observations?.mishaps ?? []) : [loss],
   });
   const { facts, summary } = gatherFacts({
     plan,
@@ -73,13 +74,17 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     selfTests,
     ...testimony,
   });
-  const found = findings(facts);
+  // All other findings may follow from the loss.
+  const found: readonly RuleResult[] =
+    loss === null
+      ? findings(facts)
+      : [{ row: 'a lost node', verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const verdict = finalVerdict(facts, found);
   return {
     verdict,
     exitStatus: exitStatus[verdict],
     findings: found,
-    evidence: [...evidenceOf(facts, summary), ...kindsOfWorkloads(plan, workload)],
+    evidence: [...evidenceOf(facts, summary), ...kindsOfWorkloads(plan, workload), ...hostsOf(observations?.hosts)],
     plan,
     facts,
     summary,
@@ -92,6 +97,11 @@ function kindsOfWorkloads(plan: RunPlan, { parts }: RunWorkload): readonly strin
   return parts.flatMap(({ name, description }, place) =>
     name === names[place] ? [] : [`The workload ${names[place]} was ${name}: ${description}.`],
   );
+}
+
+function hostsOf(hosts: Readonly<Record<string, string>> = {}): readonly string[] {
+  const places = Object.entries(hosts).map(([node, host]) => `${node} on ${host}`);
+  return places.length === 0 ? [] : [`Hosts: ${places.join(', ')}.`];
 }
 
 /** The cost varies between checks, but judgements must be reproducible. */

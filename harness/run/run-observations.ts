@@ -31,6 +31,8 @@ export type RunObservations = Readonly<{
   receipts?: readonly ReceiptCount[];
   /** Kills and restarts that did not happen as planned, in sentences. Absent: none. */
   mishaps?: readonly string[];
+  /** The host of each node. Absent: all ran on one machine. */
+  hosts?: Readonly<Record<string, string>>;
   recorderLagP99Ms: number;
   /** How far the host's wall clock moved relative to its monotonic clock. */
   hostClockMovedMs: number;
@@ -39,6 +41,9 @@ export type RunObservations = Readonly<{
   /** Paths are relative to the run directory. */
   collected: readonly CollectedNode[];
 }>;
+
+/** Stored instead of the observations if somebody else has taken a node away. `sentence` says what happened. */
+export type RunLoss = Readonly<{ version: 1; sentence: string }>;
 
 /** The same nodes with paths relative to the run directory, so that it can be moved. */
 export function relativeTo(directory: string, nodes: readonly CollectedNode[]): readonly CollectedNode[] {

@@ -8,6 +8,8 @@ export type RunFiles = Readonly<{
   directory: string;
   plan: string;
   history: string;
+  /** Only in a run that has lost a node. */
+  loss: string;
   observations: string;
   results: string;
   summary: string;
@@ -39,6 +41,7 @@ export function runFiles(directory: string): RunFiles {
     directory: resolve(directory),
     plan: inside('plan.json'),
     history: inside('history.jsonl'),
+    loss: inside('loss.json'),
     observations: inside('observations.json'),
     results: inside('results.json'),
     summary: inside('summary.txt'),

@@ -1,6 +1,6 @@
 import { OperatingError } from '#foundation';
 import { appendDefaults, type RunPlan } from '../plan/run-plan.ts';
-import type { RunObservations } from './run-observations.ts';
+import type { RunLoss, RunObservations } from './run-observations.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 
 /**
@@ -28,6 +28,14 @@ export function readObservations({ observations }: RunFiles): RunObservations | 
   if (value === undefined) return null;
   assertVersion1(value, observations);
   return value as RunObservations;
+}
+
+/** How the run has lost a node; null: it has not. @throws OperatingError RUN_UNREADABLE */
+export function readLoss({ loss }: RunFiles): string | null {
+  const value = readJson(loss);
+  if (value === undefined) return null;
+  assertVersion1(value, loss);
+  return (value as RunLoss).sentence;
 }
 
 /** @throws OperatingError RUN_UNREADABLE */

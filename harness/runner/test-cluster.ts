@@ -1,3 +1,4 @@
+import { NodeLost } from '#foundation';
 import type { Cluster, Environment } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
@@ -12,7 +13,7 @@ import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
 import { readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
-import { type RunObservations, relativeTo } from '../run/run-observations.ts';
+import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
 import { runWorkload } from '../run/run-workload.ts';
@@ -20,7 +21,8 @@ import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
 import { whileWatching } from '../run/while-watching.ts';
-import { workloadOfRun } from '../run/workloads.ts';
+import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
+import { faultsOfPlan } from './environment-named.ts';
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. */
 export type RunExecution = PlannedTest &
@@ -37,18 +39,39 @@ const timeouts = {
 /** For oracles, a node that lags is no violation, so it is not worth a long wait. */
 const laggingMsMax = 3000;
 
-/** Steps 4 to 8: everything that needs a cluster. Writes the history and the observations of the run. */
+/** Steps 4 to 8: everything that needs a cluster. Writes the history and the observations of the run, or its loss of a node. */
 export async function testCluster(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, system, profile, stop, abandon, observe } = execution;
-  const stopOrAbandon = AbortSignal.any([stop, abandon]);
-  const { script, oracles, agreeMs } = profile;
-  const reports = oracles === undefined ? null : new NodeReports(system);
+  const reports = profile.oracles === undefined ? null : new NodeReports(system);
 
   const workload = await workloadOfRun(plan, profile);
 
   observe({ kind: 'phase', phase: 'start' });
   await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
-  await using cluster = await startCluster(run, { ...execution, system: reports?.system ?? system }, stopOrAbandon);
+  try {
+    const reporting = { ...execution, system: reports?.system ?? system };
+    await using cluster = await startCluster(run, reporting, AbortSignal.any([stop, abandon]));
+    const { lost } = cluster;
+    const watched = lost === undefined ? execution : { ...execution, abandon: AbortSignal.any([abandon, lost]) };
+    const observations = await observeCluster({ run, cluster, workload, reports }, watched).finally(() =>
+      lost?.throwIfAborted(),
+    );
+    writeJson(run.files.observations, observations);
+  } catch (error) {
+    if (!(error instanceof NodeLost)) throw error;
+    writeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
+  }
+}
+
+type StartedRun = Readonly<{ run: StoredRun; cluster: Cluster; workload: RunWorkload; reports: NodeReports | null }>;
+
+async function observeCluster(
+  { run, cluster, workload, reports }: StartedRun,
+  execution: RunExecution,
+): Promise<RunObservations> {
+  const { plan, system, profile, stop, abandon, observe } = execution;
+  const stopOrAbandon = AbortSignal.any([stop, abandon]);
+  const { script, oracles, agreeMs } = profile;
   if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
   const samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
   const observeAll: RunObserver = (event) => {
@@ -109,7 +132,7 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     ...(localReads && { localReads }),
     ...(assertions.length > 0 && { assertions }),
   };
-  const observations: RunObservations = {
+  return {
     version: 1,
     isInterrupted: stop.aborted,
     steps,
@@ -122,12 +145,12 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     unexpectedExits: cluster.unexpectedExits(),
     ...(stage.receipts !== null && { receipts: stage.receipts.all }),
     ...(mishaps.length > 0 && { mishaps }),
+    ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),
     hostClockMovedMs: guard.movedMs,
     ...(!traitsOf(plan.environment).isVirtual && { hostLoad: load.perProcessor }),
     collected,
   };
-  writeJson(run.files.observations, observations);
 }
 
 function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
@@ -138,6 +161,7 @@ function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSign
     runId: run.id,
     directory: run.files.directory,
     seed,
+    faults: faultsOfPlan(plan),
     clockMode,
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),

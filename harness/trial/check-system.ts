@@ -28,11 +28,18 @@ const readsMs = 15_000;
 const ratePerSecond = 50;
 const judgeMs = 30_000;
 
-/** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError */
+/** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError, NodeLost */
 export async function checkSystem(check: SystemCheck, signal: AbortSignal): Promise<void> {
-  const { test, workload, environment, directory, runId, tell } = check;
+  const { test, environment, directory, runId } = check;
+  await using cluster = await environment.start(test.system, { runId, directory, seed: test.plan.seed }, signal);
+  const { lost = new AbortController().signal } = cluster;
+  const tell: SystemCheck['tell'] = (finding) => void (lost.aborted || check.tell(finding));
+  await checkCluster({ ...check, tell }, cluster, AbortSignal.any([signal, lost])).finally(() => lost.throwIfAborted());
+}
+
+async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortSignal): Promise<void> {
+  const { test, workload, tell } = check;
   const { plan, system, profile } = test;
-  await using cluster = await environment.start(system, { runId, directory, seed: plan.seed }, signal);
   tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
   const ops: Op[] = [];
   const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile);

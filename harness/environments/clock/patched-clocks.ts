@@ -19,11 +19,11 @@ export function missingClockPatch(architecture: string = process.arch): string |
 /** The wall clock of any program. An agent patches the vDSO of each process, and the patch notes the time that it returns. */
 export class PatchedClocks implements ServerClocks {
   readonly #node: string;
-  readonly #agent: ClockAgent;
+  readonly #agent: Pick<ClockAgent, 'ask'>;
   readonly #clock = new SystemClock();
   #mishap: string | null = null;
 
-  constructor(node: string, agent: ClockAgent) {
+  constructor(node: string, agent: Pick<ClockAgent, 'ask'>) {
     this.#node = node;
     this.#agent = agent;
   }

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { OperatingError, UsageError } from '#foundation';
 import type { Address, ClusterNode } from '#interfaces';
-import { agentStream, FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
+import { agentLines, agentStream, FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';
 import { filterRights } from '../docker/packet-filter.ts';
@@ -120,7 +120,7 @@ export class NodeNetwork implements FilteredNetwork {
       HostConfig: { NetworkMode: `container:${this.container.id}`, ...filterRights },
     });
     this.#helper = helper;
-    const agent = new FilterAgent(docker, this.node, await agentStream(helper));
+    const agent = new FilterAgent(this.node, agentLines(docker, await agentStream(helper)));
     await helper.start();
     if (before === null && / ?-A /.test(await agent.savedRules())) {
       throw new UsageError(`${this.node} cannot be a node: it has its own packet filter rules.`);

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { Address, NodePorts } from '#interfaces';
 import { forwardPort } from './controller/forward-port.ts';
-import { agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
+import { agentLines, agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
 import type { PacketFilter } from './holder/protocol.ts';
 import type { FilteredNetwork } from './link-filter.ts';
 import { filterRights } from './packet-filter.ts';
@@ -37,7 +37,7 @@ export class Holder extends FilterAgent implements FilteredNetwork {
   #ports: PublishedPorts | null = null;
 
   private constructor({ docker, node, address }: HolderParts, id: string, stream: NodeJS.ReadWriteStream) {
-    super(docker, node, stream);
+    super(node, agentLines(docker, stream));
     this.address = address;
     this.id = id;
   }

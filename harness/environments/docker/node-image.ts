@@ -16,6 +16,9 @@ export const installedInImage: Installation = { node: '/usr/local/bin/node', sou
 /** The agent of a holder, in the image. */
 export const holderAgent: string = `/opt/ballotproof/${fileAsRun('holder/agent.ts')}`;
 
+/** The agent of a holder in a pod, in the image. */
+export const podAgent: string = `/opt/ballotproof/${fileAsRun('holder/pod-agent.ts')}`;
+
 /** The agent that patches clocks, in the image. */
 export const clockAgentInImage: string = `/opt/ballotproof/${fileAsRun('clock-agent/main.ts')}`;
 

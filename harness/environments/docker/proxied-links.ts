@@ -1,7 +1,7 @@
 import { OperatingError, waitUntil } from '#foundation';
 import type { NodePorts } from '#interfaces';
 import { ProxyNetwork, type ProxyNetworkOptions } from '../links/proxy-network.ts';
-import type { Holder } from './holder.ts';
+import type { FilteredNetwork } from './link-filter.ts';
 import { addressPool } from './run-network.ts';
 
 const dialTimeoutMs = 2_000;
@@ -30,7 +30,7 @@ export async function openProxiedLinks(
 }
 
 /** Checks that a container can reach its links through the firewall. @throws OperatingError LINK_NOT_REACHABLE */
-export async function reachProxiedLinks(holder: Holder, links: ProxyNetwork): Promise<void> {
+export async function reachProxiedLinks(holder: FilteredNetwork, links: ProxyNetwork): Promise<void> {
   for (const [to, { host, port }] of Object.entries(links.peersOf(holder.node))) {
     await holder.dial(host, port, dialTimeoutMs);
     // The result must be read from the link. No node listens yet, so the link may reset the connection before the container sees it as

@@ -9,6 +9,8 @@ export type RefusedStart = Readonly<{
   secrets: Secrets;
 }>;
 
+export const noCommand = 'its image has no CMD or ENTRYPOINT. Add "command" to the definition.';
+
 /**
  * The engine's refusal to create or start the container of a defined node. If the image or the command is at fault, it becomes a
  * UsageError in plain words. Other errors keep their text, without secrets.
@@ -21,13 +23,22 @@ export function refusedStart(error: unknown, { system, node, command, secrets }:
 }
 
 function problemIn(said: string, command: RefusedStart['command']): string | null {
-  if (/no command specified/i.test(said)) return 'its image has no CMD or ENTRYPOINT. Add "command" to the definition.';
+  if (/no command specified/i.test(said)) return noCommand;
   const [, account] = /unable to find ((?:user|group) [^\s:]+)/.exec(said) ?? [];
   if (account !== undefined) return `its image has no ${account}. Correct USER in the Dockerfile.`;
   // runc, then crun
   const [, program, why = ''] =
     /exec: \\?"(.*?)\\?": (.*)/s.exec(said) ?? /executable file `(.*?)` (.*)/s.exec(said) ?? [];
   if (program === undefined) return null;
+  return programProblem({ program, why, command });
+}
+
+/** Why a container cannot run `program`, with the remedy. `why`: the words of the runtime. Null: they are not known. */
+export function programProblem({
+  program,
+  why,
+  command,
+}: Readonly<{ program: string; why: string; command: RefusedStart['command'] }>): string | null {
   const place = command === 'none' ? 'CMD and ENTRYPOINT of the image' : '"command" in the definition';
   if (/permission denied|is a directory/i.test(why)) {
     return `${program} in its image is not executable. Give it the permission (chmod +x), or check ${place}.`;

@@ -9,6 +9,8 @@ export type RuleSetRequest = Readonly<{
   ports: Readonly<{ peer: number; client: number }> | null;
   /** The UDP port of a tunnel, whose packets come from the controller but not from clients. */
   tunnelPort?: number | null;
+  /** The TCP port at which the controller talks to the holder. */
+  controlPort?: number | null;
 }>;
 
 /** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that were probes. */
@@ -24,11 +26,12 @@ export const badLinkProbePort = 8;
  * link has two more before it: they drop incoming packets, and the node's responses on the same connections, which are therefore
  * silent in both directions. Connections that the node itself dials belong to other links.
  */
-export function ruleSet({ peers, cutSenders, ports, tunnelPort = null }: RuleSetRequest): string {
+export function ruleSet({ peers, cutSenders, ports, tunnelPort = null, controlPort = null }: RuleSetRequest): string {
   const rules = ports === null ? rulesByAddress(peers, cutSenders) : rulesByPort(peers, cutSenders, ports);
   const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
+  const control = controlPort === null ? [] : [`-A INPUT -p tcp --dport ${controlPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
-  return `${['*filter', ...chains, ...tunnel, ...rules, 'COMMIT'].join('\n')}\n`;
+  return `${['*filter', ...chains, ...tunnel, ...control, ...rules, 'COMMIT'].join('\n')}\n`;
 }
 
 /**

@@ -57,7 +57,7 @@ export class DefinedFault implements PreparedFault {
       replaceImage: async ({ name }, image) => {
         const node = this.#node(name);
         await (node.replaceImage?.(image) ??
-          refuse(`${name} is simulated or defined elsewhere, so its image cannot be replaced.`));
+          refuse(`${name} is simulated, in a pod or defined elsewhere, so its image cannot be replaced.`));
         await node.start(readyTimeoutMs, signal);
       },
       hasFirstImage: async ({ name }) => this.#node(name).hasFirstImage?.() ?? true,

@@ -1,8 +1,18 @@
-import { NoRoute, UsageError } from '#foundation';
-import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
-import { supportedFaults } from '../faults/supported-faults.ts';
+import { mkdir } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { invariant, NoRoute, UsageError } from '#foundation';
+import type { Capabilities, Cluster, Environment, ImageSource, RunPlace, System } from '#interfaces';
+import { missingClockPatch } from '../clock/index.ts';
+import { startCluster } from '../cluster.ts';
+import { needsRelay } from '../docker/relay/relayed-links.ts';
+import { supportedFaults, unsupervised } from '../faults/supported-faults.ts';
 import { type PodApi, podVariable } from './pod-api.ts';
+import { PodCluster } from './pod-cluster.ts';
+import { changesMembers } from './pod-needs.ts';
+import { tunnelCapabilities } from './pod-tunnels.ts';
 import { remotePodApi } from './remote-pod-api.ts';
+
+const usualReadyTimeoutMs = 20_000;
 
 /** Only a controller in a pod reaches the nodes of `system`. The command starts again there. */
 export class OutsideOfCluster extends NoRoute {
@@ -24,16 +34,60 @@ export class KubernetesEnvironment implements Environment {
     this.#api = api;
   }
 
-  async capabilities(): Promise<Capabilities> {
-    return { available: true, remedies: [], ...supportedFaults({}) };
+  /** Outside of the cluster: the faults that work if the namespace permits them. */
+  async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
+    const refused = (await this.#api?.refusedCapabilities(['SYS_PTRACE', ...tunnelCapabilities])) ?? {};
+    const noLibrary = 'the built-in node in a pod cannot get another clock: use --environment docker';
+    const lacks = {
+      clock: hidesClocks ? (missingClockPatch() ?? refused['SYS_PTRACE'] ?? null) : noLibrary,
+      // The links of the built-in node pass through proxies.
+      'bad-links': hidesClocks ? (refused['NET_ADMIN'] ?? refused['MKNOD'] ?? null) : null,
+      disks: 'they need loop devices, which only a privileged pod has: use --environment docker or sim',
+      calls: 'system calls are not traced in pods: use --environment docker or sim',
+      supervision: unsupervised,
+    };
+    const refuses = {
+      partition: refused['NET_ADMIN'] ?? null,
+      'starve:files': 'the limits of a process in a pod cannot be changed: use --environment docker or sim',
+    };
+    return { available: true, remedies: [], ...supportedFaults({ lacks, refuses }) };
   }
 
   async reach(system: System): Promise<void> {
+    imageOf(system);
     if (this.#api === null) throw new OutsideOfCluster(system);
   }
 
-  async start(system: System, _place: RunPlace, _signal: AbortSignal): Promise<Cluster> {
-    await this.reach(system);
-    throw new UsageError(`no nodes yet: ${JSON.stringify(await this.#api?.image('ballotproof'))}`);
+  /** @throws NodeLost too */
+  async start(system: System, place: RunPlace, signal: AbortSignal): Promise<Cluster> {
+    const [api, source] = [this.#api, imageOf(system)];
+    if (api === null) throw new OutsideOfCluster(system);
+    const { container: setup, readyTimeoutMs = usualReadyTimeoutMs } = system;
+    invariant(setup !== undefined, 'the plan has checked that the system runs in containers');
+    if (changesMembers(place) && (setup.data ?? []).length === 0)
+      throw new UsageError(`${system.name}: a member in a pod is erased by its folders. Add "data" to the definition.`);
+    const [noTunnels] = Object.values(
+      needsRelay(system, place) ? await api.refusedCapabilities(tunnelCapabilities) : {},
+    );
+    if (noTunnels !== undefined) throw new UsageError(`the links between pods cannot be delayed: ${noTunnels}.`);
+    const directory = resolve(place.directory);
+    await mkdir(directory, { recursive: true });
+    const driver = new PodCluster({ api, system, setup, source, place: { ...place, directory } });
+    const parts = { driver, system, runDirectory: directory, readyTimeoutMs };
+    return startCluster(parts, AbortSignal.any([signal, driver.lost])).catch((error: unknown) => {
+      driver.lost.throwIfAborted();
+      throw error;
+    });
   }
+}
+
+/** @throws UsageError if somebody else defines the nodes */
+function imageOf({ name, container }: System): ImageSource | 'ballotproof' {
+  invariant(container !== undefined, 'the plan has checked that the system runs in containers');
+  const { image } = container;
+  if ('installation' in image) return 'ballotproof';
+  if (!('compose' in image || 'containers' in image)) return image;
+  throw new UsageError(
+    `${name}: the nodes of "${'compose' in image ? 'compose' : 'containers'}" cannot run in pods. Give the definition an "image" or a "dockerfile", or use --environment docker.`,
+  );
 }

@@ -1,89 +1,13 @@
-import { spawn } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
-import { connect } from 'node:net';
+/** Runs in a holder container, which owns the network of one node. It reads the requests of the controller from its standard input. */
 import { createInterface } from 'node:readline';
-import type { DialOutcome, HolderAnswer, HolderRequest } from './protocol.ts';
+import { answerLine } from './answer-line.ts';
+import { performOnNetwork } from './perform-on-network.ts';
+import type { HolderRequest } from './protocol.ts';
 
 const [packetFilter = 'nft'] = process.argv.slice(2);
 
-/**
- * Runs in a holder container, which owns the network of one node. It replaces the rules of the packet filter, reads their counters, and
- * opens connections like the node. It answers each request from the controller once.
- */
-async function answer(request: HolderRequest): Promise<HolderAnswer> {
-  try {
-    return { id: request.id, text: await perform(request) };
-  } catch (error) {
-    return { id: request.id, error: error instanceof Error ? error.message : String(error) };
-  }
-}
-
-function perform(request: HolderRequest): Promise<string> {
-  switch (request.kind) {
-    case 'rules':
-      return inOrder(() => run(`iptables-${packetFilter}-restore`, ['--wait'], request.ruleSet));
-    case 'counters':
-      return run(`iptables-${packetFilter}-save`, ['--counters', '--table', 'filter'], '');
-    case 'dial':
-      return dial(request.host, request.port, request.timeoutMs);
-    case 'ports':
-      return listeningPorts();
-  }
-}
-
-let lastRules: Promise<unknown> = Promise.resolve();
-
-/** Runs tasks sequentially, so that an old rule set never replaces a newer one. */
-function inOrder<T>(task: () => Promise<T>): Promise<T> {
-  const result = lastRules.then(task);
-  lastRules = result.catch(() => null);
-  return result;
-}
-
-function run(file: string, args: readonly string[], input: string): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(file, args);
-    const output: Buffer[] = [];
-    const complaints: Buffer[] = [];
-    child.stdout.on('data', (chunk: Buffer) => output.push(chunk));
-    child.stderr.on('data', (chunk: Buffer) => complaints.push(chunk));
-    child.stdin.on('error', () => {}); // it exited before reading all input; its exit status shows why
-    child.on('error', reject);
-    child.on('close', (status) => {
-      if (status === 0) resolve(Buffer.concat(output).toString());
-      else reject(new Error(`${file} exited with status ${status}: ${Buffer.concat(complaints).toString().trim()}`));
-    });
-    child.stdin.end(input);
-  });
-}
-
-/** The TCP ports on which the node listens for other hosts, from the kernel's tables. */
-async function listeningPorts(): Promise<string> {
-  const tables = await Promise.all(
-    ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => '')),
-  );
-  const listening = tables.join('\n').matchAll(/^\s*\d+: (?<address>[0-9A-F]+):(?<port>[0-9A-F]{4}) \S+ 0A /gm);
-  const ports = Array.from(listening, ({ groups }) =>
-    groups?.['address']?.endsWith('7F') === true ? 0 : Number.parseInt(groups?.['port'] ?? '0', 16),
-  );
-  return JSON.stringify([...new Set(ports)].filter((port) => port > 0));
-}
-
-function dial(host: string, port: number, timeoutMs: number): Promise<DialOutcome> {
-  return new Promise((resolve) => {
-    const socket = connect({ host, port });
-    const end = (outcome: DialOutcome): void => {
-      clearTimeout(timer);
-      socket.destroy();
-      resolve(outcome);
-    };
-    const timer = setTimeout(() => end('silent'), timeoutMs);
-    socket.on('connect', () => end('connected'));
-    socket.on('error', (error: NodeJS.ErrnoException) => end(error.code === 'ECONNREFUSED' ? 'refused' : 'silent'));
-  });
-}
-
 createInterface({ input: process.stdin }).on('line', (line) => {
-  const request = JSON.parse(line) as HolderRequest;
-  void answer(request).then((told) => process.stdout.write(`${JSON.stringify(told)}\n`));
+  void answerLine(JSON.parse(line) as HolderRequest, (request) => performOnNetwork(request, packetFilter)).then(
+    (answer) => process.stdout.write(answer),
+  );
 });

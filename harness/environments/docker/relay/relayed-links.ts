@@ -1,28 +1,18 @@
 import { existsSync } from 'node:fs';
-import type Docker from 'dockerode';
 import { invariant, OperatingError, seededRng, waitUntil } from '#foundation';
 import type { Address, RunPlace, System } from '#interfaces';
 import { BadLinks, type Link } from '#nemesis';
 import { linkDelays, noDelays } from '../../links/link-delays.ts';
 import type { PacketLinks } from '../../links/link-fault.ts';
-import { containerOutput } from '../container-output.ts';
-import type { Holder } from '../holder.ts';
-import { filterRights } from '../packet-filter.ts';
+import type { FilteredNetwork } from '../link-filter.ts';
 import { badLinkProbePort } from '../rule-set.ts';
 import { PacketRelay, tunnelPort } from './packet-relay.ts';
 
 /** The Debian packages in the image of a tunnel. */
 export const tunnelPackages: readonly string[] = ['iproute2', 'socat'];
 
-export type TunnelParts = Readonly<{
-  docker: Docker;
-  image: string;
-  /** The name of the cluster. */
-  name: string;
-  labels: Readonly<Record<string, string>>;
-  /** The address of the controller in the network of the cluster. */
-  gateway: string;
-}>;
+/** Runs a command in the network of a node, in an image of `tunnelPackages`. The result gives its last output. */
+export type StartTunnel = (node: string, command: readonly string[]) => Promise<() => Promise<string>>;
 
 export const tunDevice = '/dev/net/tun';
 const openTimeoutMs = 20_000;
@@ -50,14 +40,14 @@ export function needsRelay({ container, nodes }: System, place: RunPlace): boole
 
 /**
  * Links whose packets pass through the controller. A container beside each holder routes the addresses of the other nodes into a tunnel,
- * so nodes keep their addresses and need no privileges. The containers are removed by the labels of the cluster.
+ * so nodes keep their addresses and need no privileges.
  */
 export class RelayedLinks implements PacketLinks, Disposable {
   readonly badLinks: BadLinks;
-  readonly #holders: readonly Holder[];
+  readonly #holders: readonly FilteredNetwork[];
   readonly #relay: PacketRelay;
 
-  constructor(holders: readonly Holder[], place: RunPlace) {
+  constructor(holders: readonly FilteredNetwork[], place: RunPlace) {
     const addresses = Object.fromEntries(holders.map(({ node, address }) => [node, address]));
     const delays = linkDelays(Object.keys(addresses), place);
     this.badLinks = new BadLinks(seededRng(place.seed).fork('links'));
@@ -65,12 +55,12 @@ export class RelayedLinks implements PacketLinks, Disposable {
     this.#relay = new PacketRelay({ addresses, badLinks: this.badLinks, delays });
   }
 
-  /** @throws OperatingError TUNNEL_FAILED unless a packet of each node reaches the relay */
-  async open(parts: TunnelParts, signal: AbortSignal): Promise<void> {
-    const relay = await this.#relay.listen(parts.gateway);
+  /** `gateway`: the address of the controller for the nodes. @throws OperatingError TUNNEL_FAILED unless a packet of each node reaches the relay */
+  async open(gateway: string, start: StartTunnel, signal: AbortSignal): Promise<void> {
+    const relay = await this.#relay.listen(gateway);
     for (const holder of this.#holders) {
       signal.throwIfAborted();
-      await this.#openTunnel(holder, relay, parts);
+      await this.#openTunnel(holder, relay, start);
     }
   }
 
@@ -84,28 +74,17 @@ export class RelayedLinks implements PacketLinks, Disposable {
     this.#relay[Symbol.dispose]();
   }
 
-  async #openTunnel(holder: Holder, relay: Address, { docker, image, name, labels }: TunnelParts): Promise<void> {
+  async #openTunnel(holder: FilteredNetwork, relay: Address, start: StartTunnel): Promise<void> {
     const { node } = holder;
     const peers = this.#holders.filter((peer) => peer !== holder);
-    const container = await docker.createContainer({
-      name: `${name}-${node}-tunnel`,
-      Image: image,
-      Labels: { ...labels },
-      Entrypoint: ['/bin/sh', '-c', tunnelScript],
-      Cmd: [`${relay.host}:${relay.port}`, holder.address, ...peers.map(({ address }) => address)],
-      HostConfig: {
-        ...filterRights,
-        NetworkMode: `container:${holder.id}`,
-        Devices: [{ PathOnHost: tunDevice, PathInContainer: tunDevice, CgroupPermissions: 'rw' }],
-      },
-    });
-    await container.start();
+    const addresses = [`${relay.host}:${relay.port}`, holder.address, ...peers.map(({ address }) => address)];
+    const lastOutput = await start(node, ['/bin/sh', '-c', tunnelScript, ...addresses]);
     const isOpen = async (): Promise<boolean> => {
       await Promise.all(peers.map((peer) => this.sendPacket({ from: node, to: peer.node })));
       return this.#relay.hasHeard(node);
     };
     if (await waitUntil(isOpen, { timeoutMs: openTimeoutMs, everyMs: 50 })) return;
-    const output = (await containerOutput(container, { tail: 1 })).trim();
+    const output = (await lastOutput()).trim();
     throw new OperatingError(
       'TUNNEL_FAILED',
       `no packet of ${node} reached the relay for link faults and delays. ${output || `Let the firewall pass UDP from containers to ${relay.host}.`}`,

@@ -1,0 +1,109 @@
+import { constants, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import {
+  findLauncher,
+  type Launcher,
+  livingProcess,
+  type PodProcess,
+  processesBeside,
+  signalProcess,
+} from './pod-processes.ts';
+import { jobPath, launcherPipe, type PodRequest } from './pod-protocol.ts';
+import { poll } from './poll.ts';
+
+type NodeJob = Readonly<{ job: number; pid: number; launcher: Launcher }>;
+
+const patienceMs = 8_000;
+const stopTimeoutMs = 200;
+/** A process may fork while the others are stopped. */
+const stopPassesMax = 10;
+
+/** The scripts that the launchers of a pod run. One of them is the node, which is treated like the first process of a container. */
+export class PodJobs {
+  readonly #launchers = new Map<string, Launcher>();
+  #node: NodeJob | null = null;
+  /** Those that a pause has stopped, parents first. Another fault may have stopped others. */
+  #paused: number[] = [];
+
+  async launcher(container: string): Promise<Launcher> {
+    const found = await poll(() => this.#launchers.get(container) ?? findLauncher(container), patienceMs);
+    if (found === null) throw new Error(`the container ${container} has no launcher`);
+    this.#launchers.set(container, found);
+    return found;
+  }
+
+  /** False: a container has ended. */
+  get areLaunchersAlive(): boolean {
+    return [...this.#launchers.values()].every(({ pid }) => livingProcess(pid) !== null);
+  }
+
+  async launch({ job, container, script, isNode }: Extract<PodRequest, { kind: 'launch' }>): Promise<void> {
+    const [launcher, path] = [await this.launcher(container), jobPath(job)];
+    writeFileSync(`${path}.sh`, `echo $$ >${path}.pid\n${script}\n`);
+    await writeFile(launcherPipe(container), `${path}\n`, { flag: constants.O_WRONLY });
+    const pid = await poll(() => numberIn(`${path}.pid`), patienceMs);
+    if (pid === null) throw new Error(`the launcher of the container ${container} does not answer`);
+    if (isNode) this.#node = { job, pid, launcher };
+  }
+
+  /** Null: the job still runs. The node has ended only when all its processes have. */
+  async status(job: number, waitMs: number): Promise<number | null> {
+    const path = jobPath(job);
+    const status = await poll(() => numberIn(`${path}.status`), waitMs);
+    if (status === null) return null;
+    if (this.#node?.job === job) {
+      if (!(await killAll(this.#node, waitMs))) return null;
+      [this.#node, this.#paused] = [null, []];
+    }
+    for (const ending of ['sh', 'pid', 'status']) rmSync(`${path}.${ending}`);
+    return status;
+  }
+
+  /** A node is in state T only if all its processes are. */
+  life(): Readonly<{ key: string; process: string; state: string }> | null {
+    const node = this.#node;
+    if (node === null || livingProcess(node.pid) === null) return null;
+    const state = processesBeside(node.launcher).find((one) => one.state !== 'T')?.state ?? 'T';
+    return { key: String(node.job), process: `pid ${node.pid}`, state };
+  }
+
+  async signal(name: NodeJS.Signals): Promise<void> {
+    const node = this.#node;
+    if (node === null) return;
+    if (name === 'SIGSTOP') await this.#pause(node);
+    else if (name === 'SIGCONT') for (const pid of this.#paused.splice(0).reverse()) signalProcess(pid, name);
+    else if (name === 'SIGKILL') await killAll(node, 0);
+    else signalProcess(node.pid, name);
+  }
+
+  async #pause({ launcher }: NodeJob): Promise<void> {
+    const isNew = ({ pid, state }: PodProcess): boolean => state !== 'T' && !this.#paused.includes(pid);
+    for (let pass = 0; pass < stopPassesMax; pass += 1) {
+      const running = processesBeside(launcher).filter(isNew);
+      if (running.length === 0) return;
+      for (const { pid } of running) {
+        signalProcess(pid, 'SIGSTOP');
+        this.#paused.push(pid);
+        // A parent such as `su` stops itself for good if it sees its child stop.
+        if (running.some(({ parent }) => parent === pid))
+          await poll(() => (livingProcess(pid)?.state ?? 'T') === 'T' || null, stopTimeoutMs);
+      }
+    }
+  }
+}
+
+/** Parents die first, so that none reports the death of a child. False: a process is left after `waitMs`. */
+async function killAll({ launcher }: NodeJob, waitMs: number): Promise<boolean> {
+  const areGone = (): true | null => {
+    const left = processesBeside(launcher);
+    for (const { pid } of left) signalProcess(pid, 'SIGKILL');
+    return left.length === 0 || null;
+  };
+  return (await poll(areGone, waitMs)) === true;
+}
+
+/** Null until the file has a whole line. */
+function numberIn(path: string): number | null {
+  const text = existsSync(path) ? readFileSync(path, 'latin1') : '';
+  return text.endsWith('\n') ? Number(text) : null;
+}

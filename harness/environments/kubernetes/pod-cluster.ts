@@ -1,0 +1,179 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { isIPv4 } from 'node:net';
+import { NodeLost, OperatingError, UsageError } from '#foundation';
+import type { ClusterNode, ContainerSetup, ImageSource, RunPlace, System } from '#interfaces';
+import { allOrFirstFailure } from '../cluster.ts';
+import { controlPort } from '../docker/holder/pod-protocol.ts';
+import { LinkFilter } from '../docker/link-filter.ts';
+import { openProxiedLinks, reachProxiedLinks } from '../docker/proxied-links.ts';
+import { recordImages, recordVersions } from '../docker/record-images.ts';
+import { tunnelPort } from '../docker/relay/packet-relay.ts';
+import { needsRelay, RelayedLinks, tunnelPackages } from '../docker/relay/relayed-links.ts';
+import { RoutedLinks } from '../docker/routed-links.ts';
+import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import { linkDelays, noDelays } from '../links/link-delays.ts';
+import { linkQuality, linkSteering } from '../links/link-steering.ts';
+import type { ProxyNetwork } from '../links/proxy-network.ts';
+import { NodeContainer, type NodeContainerSpec, nodeContainerSpec } from './node-container.ts';
+import { hostsFile, nodePod, sharedFile } from './node-pod.ts';
+import type { NewPod, PodApi, RunningPod } from './pod-api.ts';
+import { PodDriver } from './pod-driver.ts';
+import { PodHolder } from './pod-holder.ts';
+import { changesMembers, holderCapabilities } from './pod-needs.ts';
+import { tunnelContainer, tunnelsIn } from './pod-tunnels.ts';
+
+export type PodClusterParts = Readonly<{
+  api: PodApi;
+  system: System;
+  setup: ContainerSetup;
+  /** The image of the nodes. */
+  source: ImageSource | 'ballotproof';
+  place: RunPlace;
+}>;
+
+type PlannedPod = Readonly<{
+  node: string;
+  pod: NewPod;
+  token: string;
+  first: NodeContainerSpec;
+  upgraded: NodeContainerSpec | null;
+}>;
+
+/** Nodes in pods, one for each. The loss of one closes the connections to all, so that nothing waits for a node any longer. */
+export class PodCluster implements ClusterDriver {
+  readonly #parts: PodClusterParts;
+  readonly #name = randomBytes(3).toString('hex');
+  readonly #lost = new AbortController();
+  readonly #closed = new AbortController();
+  #podNames: readonly string[] = [];
+  #proxies: ProxyNetwork | null = null;
+  #relayed: RelayedLinks | null = null;
+
+  constructor(parts: PodClusterParts) {
+    this.#parts = parts;
+  }
+
+  /** As in `Cluster`. */
+  get lost(): AbortSignal {
+    return this.#lost.signal;
+  }
+
+  async create(signal: AbortSignal): Promise<ClusterResources> {
+    const { system, setup, source, place } = this.#parts;
+    const planned = await this.#plan();
+    signal.throwIfAborted();
+    const pods = await this.#createPods(planned.map(({ pod }) => pod));
+    const holders = await allOrFirstFailure(planned.map((one, index) => this.#connect(one, pods[index], signal)));
+    const addresses = Object.fromEntries(holders.map(({ node, address }) => [node, address]));
+    const { ports = null, startsFirstAlone } = setup;
+    const [steering, quality] = [linkSteering(system, place), ports === null ? null : linkQuality(system, place)];
+    const [delays, gateway] = [linkDelays(system.nodes, place), holders[0]?.gateway ?? ''];
+    if (ports !== null && (steering !== null || quality !== null || delays !== noDelays))
+      this.#proxies = await openProxiedLinks(addresses, { gateway, ports, steering, quality, delays });
+    if (needsRelay(system, place)) this.#relayed = new RelayedLinks(holders, place);
+    const [proxies, packets] = [this.#proxies, this.#relayed];
+    const drivers = await allOrFirstFailure(
+      holders.flatMap((holder) =>
+        planned.filter(({ node }) => node === holder.node).map((one) => this.#driver(one, holder, addresses)),
+      ),
+    );
+    await recordImages(place.directory, drivers);
+    if (source !== 'ballotproof' && ('packages' in source || 'version' in source)) await recordVersions(drivers);
+    await packets?.open(gateway, tunnelsIn(holders), signal);
+    if (proxies !== null) await allOrFirstFailure(holders.map((holder) => reachProxiedLinks(holder, proxies)));
+    const filter = new LinkFilter(holders, { ports, controlPort, ...(packets !== null && { tunnelPort }) });
+    if (holderCapabilities(place).includes('NET_ADMIN')) await filter.open();
+    const links = proxies === null ? filter : new RoutedLinks({ betweenNodes: proxies, fromClients: filter });
+    const badLinks = quality?.links ?? packets?.badLinks ?? null;
+    const hosts = Object.fromEntries(system.nodes.map((node, index) => [node, pods[index]?.host ?? '']));
+    return { drivers, links, badLinks, packets, proxies, steering, startsFirstAlone, hosts, lost: this.lost };
+  }
+
+  async remove(): Promise<void> {
+    this.#closed.abort();
+    this.#relayed?.[Symbol.dispose]();
+    await this.#proxies?.[Symbol.asyncDispose]();
+    await this.#parts.api.remove(this.#podNames);
+  }
+
+  async #plan(): Promise<readonly PlannedPod[]> {
+    const { api, system, setup, source, place } = this.#parts;
+    const [holderImage, image] = [await api.image('ballotproof'), await api.image(source)];
+    const upgradeImage = system.upgrade?.image === undefined ? null : await api.image(system.upgrade.image);
+    const tunnels = needsRelay(system, place) ? [tunnelContainer(await api.image({ packages: tunnelPackages }))] : [];
+    return system.nodes.map((node) => {
+      // The paths of the files have to be known before the pod has an address.
+      const files = Object.keys(setup.files(this.#placeOf(node, '0.0.0.0')));
+      const wishes = { files, isConfined: setup.isConfined === true };
+      const first = nodeContainerSpec('node', image, wishes);
+      const upgraded = upgradeImage && nodeContainerSpec('upgraded', upgradeImage, wishes);
+      const token = randomBytes(32).toString('hex');
+      const pod = nodePod({
+        cluster: this.#name,
+        node,
+        holderImage,
+        capabilities: holderCapabilities(place),
+        tokenHash: createHash('sha256').update(token).digest('hex'),
+        containers: [first, ...(upgraded === null ? [] : [upgraded]), ...tunnels],
+      });
+      return { node, pod, token, first, upgraded };
+    });
+  }
+
+  async #createPods(pods: readonly NewPod[]): Promise<readonly RunningPod[]> {
+    this.#podNames = pods.map(({ name }) => name);
+    return this.#parts.api.create(pods).catch((error: unknown) => {
+      const isLost = error instanceof OperatingError && error.code === 'POD_LOST';
+      throw isLost ? new NodeLost(error.message.replace(/\.$/, '')) : error;
+    });
+  }
+
+  async #connect({ node, token }: PlannedPod, pod: RunningPod | undefined, signal: AbortSignal): Promise<PodHolder> {
+    if (pod === undefined || !isIPv4(pod.address))
+      throw new UsageError(`the pod of ${node} has no IPv4 address, which Ballotproof needs. Use another cluster.`);
+    const onLoss = (loss: NodeLost): void => {
+      this.#lost.abort(loss);
+      this.#closed.abort();
+    };
+    const ports = this.#parts.setup.ports ?? null;
+    const parts = { node, pod, token, ports, closed: this.#closed.signal, onLoss };
+    return PodHolder.connect(parts, AbortSignal.any([signal, this.lost]));
+  }
+
+  async #driver(
+    planned: PlannedPod,
+    holder: PodHolder,
+    addresses: Readonly<Record<string, string>>,
+  ): Promise<PodDriver> {
+    const { system, setup, place } = this.#parts;
+    const [{ node, address }, { secrets = {} }] = [holder, system];
+    const hosts = Object.entries(addresses).map(([name, at]) => `${at}\t${name}\n`);
+    await holder.write(sharedFile(hostsFile), `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost\n${hosts.join('')}`);
+    const parts = { holder, data: setup.data ?? [], secrets };
+    const first = new NodeContainer(planned.first, parts);
+    const upgraded = planned.upgraded && new NodeContainer(planned.upgraded, parts);
+    if (changesMembers(place)) for (const container of [first, upgraded]) await container?.keepFirstData();
+    const hasShell = (await first.obstacleTo('/bin/sh', {})) === null;
+    const port = setup.ports?.peer;
+    const direct = Object.entries(addresses).flatMap(([peer, host]) =>
+      peer === node || port === undefined ? [] : [[peer, { host, port }] as const],
+    );
+    return new PodDriver({
+      holder,
+      system,
+      setup,
+      secrets,
+      first,
+      upgraded,
+      place: { ...this.#placeOf(node, address), hasShell },
+      peers: this.#proxies?.peersOf(node) ?? Object.fromEntries(direct),
+      runDirectory: place.directory,
+      hasClockFaults: holderCapabilities(place).includes('SYS_PTRACE'),
+    });
+  }
+
+  #placeOf(name: string, address: string): ClusterNode {
+    const { nodes: all } = this.#parts.system;
+    return { name, index: all.indexOf(name), address, all };
+  }
+}
