@@ -23,6 +23,8 @@ export type NodePodParts = Readonly<{
 }>;
 
 export const hostsFile = '/etc/hosts';
+/** A container without requests gets almost no processor time on a busy host, and is evicted first. */
+const resources = { requests: { cpu: '50m', memory: '64Mi' } };
 const clusterLabel = 'ballotproof/cluster';
 
 // Kubernetes rewrites "$$" and "$(" in commands, so these scripts have neither.
@@ -43,6 +45,7 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
     ...pulled(holderImage),
     command,
     volumeMounts,
+    resources,
     securityContext: rootWith(add),
   });
   const launched = ({ name, image, files, securityContext }: LaunchedContainer): object => ({
@@ -53,6 +56,7 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
       ...volumeMounts,
       ...files.map((path) => ({ name: 'pod', mountPath: path, subPath: sharedName(path) })),
     ],
+    resources,
     securityContext,
   });
   const prepare = [
