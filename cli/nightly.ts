@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { askedWorkers, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { type ClusterPlace, nightOnWorkers, type Trial } from '#harness/kubernetes';
 import {
   mergeNights,
   type NightlyOptions,
@@ -13,11 +15,12 @@ import {
 import { runFiles } from '#harness/run';
 import { repeatableRun } from '#systems';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
-import { Interrupts } from './interrupts.ts';
 import { printResult, say } from './print.ts';
 import { refuseWrongCommands } from './refuse-wrong-commands.ts';
+import { terminalRunner } from './terminal-runner.ts';
+import { onOption, workersCluster } from './workers-cluster.ts';
 
-type Options = NightlyOptions & Readonly<{ json?: boolean }>;
+type Options = NightlyOptions & Readonly<{ json?: boolean; workers?: string }>;
 
 /** Adds options and the action to the `nightly` command. */
 export function addNightly(nightly: Command, end: (status: number) => void): void {
@@ -25,6 +28,8 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
     .argument('<file>', 'the suite, a YAML file; docs/nightly.md describes it')
     .option('--time-limit <time>', 'total time limit, such as 15m or 1h30m; overrides the one in the file')
     .option('--shard <k/n>', 'run only the k-th of n parts of the tests, such as 3/16')
+    .option(...onOption)
+    .option('--workers <n>', 'with --on kubernetes, the number of shards')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .addHelpText(
@@ -35,14 +40,7 @@ continues), 254 wrong usage.
 Example: ballotproof nightly nightly.yaml --time-limit 15m`,
     )
     .action(async (file: string, options: Options) => {
-      using interrupts = new Interrupts(say, { stopping: 'stopping; the same command continues the night later' });
-      const summary = await runNight(file, {
-        ...options,
-        refuseWrongCommands,
-        shrinksPlan,
-        signal: interrupts.stop,
-        say,
-      });
+      const summary = await night(file, options, workersCluster(nightly));
       end(summary === null ? exitStatus.unknown : printNight(summary, options));
     });
   nightly
@@ -54,6 +52,29 @@ Example: ballotproof nightly nightly.yaml --time-limit 15m`,
       const options = nightly.opts<Options>();
       end(printNight(await mergeNights(stores, { store: options.store, say }), options));
     });
+}
+
+/** Null: it was interrupted. `cluster` null: it runs on this machine. */
+async function night(file: string, options: Options, cluster: ClusterPlace | null): Promise<NightSummary | null> {
+  const { store, shard, workers } = options;
+  if (cluster === null && workers !== undefined) throw new UsageError('--workers needs --on kubernetes.');
+  if (cluster !== null && shard !== undefined) throw new UsageError('--shard and --on kubernetes cannot be combined.');
+  using runner = terminalRunner(store, {
+    stopping: 'stopping; the same command continues the night later',
+    isQuiet: true,
+  });
+  const request = { ...options, refuseWrongCommands, shrinksPlan, signal: runner.stop, say };
+  if (cluster === null) return await runNight(file, request);
+  const trials = new Map<string, readonly Trial[]>();
+  return await nightOnWorkers(file, {
+    ...request,
+    refuseWrongCommands: (suite, tests) => refuseWrongCommands(suite, tests, trials),
+    cluster,
+    workers: askedWorkers(workers),
+    runner,
+    abandon: runner.abandon,
+    trials,
+  });
 }
 
 async function shrinksPlan(directory: string): Promise<boolean> {

@@ -2,37 +2,40 @@ import { type Command, CommanderError } from 'commander';
 import { type HuntOptions, planHunt } from '#cluster-node/system';
 import { errorLine, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { huntTrials, type Trial } from '#harness/kubernetes';
 import { commandWords, type Suite, type SuiteTest } from '#harness/nightly';
 import { traitsOf } from '#harness/plan';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
-import { systemNamed } from '#systems';
+import { loadSystem, systemNamed } from '#systems';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
-import { isSystemHunt, planSystemHunt, type SystemHuntOptions } from './simulation/hunt-system.ts';
+import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './simulation/hunt-system.ts';
 
 /**
- * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard.
+ * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard. `trials`: if workers run
+ * the night, it gets those of each command.
  * @throws UsageError with the line of the first wrong command
  */
 export async function refuseWrongCommands(
   { controls, tests, places }: Suite,
   ownTests: readonly SuiteTest[],
+  trials?: Map<string, readonly Trial[]>,
 ): Promise<void> {
   const own = new Set([...controls, ...ownTests].map((test) => test.command));
   for (const command of new Set([...controls, ...tests].map((test) => test.command))) {
-    const objection = await objectionTo(command, own.has(command));
+    const objection = await objectionTo(command, async (parsed) => {
+      await plan(parsed, own.has(command));
+      trials?.set(command, await trialsOf(parsed));
+    });
     if (objection !== null) throw new UsageError(`${places.get(command)}: "${command}": ${objection}`);
   }
 }
 
-async function objectionTo(command: string, runsHere: boolean): Promise<string | null> {
+async function objectionTo(command: string, check: (parsed: Command) => Promise<void>): Promise<string | null> {
   const silent = { writeOut: () => undefined };
   const program = commandLine(() => undefined).configureOutput(silent);
-  program.hook(
-    'preSubcommand',
-    (_program, named) => void named.configureOutput(silent).action(() => plan(named, runsHere)),
-  );
+  program.hook('preSubcommand', (_program, named) => void named.configureOutput(silent).action(() => check(named)));
   try {
     await program.parseAsync([...commandWords(command)], { from: 'user' });
     return null;
@@ -60,4 +63,18 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   const { isVirtual, hasContainers } = traitsOf(environment);
   if (isVirtual || (runsHere && !hasContainers))
     await environmentNamed(environment, faultsOfPlan(first.plan), first.profile);
+}
+
+/** None for the built-in node, which needs no file of this machine. @throws UsageError if a worker cannot run it */
+async function trialsOf(command: Command): Promise<readonly Trial[]> {
+  const options = command.opts<RunCommandOptions & SystemHuntOptions>();
+  const { environment, system: source } = options;
+  const isBuiltIn = systemNamed(source).huntsScenarios;
+  const traits = environment === undefined ? null : traitsOf(environment);
+  if (options.on === 'kubernetes') throw new UsageError('a worker cannot start workers; leave out --on.');
+  if (isBuiltIn && traits?.hasContainers !== true) return [];
+  if (traits?.isVirtual !== true) throw new UsageError('workers run this only with --environment sim.');
+  const [run] = command.name() === 'run' ? await planRuns(command.args[0], { ...options, seed: '1' }) : [];
+  const fixed = { ...fixedOf(options), ...(run !== undefined && { workload: run.plan.workload }) };
+  return huntTrials(await loadSystem(source), fixed);
 }

@@ -1,5 +1,6 @@
-import { sendVersion } from '#harness/nightly';
+import { isWorker, sendVersion } from '#harness/nightly';
 import { runAndReport, type TestRunner } from '#harness/runner';
+import { withOwnersFiles } from '#harness/search';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { showProgress } from './show-progress.ts';
@@ -8,10 +9,10 @@ import { showProgress } from './show-progress.ts';
 export function terminalRunner(
   store: string,
   options?: InterruptsOptions & Readonly<{ isQuiet?: boolean }>,
-): TestRunner & Disposable {
+): TestRunner & Disposable & Readonly<{ abandon: AbortSignal }> {
   const interrupts = new Interrupts(say, options);
   const { stop } = interrupts;
-  return {
+  const runner: TestRunner = {
     stop,
     say,
     run: async (test, { abandon = interrupts.abandon, observe, ...rest } = {}) => {
@@ -28,6 +29,11 @@ export function terminalRunner(
         },
       });
     },
+  };
+  return {
+    ...runner,
+    ...(isWorker() && { run: withOwnersFiles(runner) }),
+    abandon: interrupts.abandon,
     [Symbol.dispose]: () => interrupts[Symbol.dispose](),
   };
 }

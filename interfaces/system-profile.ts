@@ -8,6 +8,9 @@ import type { WorkloadDefinition } from './workload-definition.ts';
 /** An option of a command line. Null: it is left out; `true`: it has no value. Without a name it is an argument. */
 export type GivenOption = readonly [name: string, value: string | number | true | null];
 
+/** The real paths that simulated programs have opened or started, and those whose status they asked for. They need not exist. */
+export type AskedPaths = Readonly<Record<'read' | 'seen', readonly string[]>>;
+
 /** What a system has to know about a run to draw it. `faults`: the actions of the nemesis, in words. */
 export type DrawnRun = Readonly<{
   ops: readonly Op[];
@@ -44,6 +47,8 @@ export type SystemProfile = Readonly<{
   repeats?: string;
   /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
   earlierFiles?: Readonly<Record<string, string>>;
+  /** Called at the end of a simulation, also if it has failed. */
+  onPaths?(paths: AskedPaths): void;
   /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */

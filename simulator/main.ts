@@ -47,6 +47,7 @@ tellCommand({
   cpuMs: cpuMs(),
   memoryBytes: [...memoryBytes, process.memoryUsage.rss()],
   files: [...world.files].toSorted(),
+  ...(request.listsSeen === true && { seen: [...world.seen] }),
   ...(inspected !== undefined && { inspected }),
   machine: { processor: seenProcessor, lowLimits },
   gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),

@@ -33,6 +33,8 @@ export type SimulationRequest = Readonly<{
   sources: Readonly<Record<string, string>>;
   /** Files that are shown in place of the real ones, or of missing ones, by the real path (default: none). */
   earlierFiles?: Readonly<Record<string, string>>;
+  /** Whether the end has `seen` (default: false). */
+  listsSeen?: boolean;
   /** What the command has prepared for the controller. */
   prepared: unknown;
   /** The file for the trace, in `directory`. */
@@ -92,6 +94,8 @@ export type SimulationEnd = Readonly<{
   memoryBytes: readonly number[];
   /** The programs that ran, and the files outside the run that they opened for reading. */
   files: readonly string[];
+  /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
+  seen?: readonly string[];
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];

@@ -54,6 +54,8 @@ export class World {
   readonly volumes: FileTree = new FileTree(`${places.root}/volumes`);
   /** The programs and files that are inputs of the run. */
   readonly files: Set<string> = new Set();
+  /** As in `SimulationEnd`. */
+  readonly seen: Set<string> = new Set();
   /** Null while it goes on. */
   end: EndReason | null = null;
 

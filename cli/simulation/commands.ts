@@ -5,6 +5,7 @@ import { exitStatus } from '#harness/judge';
 import { builtInHeading, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { onOption, workersCluster } from '../workers-cluster.ts';
 import { huntCommand } from './hunt.ts';
 import {
   huntSystemCommand,
@@ -27,6 +28,7 @@ export function addHunt(command: Command, end: (status: number) => void): void {
       `time limit of the hunt, in seconds or such as 10m (default: ${systemHuntLimit}; built-in node: ${huntDefaults.timeLimit}; none with --seeds)`,
     )
     .option('--workers <n>', 'number of simulations at the same time (default: one for each core)')
+    .option(...onOption)
     .option('--continue', 'hunt on after a failure');
   withSharedOptions(command)
     .option(
@@ -35,9 +37,14 @@ export function addHunt(command: Command, end: (status: number) => void): void {
       huntDefaults.seedLimit,
     )
     .addHelpText('after', huntHelp)
-    .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) =>
-      end(await (isSystemHunt(command, file) ? huntSystemCommand(options) : huntCommand(file, options))),
-    );
+    .action(async (file: string | undefined, options: Parameters<typeof huntCommand>[1] & SystemHuntOptions) => {
+      if (isSystemHunt(command, file)) return end(await huntSystemCommand(options, command));
+      if (workersCluster(command) !== null)
+        throw new UsageError(
+          '--on kubernetes needs --system. To hunt in the built-in node there, put the hunt into a night.',
+        );
+      end(await huntCommand(file, options));
+    });
 }
 
 /** Adds options and the action to the `replay` command. */

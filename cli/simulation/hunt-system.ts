@@ -2,7 +2,8 @@ import { type Command, Option } from 'commander';
 import { definitionOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { sendResult } from '#harness/nightly';
+import { huntOnWorkers, ownersHunt } from '#harness/kubernetes';
+import { isWorker, sendResult } from '#harness/nightly';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
@@ -11,6 +12,7 @@ import { knownSystems, loadSystem, systemNamed } from '#systems';
 import { collected } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { workersCluster } from '../workers-cluster.ts';
 
 /** The options of `hunt --system`, as unchecked text. It also has the options of `run`. */
 export type SystemHuntOptions = Readonly<{
@@ -20,6 +22,7 @@ export type SystemHuntOptions = Readonly<{
   timeLimit?: string;
   environment?: string;
   workers?: string;
+  on?: string;
   continue?: boolean;
   store: string;
   json?: boolean;
@@ -30,7 +33,7 @@ export const systemHuntLimit = '10m';
 const runsMax = 1_000_000_000;
 const { seed: _seed, timeLimit: _timeLimit, ...ofRun } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */
-const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'continue', 'store', 'json'];
+const common = ['system', 'seed', 'seeds', 'timeLimit', 'workers', 'on', 'continue', 'store', 'json'];
 const shared = ['nodes', 'quorums', 'unsafeQuorums'];
 
 /** The help shows these options of `run`; the others are hidden. */
@@ -79,12 +82,22 @@ export function isSystemHunt(command: Command, file: string | undefined): boolea
 }
 
 /** Exit status 0: no violation, 1: a violation, 2: the time was too short, or most runs ended `unknown`. */
-export async function huntSystemCommand(options: SystemHuntOptions): Promise<number> {
+export async function huntSystemCommand(options: SystemHuntOptions, command: Command): Promise<number> {
   const { store } = options;
+  const cluster = workersCluster(command);
+  if (cluster !== null && !asksForVirtualTime(options))
+    throw new UsageError(
+      '--on kubernetes needs --environment sim. For real nodes in pods, use --environment kubernetes.',
+    );
   const limits = limitsOf(options);
   const system = await loadSystem(options.system);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
-  const report = await huntSystem(system, fixedOf(options), { ...limits, runner, store });
+  const [fixed, place] = [fixedOf(options), { ...limits, runner, store }];
+  // In a night, a worker runs whole hunts.
+  const isPart = isWorker() && options.on === 'local';
+  const report = await (cluster === null
+    ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt }) })
+    : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
   printResult(options, report, () => huntedSystemText(report));
   const { verdict, sentence, failures } = report;
   const directory = failures[0]?.directory ?? null;
@@ -117,6 +130,7 @@ function limitsOf(options: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store
   };
 }
 
-function fixedOf(options: SystemHuntOptions): FixedOptions {
+/** The options that apply to every run. */
+export function fixedOf(options: object): FixedOptions {
   return Object.fromEntries(Object.entries(options).filter(([name]) => Object.hasOwn(ofRun, name)));
 }

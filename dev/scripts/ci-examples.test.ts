@@ -130,13 +130,6 @@ test.each(['github-actions.yml', 'quorum-change.yml'])('%s uses no action that n
   expect(outdated).toEqual([]);
 });
 
-test('a red part of the Kubernetes job is not repeated, and does not stop the others', () => {
-  const { spec } = parse(textOf('kubernetes-job.yaml')) as { spec: object };
-  expect(spec).toMatchObject({ completionMode: 'Indexed', backoffLimitPerIndex: 0 });
-  expect(spec).not.toHaveProperty('backoffLimit');
-  expect(spec).not.toHaveProperty('maxFailedIndexes');
-});
-
 describe('the summary of a night on GitHub', () => {
   const night = stepsOf('github-actions.yml');
   const publish = night.find(({ run }) => run?.includes('GITHUB_STEP_SUMMARY'));

@@ -3,6 +3,7 @@ import { findEngine, isEngine } from '../environments/docker/engine.ts';
 import type { Requirement } from '../trial/check-machine.ts';
 import type { ClusterPlace } from './kubectl.ts';
 import { capabilityRefusal, openNamespace, podRefusal } from './rights.ts';
+import { simulatorRefusal } from './worker-pool.ts';
 
 /** Finds out what a namespace permits. Creates nothing. @throws UsageError if nothing can run there */
 export async function checkNamespace(
@@ -24,5 +25,6 @@ export async function checkNamespace(
       : { what: 'container engine', state: 'missing', detail: `${engine.reason}. ${engine.remedy}` },
     permitted('kills, pauses and actions', null),
     permitted('partitions', await capabilityRefusal(kubectl, 'NET_ADMIN')),
+    permitted('simulations in workers', await simulatorRefusal(kubectl)),
   ];
 }

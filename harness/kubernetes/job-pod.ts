@@ -17,9 +17,12 @@ const copyTimeoutMs = 30 * 60_000;
 export class JobPod implements Disposable {
   readonly name: string;
   readonly #kubectl: Kubectl;
+  readonly #root: string;
   readonly #children = new Set<ChildProcessWithoutNullStreams>();
 
-  constructor(kubectl: Kubectl, name: string) {
+  /** `root`: a folder of the pod that is the root of its commands, with Node at the path that it has here (default: none). */
+  constructor(kubectl: Kubectl, name: string, root: string = '') {
+    this.#root = root;
     this.#kubectl = kubectl;
     this.name = name;
   }
@@ -31,19 +34,31 @@ export class JobPod implements Disposable {
     await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', '/', '--no-same-owner', '--skip-old-files']), 'to');
   }
 
+  /** Unpacks a gzipped archive of this machine over the files of its root. @throws OperatingError */
+  async unpack(archive: string): Promise<void> {
+    const pack = this.#own(spawn('cat', [archive], { detached: true }));
+    await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', `${this.#root}/`, '--no-same-owner']), 'to');
+  }
+
+  /** Runs a script outside its root. @throws OperatingError */
+  async shell(script: string, args: readonly string[]): Promise<void> {
+    await this.#pipe(this.#own(spawn('true', { detached: true })), this.#exec(['sh', '-c', script, ...args]), 'to');
+  }
+
   /** Copies `entries` of a folder of the pod into a folder of this machine. A folder that does not exist is empty. @throws OperatingError */
   async fetch(from: string, to: string, entries: readonly string[] = ['.']): Promise<void> {
     await mkdir(to, { recursive: true });
     // Status 1: a file has changed meanwhile.
     const script = 'mkdir -p "$0" && cd "$0" && { tar -czf - -- "$@" || [ $? = 1 ]; }';
-    const pack = this.#exec(['sh', '-c', script, from, ...entries]);
+    const pack = this.#exec(['sh', '-c', script, this.#root + from, ...entries]);
     pack.stdin.end();
     await this.#pipe(pack, this.#own(spawn('tar', ['-xzof', '-', '-C', to], { detached: true })), 'from');
   }
 
   /** Runs a command of Ballotproof, and returns its exit status. @throws OperatingError POD_LOST */
   async run(command: RemoteCommand, variables: Readonly<Record<string, string>>): Promise<number> {
-    const child = this.#exec([installedInImage.node, '-e', commandStarter]);
+    const node = this.#root === '' ? [installedInImage.node] : ['chroot', this.#root, process.execPath];
+    const child = this.#exec([...node, '-e', commandStarter]);
     const complaints = text(child.stderr);
     const env = {
       ...Object.fromEntries(Object.entries(process.env).filter(([name]) => passedOn.test(name))),

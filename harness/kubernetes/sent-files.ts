@@ -23,21 +23,25 @@ export function sentFiles(args: readonly string[], store: string): readonly stri
   return [...files.paths];
 }
 
+/** The links that lead to `path`, and at last its real path. Throws if it does not exist. */
+export function withLinks(path: string): readonly string[] {
+  let reached: string = sep;
+  const names = path.split(sep).filter((name) => name !== '');
+  for (const [at, name] of names.entries()) {
+    reached = join(reached, name);
+    if (lstatSync(reached).isSymbolicLink())
+      return [reached, ...withLinks(resolve(dirname(reached), readlinkSync(reached), ...names.slice(at + 1)))];
+  }
+  return [reached];
+}
+
 class SentFiles {
   readonly paths = new Set<string>();
   readonly #searched = new Set<string>();
 
   /** With the links that lead to it. */
   add(path: string): void {
-    let reached: string = sep;
-    const names = path.split(sep).filter((name) => name !== '');
-    for (const [at, name] of names.entries()) {
-      reached = join(reached, name);
-      if (!lstatSync(reached).isSymbolicLink()) continue;
-      this.paths.add(reached);
-      return this.add(resolve(dirname(reached), readlinkSync(reached), ...names.slice(at + 1)));
-    }
-    this.paths.add(reached);
+    for (const reached of withLinks(path)) this.paths.add(reached);
   }
 
   addRun(directory: string): void {

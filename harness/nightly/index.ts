@@ -1,5 +1,6 @@
 export type { NightlyOptions } from './adapters/run-night.ts';
 export { mergeNights, runNight } from './adapters/run-night.ts';
+export { isWorker } from './commands/adapters/ask-owner.ts';
 export {
   type CommandMessage,
   type CommandResult,

@@ -7,7 +7,10 @@ import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
-export type SimulationRecord = Omit<SimulationEnd, 'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected'> &
+export type SimulationRecord = Omit<
+  SimulationEnd,
+  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen'
+> &
   Readonly<{
     version: 1;
     /** The `simulationModel` that made the run. Absent: 1. */
@@ -39,7 +42,7 @@ type Inputs = Readonly<{
 export const simulationModel = 3;
 
 export async function simulationRecord(
-  { kind: _kind, reason: _reason, inspected: _inspected, files: paths, gaps, ...figures }: SimulationEnd,
+  { kind: _kind, reason: _reason, inspected: _inspected, seen: _seen, files: paths, gaps, ...figures }: SimulationEnd,
   { variables, named, folders, definition }: Inputs,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};

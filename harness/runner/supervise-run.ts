@@ -99,6 +99,7 @@ export async function superviseRun(
       folders,
       shown: place === null ? [] : [dirname(resolve(profile.source))],
       ...(earlierFiles !== undefined && { earlierFiles }),
+      ...(profile.onPaths !== undefined && { listsSeen: true }),
       trace: basename(files.trace),
       controller: {
         file: process.execPath,
@@ -114,6 +115,9 @@ export async function superviseRun(
     { onMessage, stop, abandon },
   );
   abandon.throwIfAborted();
+  const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
+  const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));
+  profile.onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
   const { reason } = end;
   if (reason.kind === 'refused') {
     throw new NotSimulated(

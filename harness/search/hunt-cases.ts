@@ -19,7 +19,8 @@ export type HuntRequest<Case, Ended> = Readonly<{
   /** Whether it goes on after a failure (default: false). */
   continues?: boolean;
   onStart?: (step: HuntStep<Case>) => void;
-  onEnd?: (run: HuntedRun<Case, Ended>) => void;
+  /** `fresh`: the situations that it was the first to reach. */
+  onEnd?: (run: HuntedRun<Case, Ended>, fresh: readonly string[]) => void;
 }>;
 
 export type HuntedCases<Case, Ended = HuntAttempt> = Readonly<{
@@ -61,18 +62,23 @@ export async function huntCases<Case, Ended extends HuntAttempt>(
     if (attempt === null) continue;
     const { reached: situations, ...ended } = attempt;
     const known = reached.size;
-    for (const situation of situations) reached.add(situation);
+    const fresh = situations.filter((situation) => !reached.has(situation));
+    for (const situation of fresh) reached.add(situation);
     const run = { ...step, ...ended, news: reached.size - known };
     // Everything is new to the first run.
     if (known > 0) queue.reward({ ...step, verdict: attempt.verdict, news: run.news });
     counts[attempt.verdict] += 1;
-    onEnd?.(run);
+    onEnd?.(run, fresh);
     if (attempt.verdict !== 'invalid') continue;
     failure ??= run;
     if (continues !== true) break;
   }
-  const open = counts.valid > 0 && counts.valid >= counts.unknown ? 'valid' : 'unknown';
-  return { verdict: failure === null ? open : 'invalid', counts, failure, reached };
+  return { verdict: verdictOfCounts(counts), counts, failure, reached };
+}
+
+export function verdictOfCounts({ valid, invalid, unknown }: HuntedCases<unknown>['counts']): VerdictKind {
+  if (invalid > 0) return 'invalid';
+  return valid > 0 && valid >= unknown ? 'valid' : 'unknown';
 }
 
 /** Decides which case runs next. */

@@ -35,6 +35,16 @@ export type HuntedSystem = Readonly<{
   unknown: readonly ReportedRun[];
   /** Only in `sim`: how many seeds ran twice, how many of them gave different runs, and the first of those. */
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
+  /** Only on other machines. */
+  workers?: WorkerCounts;
+}>;
+
+/** `started` includes those that replaced a lost one. `lost`: a sentence for each. `obstacle`: why a worker never started; null: all did. */
+export type WorkerCounts = Readonly<{
+  wanted: number;
+  started: number;
+  lost: readonly string[];
+  obstacle: string | null;
 }>;
 
 type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly string[]; difference: RunDifference }>;
@@ -52,6 +62,8 @@ type Circumstances = Pick<
     repeats: Readonly<{ name: string; twice: number; different: number; first: HuntedPlan | null }> | null;
     store: string;
   }>;
+
+const lostShownMax = 10;
 
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
@@ -110,6 +122,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
       ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...assertionLines(hunted), ...newsLines(hunted)]
       : []),
     ...repeatLines(hunted),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
       `Run ${run} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
@@ -124,6 +137,16 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     ]),
   ];
   return visibleText(`${lines.join('\n')}\n`);
+}
+
+export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): readonly string[] {
+  const more = lost.length - lostShownMax;
+  return [
+    `Workers: ${wanted} wanted, ${started} started, ${lost.length} lost.`,
+    ...lost.slice(0, lostShownMax).map((sentence) => `  ${sentence}`),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    ...(obstacle === null ? [] : [`  ${obstacle}`]),
+  ];
 }
 
 function untriedLines({ faults, workloads }: Untried): readonly string[] {

@@ -9,14 +9,11 @@ import type { TestRunner } from '../runner/test-runner.ts';
 import { type Combination, Combinations, type FixedOptions, likelyCombinations } from './combinations.ts';
 import { isDense } from './dense-draws.ts';
 import { FailingSettings } from './failing-settings.ts';
-import { failureKind } from './failure-kind.ts';
 import { huntCases } from './hunt-cases.ts';
 import { HuntDraws } from './hunt-draws.ts';
-import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
+import { HuntRecord } from './hunt-record.ts';
+import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
-import type { Attempt } from './search.ts';
-import { nothingTried, triedTogether } from './tried.ts';
-import { type FinishedRun, type Untried, untried } from './untried.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -28,12 +25,20 @@ export type HuntPlace = Readonly<{
   workers: number;
   /** Whether the hunt goes on after a failure (default: false). */
   continues?: boolean;
+  /** The hunt that this one is a part of (default: none). */
+  whole?: WholeHunt;
 }>;
 
-/** The first runs that ended `unknown` are kept, so that the user can see why. */
-const unknownKeptMax = 3;
-/** A hunt that continues keeps the first run of so many kinds of failure. */
-const failuresKeptMax = 20;
+export type WholeHunt = Readonly<{
+  /** False: it has all its runs. */
+  mayRun(signal: AbortSignal): Promise<boolean>;
+  /** `fresh`: the situations that are new to this part. The run has no directory unless this part keeps it. */
+  tell(run: HuntedPlan, fresh: readonly string[]): void;
+}>;
+
+/** `kinds`: the entries of `--nemesis` that it can draw. */
+export type OpenedHunt = Readonly<{ combinations: Combinations; kinds: readonly string[]; isSimulated: boolean }>;
+
 /** Of this many simulations, the first runs twice. */
 const sampleEvery = 10;
 const withoutPower =
@@ -41,54 +46,39 @@ const withoutPower =
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<HuntedSystem> {
-  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false } = place;
+  const { runner, store, firstSeed, runsMax, timeLimitMs, workers, continues = false, whole } = place;
   const say = (line: string): void => runner.say(visibleText(line));
   const startMs = performance.now();
   const deadline =
     timeLimitMs === null
       ? new AbortController().signal
       : AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1)));
-  const environment = await environmentOf(system, fixed, place);
-  const isSimulated = traitsOf(environment).isVirtual;
-  const combinations = await possibleCombinations(system, { ...fixed, environment }, isSimulated ? null : timeLimitMs);
-  const first = combinations.draw(firstSeed);
-  const kinds = combinations
-    .faults(first)
-    .filter((kind) => fixed.when === undefined || isDense(kind, combinations.actions))
-    .flatMap(({ whole, variants }) => whole ?? variants);
-  say(
-    `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
-  );
-  say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
-  if (combinations.lacksPower(first)) say(withoutPower);
-  if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
-
+  const opened = await openHunt(system, fixed, place);
+  const { combinations, isSimulated } = opened;
+  const record = new HuntRecord(system.name, opened);
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const finished: FinishedRun[] = [];
-  const untriedNow = (): Untried => untried({ faults: kinds, workloads: combinations.workloads }, finished);
-  const circumstances = { fixed, sizes, untriedFaults: () => untriedNow().faults, say };
+  const circumstances = { fixed, sizes, untriedFaults: () => record.untried.faults, say };
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, circumstances) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
-  const unknown: HuntedPlan[] = [];
-  const failures = new Map<string, { first: HuntedPlan; count: number }>();
-  const isNewFailure = (ended: Attempt): boolean =>
-    ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(failureKind(ended));
   const failing = new FailingSettings(combinations.settings);
   const avoiding = (one: Combination): Combination => {
     const other = { ...one, set: failing.avoided(one) };
     // With another setting, the system may not have to survive the same faults.
     return isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
   };
-  let [tried, lastNewsRun] = [nothingTried, 0];
-  const repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
   const hunted = await huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) => avoiding((draws ?? combinations).draw(seed)),
       vary: (one, seed) => avoiding((draws ?? combinations).vary(one, seed)),
-      run: (drawn, { number, unwanted }) => {
+      run: async (drawn, { number, unwanted }) => {
+        if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return null;
         const run = (one: Combination): Promise<PlanAttempt | null> =>
           isSimulated
-            ? runs.twice(combinations.plan(one), (ended) => number % sampleEvery === 1 || isNewFailure(ended), unwanted)
+            ? runs.twice(
+                combinations.plan(one),
+                (ended) => number % sampleEvery === 1 || record.isNewFailure(ended),
+                unwanted,
+              )
             : runs.once(combinations.plan(one), unwanted);
         return draws?.withUsableSize(drawn, run) ?? run(drawn);
       },
@@ -105,47 +95,45 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
           `run ${number}${like}, after ${Math.round((performance.now() - startMs) / 1000)} s: ${combinations.text(one)}`,
         );
       },
-      onEnd: (ended) => {
+      onEnd: (ended, fresh) => {
         const { number, verdict, sentence, news, directory, second } = ended;
         const differs = second !== undefined && second.difference !== null;
         const again = second === undefined ? '' : `; a second run ${differs ? 'differed' : 'was the same'}`;
         const outcome = `${verdict}${verdict === 'valid' ? '' : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
-        if (verdict === 'unknown' && unknown.length < unknownKeptMax) unknown.push(ended);
-        finished.push({ ...ended.one, injected: ended.injected });
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
-        tried = triedTogether(tried, ended.tried ?? nothingTried);
-        if (news > 0) lastNewsRun = number;
-        if (second !== undefined) repeats.twice += 1;
-        if (differs) repeats.different += 1;
-        if (differs) repeats.first ??= ended;
-        const isFinding = isNewFailure(ended);
-        if (isFinding) failures.set(failureKind(ended), { first: ended, count: 0 });
-        const known = verdict === 'invalid' ? failures.get(failureKind(ended)) : undefined;
-        if (known !== undefined) known.count += 1;
-        runs.settle(directory, isFinding || unknown.includes(ended) || repeats.first === ended);
+        const [isFinding, kept] = [record.isNewFailure(ended), record.keptDirectories(ended)];
+        record.add(ended);
+        for (const one of [directory, second?.directory ?? null]) runs.settle(one, one !== null && kept.includes(one));
         if (isFinding && directory !== null) pointLatest(store, directory);
-        runs.settle(second?.directory ?? null, repeats.first === ended);
+        whole?.tell(kept.length === 0 ? { ...ended, directory: null } : ended, fresh);
       },
     },
   );
   const durationMs = Math.round(performance.now() - startMs);
-  const isInterrupted = runner.stop.aborted;
-  const checked = isSimulated ? { ...repeats, name: system.name } : null;
-  return huntedSystem(hunted, {
-    failures: [...failures.values()],
-    unknown,
-    tried,
-    lastNewsRun,
-    untried: untriedNow(),
-    hasAllRuns: finished.length === runsMax,
-    repeats: checked,
-    store,
-    firstSeed,
-    durationMs,
-    isInterrupted,
-  });
+  return record.report(hunted, { store, firstSeed, runsMax, durationMs, isInterrupted: runner.stop.aborted });
+}
+
+/** Checks the options, and says what the hunt will draw. @throws UsageError */
+export async function openHunt(system: TestedSystem, fixed: FixedOptions, place: HuntPlace): Promise<OpenedHunt> {
+  const { runner, firstSeed, timeLimitMs, workers } = place;
+  const say = (line: string): void => runner.say(visibleText(line));
+  const environment = await environmentOf(system, fixed, place);
+  const isSimulated = traitsOf(environment).isVirtual;
+  const combinations = await possibleCombinations(system, { ...fixed, environment }, isSimulated ? null : timeLimitMs);
+  const first = combinations.draw(firstSeed);
+  const kinds = combinations
+    .faults(first)
+    .filter((kind) => fixed.when === undefined || isDense(kind, combinations.actions))
+    .flatMap(({ whole, variants }) => whole ?? variants);
+  say(
+    `hunting ${system.name} on ${environment} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`,
+  );
+  say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
+  if (combinations.lacksPower(first)) say(withoutPower);
+  if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
+  return { combinations, kinds, isSimulated };
 }
 
 /** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */

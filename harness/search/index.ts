@@ -9,3 +9,4 @@ export { replayUntil, stoppedReplayText } from './replay-until.ts';
 export { type ChangedSystem, retest, retestedText, usualSeeds } from './retest.ts';
 export { shrinkPlan, shrunkPlanText } from './shrink-plan.ts';
 export { nothingTried, triedLines, triedTogether } from './tried.ts';
+export { withOwnersFiles } from './with-owners-files.ts';

@@ -98,9 +98,9 @@ export class Host {
   }
 
   /** Notes that a program reads a file, on which the run may depend. */
-  noteInput(path: string): void {
+  noteInput(path: string, list: Set<string> = this.world.files): void {
     const input = this.root.input(path);
-    if (input !== null) this.world.files.add(input);
+    if (input !== null) list.add(input);
   }
 
   /** Each start has random bytes of its own, whatever the one before has used. */

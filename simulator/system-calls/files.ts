@@ -160,7 +160,9 @@ function readStatus(
   call?: number,
 ): boolean {
   const { memory, host } = thread;
-  const { nameAt, resultAt } = args;
+  const { nameAt, resultAt, folder = AT_FDCWD } = args as typeof args & AnyArguments;
+  if (host.world.request.listsSeen === true && nameAt !== undefined && !thread.process.isController)
+    host.noteInput(pathAt(thread.tid, folder, nameAt), host.world.seen);
   const changes = nameAt === undefined ? undefined : redirection(thread, memory.readText(nameAt));
   if (changes === null) thread.answer(-ERROR.ENOENT);
   if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;

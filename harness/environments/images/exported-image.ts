@@ -32,8 +32,22 @@ export type Recipe = Readonly<{ source: string; make(engine: Engine): Promise<He
 /** By source. The runs of a hunt share one image, and need the engine only once. */
 const exported = new Map<string, Promise<UnpackedImage>>();
 
+/** In a worker it holds the `imageIds` of the user's machine, as JSON. A worker has the exports, but not their sources. */
+export const imageIdsVariable = 'BALLOTPROOF_IMAGES';
+
+/** The id of each image that this process has used, by its source as JSON. */
+export const imageIds: Map<string, string> = new Map();
+
 /** The image of a definition, unpacked. @throws UsageError */
 export async function exportedImage(source: ImageSource, request: ExportRequest): Promise<UnpackedImage> {
+  const key = JSON.stringify(source);
+  const given = JSON.parse(process.env[imageIdsVariable] ?? '{}') as Readonly<Record<string, string>>;
+  const image = await imageFrom(source, { ...request, pinned: request.pinned ?? given[key] });
+  imageIds.set(key, image.id);
+  return image;
+}
+
+async function imageFrom(source: ImageSource, request: ExportRequest): Promise<UnpackedImage> {
   const { system, store, announce, signal } = request;
   const known = await cachedImage(request.pinned ?? '');
   if (known !== null) return known;

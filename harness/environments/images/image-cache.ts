@@ -17,7 +17,7 @@ import { unpackLayers } from './unpack-layers.ts';
 export type UnpackedImage = Readonly<{ id: string; root: string; settings: ImageSettings; hasShell: boolean }>;
 
 const digits = (id: string): string => id.replace('sha256:', '');
-const archiveOf = (id: string): string => join(cachePath('images'), `${digits(id)}.tar`);
+export const archiveOf = (id: string): string => join(cachePath('images'), `${digits(id)}.tar`);
 const sourceFile = (source: string): string => join(cachePath('images'), '.sources', hash('sha256', source));
 
 /** The image that `source` gave last; null: none, or it has been removed. */

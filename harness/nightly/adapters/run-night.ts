@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { decodedText, durationMs, errorLine } from '#foundation';
 import { summarizeNight } from '../classify.ts';
+import { isWorker } from '../commands/adapters/ask-owner.ts';
 import { runCommand } from '../commands/adapters/run-command.ts';
 import { type NightRecord, type NightSummary, type Shard } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
@@ -22,6 +23,9 @@ export type NightRequest = NightlyOptions &
     signal: AbortSignal;
     say: (line: string) => void;
   }>;
+
+/** What the shard of a worker tells the user's machine. */
+export type RecordMessage = Readonly<{ kind: 'ended' | 'shrunk'; record: NightRecord }>;
 
 /** Runs a suite for a limited time, or continues its interrupted night. null: it was interrupted. @throws UsageError */
 export async function runNight(path: string, options: NightRequest): Promise<NightSummary | null> {
@@ -43,13 +47,15 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
     nowMs,
     newSeed: () => randomInt(2 ** 31),
     run: (request) => runCommand({ ...request, store, signal }),
-    shrink: (record, leftMs) => {
+    shrink: async (record, leftMs) => {
       say(`shrinking ${record.fingerprint}`);
-      return shrinkFinding(record, { store, leftMs, signal, shrinksPlan });
+      await shrinkFinding(record, { store, leftMs, signal, shrinksPlan });
+      tellOwner({ kind: 'shrunk', record });
     },
     record: (record) => {
       if (signal.aborted) return; // interrupted; it will be run again
       files.add(record);
+      tellOwner({ kind: 'ended', record });
       say(progressLine(record, suite.timeLimitMs - nowMs()));
     },
     signal,
@@ -76,28 +82,28 @@ export async function mergeNights(
   return finishNight(files, records, { suite, store, started, shard: { part: 1, parts: 1 } });
 }
 
-type Ending = Readonly<{ suite: Suite; store: string; started: Date; shard: Shard }>;
+/** `failures`: further reasons why the night needs attention (default: none). */
+type Ending = Readonly<{ suite: Suite; store: string; started: Date; shard: Shard; failures?: readonly string[] }>;
 
 /** Writes the results of a night. */
-function finishNight(
+export function finishNight(
   files: NightFiles,
   records: readonly NightRecord[],
-  { suite, store, started, shard }: Ending,
+  { suite, store, started, shard, failures = [] }: Ending,
 ): NightSummary {
   const { earlier } = files;
   const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
   const shrunk = shrunkCommands(records, store);
-  const summary = {
-    ...summarizeNight({ suite, records, earlier, shrunk, startedAt: started.toISOString(), tookMs }),
-    shard,
-  };
+  const found = summarizeNight({ suite, records, earlier, shrunk, startedAt: started.toISOString(), tookMs });
+  const verdict = failures.length === 0 ? found.verdict : 'red';
+  const summary: NightSummary = { ...found, verdict, reasons: [...found.reasons, ...failures], shard };
   files.finish(summary);
   files.keepWithin(suite.keepBytes);
   return summary;
 }
 
 /** Calls `prepare`. If it fails, the store records that the night did not start. */
-async function beforeNight<Prepared>(
+export async function beforeNight<Prepared>(
   store: string,
   say: NightRequest['say'],
   prepare: () => Prepared | Promise<Prepared>,
@@ -115,7 +121,7 @@ async function beforeNight<Prepared>(
 }
 
 /** The part of the suite that this machine runs. The commands of all parts are checked. @throws UsageError */
-async function planNight(path: string, options: NightRequest): Promise<Pick<Ending, 'suite' | 'shard'>> {
+export async function planNight(path: string, options: NightRequest): Promise<Pick<Ending, 'suite' | 'shard'>> {
   const shard = parseShard(options.shard ?? '1/1');
   const suite = readSuite(path);
   const { timeLimit } = options;
@@ -125,8 +131,12 @@ async function planNight(path: string, options: NightRequest): Promise<Pick<Endi
   return { suite: { ...suite, tests, timeLimitMs }, shard };
 }
 
-function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {
+export function progressLine({ kind, command, verdict, tookMs }: NightRecord, leftMs: number): string {
   const what = kind === 'test' ? '' : `${kind}: `;
   const left = Math.max(0, Math.round(leftMs / 60_000));
   return `${verdict.toUpperCase().padEnd(7)} ${what}${command} (${Math.round(tookMs / 1000)} s; ${left} min left)`;
+}
+
+function tellOwner(message: RecordMessage): void {
+  if (isWorker()) process.send?.(message);
 }

@@ -8,6 +8,7 @@ import { strongestOutcome } from '../../../judge/exit-status.ts';
 import { failedCheck } from '../../../judge/failed-check.ts';
 import { commandWords } from '../command-words.ts';
 import { fingerprintOfRun, fingerprintOfSentence } from '../fingerprint.ts';
+import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 
 export type CommandRequest = Readonly<{
@@ -73,7 +74,7 @@ export async function resultOfCommand(
   args: readonly string[],
   { timeLimitMs, signal }: Pick<CommandRequest, 'timeLimitMs' | 'signal'>,
 ): Promise<CommandResult & Readonly<{ systems: readonly SystemVersion[] }>> {
-  const ended = await execa(process.execPath, [program, ...args], {
+  const child = execa(process.execPath, [program, ...args], {
     env: { [sendsResultsVariable]: '1' },
     stdio: ['ignore', 'ignore', 'pipe'],
     ipc: true,
@@ -85,8 +86,14 @@ export async function resultOfCommand(
     forceKillAfterDelay: graceMs,
     reject: false,
   });
-  const messages = ended.ipcOutput as readonly unknown[] as readonly CommandMessage[];
-  const results = messages.filter((message) => message.kind !== 'system');
+  child.on('message', (message) => {
+    const { kind, id, question } = message as QuestionMessage;
+    if (kind === 'question')
+      void askOwner(question).then((answer) => child.sendMessage({ id, answer }).catch(() => null));
+  });
+  const ended = await child;
+  const messages = ended.ipcOutput as readonly unknown[] as readonly (CommandMessage | QuestionMessage)[];
+  const results = messages.filter((message) => message.kind !== 'system' && message.kind !== 'question');
   const sent = messages.filter((message) => message.kind === 'system');
   const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));

@@ -1,0 +1,16 @@
+import type { Command } from 'commander';
+import { oneOf, UsageError } from '#foundation';
+import type { ClusterPlace } from '#harness/kubernetes';
+
+export const onOption = [
+  '--on <place>',
+  'local, or kubernetes: each of --workers is a pod in --namespace (default: local)',
+] as const;
+
+/** Where the workers of a parsed command run; null: on this machine. @throws UsageError */
+export function workersCluster(command: Command): ClusterPlace | null {
+  const { on = 'local', workers } = command.opts<Readonly<{ on?: string; workers?: string }>>();
+  if (oneOf('--on', on, ['local', 'kubernetes']) === 'local') return null;
+  if (workers === undefined) throw new UsageError('--on kubernetes needs the number of pods: add --workers N.');
+  return command.parent?.opts<ClusterPlace>() ?? {};
+}

@@ -1,0 +1,127 @@
+import { counted, errorLine, visibleText, waitUntil } from '#foundation';
+import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
+import type { TestedSystem } from '../plan/tested-system.ts';
+import { pointLatest } from '../run/run-store.ts';
+import type { FixedOptions } from '../search/combinations.ts';
+import { HuntRecord } from '../search/hunt-record.ts';
+import type { HuntedPlan, HuntedSystem } from '../search/hunt-report.ts';
+import { HuntRuns } from '../search/hunt-runs.ts';
+import { type HuntPlace, openHunt, type WholeHunt } from '../search/hunt-system.ts';
+import { MergedRuns, seedsOfPart } from '../search/merged-runs.ts';
+import { inTurns } from './in-turns.ts';
+import type { ClusterPlace } from './kubectl.ts';
+import { huntTrials } from './mirrored-machine.ts';
+import { sentFiles } from './sent-files.ts';
+import type { WorkerPod } from './worker-pod.ts';
+import { runWorkers } from './worker-pool.ts';
+
+/** `args`: the command line of the hunt. `abandon`: the second interrupt. */
+export type WorkersPlace = HuntPlace &
+  Readonly<{ cluster: ClusterPlace; args: readonly string[]; abandon: AbortSignal }>;
+
+type RunMessage = Readonly<{ kind: 'hunted'; run: HuntedPlan; fresh: readonly string[] }>;
+
+/** The whole hunt, as a worker sees it. */
+export const ownersHunt: WholeHunt = {
+  mayRun: async (signal) => (await askOwner({ about: 'turn' }, signal)) === true,
+  tell: (run, fresh) => void process.send?.({ kind: 'hunted', run, fresh } satisfies RunMessage),
+};
+
+/** Like `huntSystem`, with a pod for each simulation at a time. Each run is counted here when it ends. @throws UsageError, OperatingError */
+export async function huntOnWorkers(
+  system: TestedSystem,
+  fixed: FixedOptions,
+  place: WorkersPlace,
+): Promise<HuntedSystem> {
+  const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, args } = place;
+  const say = (line: string): void => runner.say(visibleText(line));
+  const startMs = performance.now();
+  const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
+  const trials = huntTrials(system, fixed);
+  const opened = await openHunt(system, fixed, place);
+  const [record, merged] = [new HuntRecord(system.name, opened), new MergedRuns(firstSeed, runsMax)];
+  const found = new AbortController();
+  const over = AbortSignal.any([found.signal, place.abandon]);
+  const hasEnded = (): boolean => over.aborted || runner.stop.aborted || leftMs() <= 0 || merged.hasAllRuns;
+  const alone = inTurns(1);
+
+  /** The seed of a finding is enough to make its files here. */
+  const repeatHere = async (run: HuntedPlan): Promise<string | null> => {
+    using runs = new HuntRuns(system, { runner, store, deadline: place.abandon });
+    const again = await runs.once(opened.combinations.plan(run.one), place.abandon);
+    if (again?.verdict !== 'invalid') return null;
+    runs.settle(again.directory, true);
+    return again.directory;
+  };
+  const fetched = async (worker: WorkerPod, run: HuntedPlan): Promise<HuntedPlan> => {
+    const kept = record.keptDirectories(run);
+    try {
+      if (kept.length > 0) await worker.fetch(kept);
+      return run;
+    } catch (error) {
+      say(errorLine(error));
+      return { ...run, directory: run.verdict === 'invalid' ? await repeatHere(run).catch(() => null) : null };
+    }
+  };
+  const take = async (worker: WorkerPod, part: number, message: RunMessage): Promise<void> => {
+    if (over.aborted) return;
+    const run = merged.add(part, await fetched(worker, message.run), message.fresh);
+    const isFinding = record.isNewFailure(run);
+    if (isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0))
+      say(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: ${run.sentence}`);
+    if (isFinding && continues && run.directory !== null) say(`  ${run.directory}`);
+    record.add(run);
+    if (isFinding && run.directory !== null) pointLatest(store, run.directory);
+    if (run.verdict === 'invalid' && !continues) found.abort();
+  };
+  const perform = async (worker: WorkerPod): Promise<void> => {
+    if (hasEnded()) return;
+    const part = merged.join();
+    let [taking, isGone]: [Promise<unknown>, boolean] = [Promise.resolve(), false];
+    const own = ['--on', 'local', '--workers', '1', '--continue', '--seed', `${part}`, '--seeds', `${seedsOfPart}`];
+    const limit = timeLimitMs === null ? [] : ['--time-limit', `${Math.ceil(leftMs())}ms`];
+    try {
+      await worker.run({
+        args: [...args, ...own, ...limit],
+        interrupt: runner.stop,
+        onMessage: (message) => {
+          if ((message as RunMessage).kind === 'hunted')
+            taking = alone(() => take(worker, part, message as RunMessage));
+        },
+        mayRun: async () => {
+          await taking;
+          const isDecided = (): boolean => isGone || hasEnded() || merged.begin(part);
+          await waitUntil(isDecided, { timeoutMs: Number.POSITIVE_INFINITY, everyMs: 200 });
+          return !hasEnded();
+        },
+      });
+    } catch (error) {
+      worker[Symbol.dispose](); // a copy from a silent host would wait for long
+      throw error;
+    } finally {
+      isGone = true;
+      await taking;
+      merged.leave(part);
+    }
+  };
+  const progress = (): string => {
+    const { valid, unknown, invalid } = merged.hunted.counts;
+    return `${counted(merged.count, 'run')}: ${valid} valid, ${unknown} unknown, ${invalid} invalid`;
+  };
+
+  const { workers, refusal } = await runWorkers(
+    { place: place.cluster, count: place.workers, trials, sent: sentFiles(args, store), runner, store },
+    { perform, hasMore: () => !hasEnded(), hasEnded, over, progress },
+  );
+  await alone(async () => {});
+  if (refusal !== null && merged.hunted.failure === null) throw refusal;
+  if (refusal !== null) say(errorLine(refusal));
+  const ending = { store, firstSeed, runsMax, durationMs: Math.round(performance.now() - startMs) };
+  const report = { ...record.report(merged.hunted, { ...ending, isInterrupted: runner.stop.aborted }), workers };
+  if (report.verdict === 'invalid' || report.isInterrupted) return report;
+  if (merged.count === 0 && (workers.started === 0 || workers.lost.length > 0))
+    return { ...report, verdict: 'unknown', sentence: 'no worker finished a run.' };
+  return hasEnded()
+    ? report
+    : { ...report, verdict: 'unknown', sentence: 'the hunt lost all its workers before its end.' };
+}

@@ -1,0 +1,156 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { counted, decodedText, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import {
+  beforeNight,
+  finishNight,
+  type NightRequest,
+  planNight,
+  progressLine,
+  type RecordMessage,
+} from '../nightly/adapters/run-night.ts';
+import { commandWords } from '../nightly/commands/command-words.ts';
+import type { NightRecord, NightSummary } from '../nightly/night.ts';
+import { NightFiles } from '../nightly/night-files.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
+import { workerLines } from '../search/hunt-report.ts';
+import { inTurns } from './in-turns.ts';
+import type { ClusterPlace } from './kubectl.ts';
+import type { Trial } from './mirrored-machine.ts';
+import { sentFiles } from './sent-files.ts';
+import type { WorkerPod } from './worker-pod.ts';
+import { runWorkers } from './worker-pool.ts';
+
+export type WorkersNight = NightRequest &
+  Readonly<{
+    cluster: ClusterPlace;
+    workers: number;
+    runner: TestRunner;
+    /** The second interrupt. */
+    abandon: AbortSignal;
+    /** By command. It is read after `refuseWrongCommands`. */
+    trials: ReadonlyMap<string, readonly Trial[]>;
+  }>;
+
+const copiesAtOnce = 4;
+/** A shard that begins later could not finish its controls. */
+const leftShareMin = 1 / 2;
+
+/**
+ * Like `runNight`, with a pod for each shard. Each command is recorded here when it ends, with its files unless it has passed. The next pod
+ * repeats a lost shard. @throws UsageError, OperatingError
+ */
+export async function nightOnWorkers(path: string, request: WorkersNight): Promise<NightSummary | null> {
+  const { cluster: place, workers: count, runner, trials, signal, say } = request;
+  const store = resolve(request.store);
+  const { suite, shard } = await beforeNight(store, say, () => planNight(path, request));
+  const commands = [...suite.controls, ...suite.tests].flatMap(({ command }) => commandWords(command));
+  const versions = new Map<string, NightRecord['systems']>();
+  // A worker has neither Git nor an engine.
+  for (const [command, ofCommand] of trials) {
+    const found = await Promise.all(ofCommand.map(async ({ test }) => (await test.profile.version?.()) ?? []));
+    if (ofCommand.length > 0) versions.set(command, found.flat());
+  }
+  const started = new Date();
+  const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
+  const done = files.records;
+  if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
+  const timeLimitMs = suite.timeLimitMs - done.reduce((sum, { tookMs }) => sum + tookMs, 0) / count;
+  let startMs: number | null = null;
+  const leftMs = (): number => timeLimitMs - (startMs === null ? 0 : performance.now() - startMs);
+  const open = Array.from({ length: timeLimitMs > 0 ? count : 0 }, (_, index) => index + 1);
+  const unfinished = new Set(open);
+  const copying = inTurns(copiesAtOnce);
+  let ended = done.length;
+
+  const fetched = (worker: WorkerPod, directories: readonly string[]): Promise<boolean> =>
+    copying(() => worker.fetch(directories)).then(
+      () => true,
+      (error: unknown) => {
+        say(errorLine(error));
+        return false;
+      },
+    );
+  const take = async (worker: WorkerPod, { kind, record }: RecordMessage): Promise<void> => {
+    const { directory, verdict, command } = record;
+    const hasPassed = verdict === (record.kind === 'control' ? 'invalid' : 'valid');
+    const isHere = directory !== null && !hasPassed && (await fetched(worker, [directory]));
+    if (kind === 'shrunk') {
+      const small = isHere ? shrunkRun(join(store, directory)) : null;
+      return void (small !== null && (await fetched(worker, [small])));
+    }
+    files.add({
+      ...record,
+      directory: isHere ? directory : null,
+      systems: versions.get(command) ?? record.systems ?? [],
+    });
+    ended += 1;
+    if (!hasPassed) say(progressLine(record, leftMs()));
+  };
+  const hasMore = (): boolean => open.length > 0 && !signal.aborted && leftMs() >= timeLimitMs * leftShareMin;
+  const perform = async (worker: WorkerPod): Promise<void> => {
+    startMs ??= performance.now();
+    const part = hasMore() ? open.shift() : undefined;
+    if (part === undefined) return;
+    let taking: Promise<void> = Promise.resolve();
+    const own = ['--shard', `${part}/${count}`, '--time-limit', `${Math.ceil(leftMs())}ms`, '--store', request.store];
+    try {
+      await worker.run({
+        args: ['nightly', path, ...own],
+        interrupt: signal,
+        onMessage: (message) => {
+          if (isObject(message) && 'record' in message)
+            taking = taking.then(() => take(worker, message as RecordMessage));
+        },
+      });
+      unfinished.delete(part);
+    } catch (error) {
+      worker[Symbol.dispose](); // a copy from a silent host would wait for long
+      open.push(part);
+      throw error;
+    } finally {
+      await taking;
+    }
+  };
+
+  const sent = [...sentFiles([path, ...commands], store), ...lastSummary(store)];
+  const distinct = new Map(
+    [...trials.values()].flat().map((trial) => [JSON.stringify(Reflect.get(trial.test.plan, 'system')), trial]),
+  );
+  const { workers, refusal } = await runWorkers(
+    { place, count, trials: [...distinct.values()], sent, runner, store },
+    {
+      perform,
+      hasMore,
+      hasEnded: () => signal.aborted || leftMs() <= 0,
+      over: request.abandon,
+      progress: () => `${counted(ended, 'command')} done`,
+    },
+  );
+  if (refusal !== null) throw refusal;
+  if (signal.aborted) return null;
+  for (const line of workerLines(workers)) say(line);
+  const why = workers.lost.at(-1) ?? workers.obstacle ?? 'it did not end in time.';
+  const missing = [...unfinished].map((part) => `${part}/${count}`);
+  const failures =
+    missing.length === 0
+      ? []
+      : [`${counted(missing.length, 'shard')} did not finish (${missing.slice(0, 10).join(', ')}): ${why}`];
+  return finishNight(files, files.records, { suite, store, started, shard, failures });
+}
+
+/** A night repeats the failures of the last one. */
+function lastSummary(store: string): readonly string[] {
+  const names = orElse(() => readdirSync(join(store, 'nights')), []).toSorted();
+  return names
+    .map((name) => join(store, 'nights', name, 'summary.json'))
+    .filter(existsSync)
+    .slice(-1);
+}
+
+/** The directory of the smallest run that the night has made of a finding; null: there is none. */
+function shrunkRun(directory: string): string | null {
+  const result = jsonOrNull(fileTextOrNull(join(directory, 'shrunk.json')) ?? '');
+  const small = isObject(result) && isObject(result['shrunk']) ? result['shrunk']['directory'] : null;
+  return typeof small === 'string' ? small : null;
+}

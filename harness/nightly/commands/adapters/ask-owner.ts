@@ -1,0 +1,41 @@
+import type { AskedPaths } from '#interfaces';
+import type { RunPlan } from '../../../plan/run-plan.ts';
+
+/** Set for the commands of a worker. Its owner is the command on the user's machine. */
+export const workerVariable = 'BALLOTPROOF_WORKER';
+
+/**
+ * `turn`: may another run begin? `copies`: how many copies of the user's files has this worker got? `outdated`: has a run that began after so
+ * many copies missed a file? Then the worker has it now.
+ */
+export type Question =
+  | Readonly<{ about: 'turn' | 'copies' }>
+  | Readonly<{ about: 'outdated'; copies: number; paths: AskedPaths; source: string; plan: RunPlan }>;
+
+export type QuestionMessage = Readonly<{ kind: 'question'; id: number; question: Question }>;
+export type AnswerMessage = Readonly<{ id: number; answer: boolean | number }>;
+
+const waiting = new Map<number, (answer: AnswerMessage['answer']) => void>();
+let asked = 0;
+
+export function isWorker(): boolean {
+  return process.env[workerVariable] !== undefined;
+}
+
+/** Asks through the parent process. Null: `signal` has aborted. A worker does not outlive its owner. */
+export function askOwner(question: Question, signal?: AbortSignal): Promise<AnswerMessage['answer'] | null> {
+  if (asked === 0) process.on('message', ({ id, answer }: AnswerMessage) => waiting.get(id)?.(answer));
+  const id = asked++;
+  return new Promise((resolve) => {
+    const end = (answer: AnswerMessage['answer'] | null): void => {
+      waiting.delete(id);
+      signal?.removeEventListener('abort', giveUp);
+      resolve(answer);
+    };
+    const giveUp = (): void => end(null);
+    if (signal?.aborted === true) return giveUp();
+    signal?.addEventListener('abort', giveUp);
+    waiting.set(id, end);
+    process.send?.({ kind: 'question', id, question } satisfies QuestionMessage);
+  });
+}

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { VerdictKind } from '#checker';
+import { HuntRecord } from './hunt-record.ts';
+import type { HuntedPlan } from './hunt-report.ts';
+import { MergedRuns, seedsOfPart } from './merged-runs.ts';
+
+function run(verdict: VerdictKind, seed: number, fingerprint: string | null = null): HuntedPlan {
+  const one = { workload: 'register', set: [], faults: ['kill'], intervalS: 10, seed };
+  const ended = { verdict, sentence: `Stale read on n${seed}: r0`, fingerprint, directory: `run-${seed}`, tookMs: 1 };
+  return { ...ended, number: 1, one, parent: null, news: 9 };
+}
+
+test('each part has its own seeds, also after another has left', () => {
+  const merged = new MergedRuns(7, null);
+  const [first, second] = [merged.join(), merged.join()];
+  merged.leave(first);
+  expect([first, second, merged.join()]).toEqual([7, 7 + seedsOfPart, 7 + 2 * seedsOfPart]);
+});
+
+test('the parts share the total of runs, and the unfinished run of a lost part goes to another', () => {
+  const merged = new MergedRuns(1, 2);
+  const [one, other, late] = [merged.join(), merged.join(), merged.join()];
+  expect([one, other, late].map((part) => merged.begin(part))).toEqual([true, true, false]);
+  merged.add(one, run('valid', 1), []);
+  expect(merged.begin(one)).toBe(false);
+  merged.leave(other);
+  expect([merged.hasAllRuns, merged.begin(late), merged.begin(one)]).toEqual([false, true, false]);
+  merged.add(late, run('valid', 2), []);
+  expect(merged.hasAllRuns).toBe(true);
+});
+
+test('a situation is new only for the first part that reaches it', () => {
+  const merged = new MergedRuns(1, null);
+  expect(merged.add(merged.join(), run('valid', 1), ['log: a', 'log: b'])).toMatchObject({ number: 1, news: 2 });
+  expect(merged.add(merged.join(), run('valid', 2), ['log: b', 'log: c'])).toMatchObject({ number: 2, news: 1 });
+});
+
+test('a hunt without a run is unknown', () => {
+  expect(new MergedRuns(1, null).hunted.verdict).toBe('unknown');
+});
+
+test('findings of several parts are merged by their kind, and only the first of each is copied', () => {
+  const merged = new MergedRuns(1, null);
+  const record = new HuntRecord('kv', { combinations: { workloads: ['register'] }, kinds: [], isSimulated: true });
+  const copied = [run('valid', 1), run('invalid', 2, 'a'), run('invalid', 3, 'b'), run('invalid', 4, 'a')].flatMap(
+    (ended) => {
+      const kept = record.keptDirectories(ended);
+      record.add(merged.add(merged.join(), ended, []));
+      return kept;
+    },
+  );
+  expect(copied).toEqual(['run-2', 'run-3']);
+  const ending = { store: 'store', firstSeed: 1, runsMax: null, durationMs: 1, isInterrupted: false };
+  expect(record.report(merged.hunted, ending)).toMatchObject({
+    verdict: 'invalid',
+    runs: { valid: 1, invalid: 3, unknown: 0 },
+    failures: [
+      { run: 2, fingerprint: 'a', count: 2 },
+      { run: 3, fingerprint: 'b', count: 1 },
+    ],
+  });
+});

@@ -1,0 +1,42 @@
+import type { AskedPaths } from '#interfaces';
+import { askOwner } from '../nightly/commands/adapters/ask-owner.ts';
+import type { RunEvent } from '../run/run-event.ts';
+import { isSupervised } from '../runner/supervise-run.ts';
+import type { TestRunner } from '../runner/test-runner.ts';
+import { removeRun } from './remove-run.ts';
+
+/**
+ * The runs of a worker. It has only those files of the user's machine that earlier runs have read. A simulation that has missed one says
+ * nothing, so it is repeated when the file has arrived.
+ */
+export function withOwnersFiles({ run, stop, say }: TestRunner): TestRunner['run'] {
+  const settled = { read: new Set<string>(), seen: new Set<string>() };
+  return async (test, options = {}) => {
+    if (!isSupervised(test)) return run(test, options);
+    const { plan, profile } = test;
+    for (;;) {
+      const copies = Number(await askOwner({ about: 'copies' }));
+      let [directory, paths]: [string | null, AskedPaths] = [null, { read: [], seen: [] }];
+      const onPaths = ({ read, seen }: AskedPaths): void => {
+        paths = {
+          read: read.filter((path) => !settled.read.has(path)),
+          seen: seen.filter((path) => !settled.seen.has(path)),
+        };
+      };
+      const observe = (event: RunEvent): void => {
+        if (event.kind === 'opened') directory = event.directory;
+        options.observe?.(event);
+      };
+      const running = run({ ...test, profile: { ...profile, onPaths } }, { ...options, observe });
+      await running.catch(() => null);
+      if (paths.read.length + paths.seen.length === 0) return running;
+      const question = { about: 'outdated', copies, paths, source: profile.source, plan } as const;
+      if ((await askOwner(question, options.abandon)) === false) {
+        for (const how of ['read', 'seen'] as const) for (const path of paths[how]) settled[how].add(path);
+        return running;
+      }
+      removeRun(directory, say);
+      for (const signal of [stop, options.abandon]) signal?.throwIfAborted();
+    }
+  };
+}
