@@ -20,7 +20,7 @@ function newProject(): string {
   // After a restart it reads a module that a run without faults does not need.
   const late = 'import os, sys\nif os.path.isdir(sys.argv[4]) and os.listdir(sys.argv[4]): import fractions\n';
   writeFileSync(server, late + readFileSync(server, 'utf8').replace('os.fsync(log.fileno())', 'pass'));
-  const image = readFileSync(join(folder, 'my-kv.yaml'), 'utf8').replace('{nodes}', '{nodes} {data}');
+  const image = readFileSync(join(folder, 'my-kv.yaml'), 'utf8').replace('{nodes}', '{nodes} /data');
   writeFileSync(join(folder, 'image.yaml'), `${image}data: /data\n`);
   return folder;
 }

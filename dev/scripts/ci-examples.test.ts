@@ -108,7 +108,7 @@ test('the page is kept even if the command fails', () => {
   expect(upload).toMatchObject({ if: expect.stringContaining('always()'), with: { path: 'store/certificates' } });
 });
 
-const jobFiles = readdirSync(examples).filter((name) => name !== 'nightly.yaml');
+const jobFiles = readdirSync(examples).filter((name) => name.endsWith('.yml'));
 
 test.each(jobFiles)('%s never lets npx download a package', (name) => {
   const calls = textOf(name)

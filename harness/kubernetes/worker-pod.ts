@@ -9,6 +9,9 @@ import {
   type QuestionMessage,
   workerVariable,
 } from '../nightly/commands/adapters/ask-owner.ts';
+import { keepPrograms } from '../run/kept-programs.ts';
+import { runFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
 import type { inTurns } from './in-turns.ts';
 import { JobPod } from './job-pod.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -121,6 +124,9 @@ export class WorkerPod implements Disposable {
       for (const path of fresh) rmSync(path, { recursive: true, force: true });
       throw error;
     });
+    // For `retest`, as after a failing run on this machine.
+    for (const record of fresh.flatMap((path) => readSimulationRecord(runFiles(path)) ?? []))
+      await keepPrograms(record);
   }
 
   [Symbol.dispose](): void {

@@ -36,6 +36,9 @@ export type Work = Readonly<{
   progress(): string;
 }>;
 
+/** `refusal`: the command of a worker has refused to work, which has ended all. */
+type PoolEnd = Readonly<{ workers: WorkerCounts; refusal: UsageError | null }>;
+
 /** How often the Job replaces the pod of one worker. */
 const replacements = 3;
 /** The limit also tells Node how many simulations a command of a night should run at once. */
@@ -51,14 +54,17 @@ export function simulatorRefusal(kubectl: Kubectl): Promise<string | null> {
   return podRefusal(kubectl, { securityContext: simulatorRights });
 }
 
-/**
- * Lets the pods of one Job work, until all have ended and no work is left. `refusal`: the command of a worker has refused to work, which ends
- * all. @throws UsageError, OperatingError before any work is done
- */
-export async function runWorkers(
-  { place, count, trials, sent, runner, store }: PoolRequest,
-  work: Work,
-): Promise<Readonly<{ workers: WorkerCounts; refusal: UsageError | null }>> {
+/** Lets the pods of one Job work, until all have ended and no work is left. @throws UsageError, OperatingError before any work is done */
+export async function runWorkers(request: PoolRequest, work: Work): Promise<PoolEnd> {
+  try {
+    return await runJob(request, work);
+  } catch (error) {
+    if (!request.runner.stop.aborted) throw error;
+    return { workers: { wanted: request.count, started: 0, lost: [], obstacle: null }, refusal: null };
+  }
+}
+
+async function runJob({ place, count, trials, sent, runner, store }: PoolRequest, work: Work): Promise<PoolEnd> {
   const { say, stop } = runner;
   const kubectl = await openNamespace(place, say);
   const refusal = trials.length === 0 ? null : await simulatorRefusal(kubectl);
@@ -107,7 +113,7 @@ class WorkerPool {
     this.#parts = parts;
   }
 
-  async run(): ReturnType<typeof runWorkers> {
+  async run(): Promise<PoolEnd> {
     const { count, work, say } = this.#parts;
     const startMs = performance.now();
     let [busyAtMs, wantedAtMs, lookAtMs, sayAtMs] = [startMs, startMs, startMs, startMs + 10_000];
