@@ -1,5 +1,7 @@
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { connect, createServer, type ListenOptions, type Server } from 'node:net';
+import { OperatingError } from '#foundation';
 
 export const localHost = '127.0.0.1';
 const connectTimeoutMs = 500;
@@ -14,20 +16,34 @@ export async function isPortOpen(port: number): Promise<boolean> {
   return promise.finally(() => socket.destroy());
 }
 
-/** The ports that were handed out last. Their nodes may not listen yet. */
-const recentPorts: number[] = [];
-const recentPortsMax = 256;
+/** Below those that the kernel hands out, so that no other connection gets the port of a node before the node does. */
+const ports = { first: 20_000, end: 32_768 } as const;
+/** They keep other commands from the ports that were handed out last, whose nodes may not listen yet. */
+const claims: Server[] = [];
+const claimsMax = 256;
+const triesMax = 1000;
 
-/** A port on which nothing listens now. */
+/** A port on which nothing listens now. @throws OperatingError */
 export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, localHost);
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  try {
-    if (recentPorts.includes(port)) return await freePort(); // while this one is taken
-    if (recentPorts.push(port) > recentPortsMax) recentPorts.shift();
-    return port;
-  } finally {
+  for (let tries = 0; tries < triesMax; tries += 1) {
+    const port = randomInt(ports.first, ports.end);
+    // The kernel removes an abstract socket with its process.
+    const claim = await listening({ path: `\0ballotproof-port-${port}` });
+    if (claim === null) continue;
+    if (claims.push(claim.unref()) > claimsMax) claims.shift()?.close();
+    const server = await listening({ port, host: localHost });
+    if (server === null) continue;
     await once(server.close(), 'close');
+    return port;
   }
+  throw new OperatingError('NO_FREE_PORT', `no port from ${ports.first} to ${ports.end - 1} is free on ${localHost}.`);
+}
+
+/** Null: the address is taken. */
+function listening(address: ListenOptions): Promise<Server | null> {
+  const server = createServer((socket) => socket.destroy()).listen(address);
+  return once(server, 'listening').then(
+    () => server,
+    () => null,
+  );
 }
