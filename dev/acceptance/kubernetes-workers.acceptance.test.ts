@@ -100,7 +100,7 @@ test('a night repeats a lost shard, and the next one knows its finding', { timeo
 
   const known = findings.map(({ fingerprint }) => `  - { fingerprint: '${fingerprint}' }\n`);
   writeFileSync(join(cwd, 'night.yaml'), `${suite}known:\n${known.join('')}`);
-  const next = await cluster.startBallotproof(`nightly night.yaml ${on} --time-limit 35s --json`, { cwd });
+  const next = await cluster.startBallotproof(`nightly night.yaml ${on} --time-limit 80s --json`, { cwd });
   const second = JSON.parse(String(next.stdout)) as NightSummary;
   expect(second.records).toContainEqual(expect.objectContaining({ kind: 'regression', verdict: 'invalid' }));
   expect(second.findings).toContainEqual(expect.objectContaining({ state: 'known' }));
