@@ -105,7 +105,9 @@ export class WorkerPod implements Disposable {
         { args, interrupts: [interrupt], write, send },
         { ...this.#supply.machine?.variables, [workerVariable]: '1' },
       )
-      .catch((error: unknown) => Promise.reject(failure ?? error));
+      .catch((error: unknown) => {
+        throw failure ?? error;
+      });
     if (status <= exitStatus.unknown || interrupt.aborted) return;
     const last = said.trim().split('\n').at(-1) ?? '';
     if (status === exitStatus.usage) throw new UsageError(`pod ${this.name}: ${last}`);
