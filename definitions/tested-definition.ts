@@ -147,7 +147,7 @@ export function capabilitiesOf(
   { image, hasVolumes = false }: Readonly<{ image?: string | undefined; hasVolumes?: boolean }> = {},
 ): ReadonlySet<Capability> {
   const { process, start, leader, quorums, needs } = definition;
-  const { isVirtual, hasContainers } = traitsOf(environment);
+  const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
   const form = nodeForm(definition, environment, image);
   const hasData = keepsData(definition, form, settings) || (isVirtual && hasVolumes);
@@ -171,8 +171,8 @@ export function capabilitiesOf(
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),
-    // Claims are checked against fixed quorums.
-    members: definition.members !== undefined && definition.claims === undefined && isOwn,
+    // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
+    members: definition.members !== undefined && definition.claims === undefined && isOwn && (hasData || !isRemote),
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     supervision: isVirtual,

@@ -51,7 +51,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   members: [
     'cannot change its members here',
-    'Add "members" to its definition, without "claims", "compose" and "containers"',
+    'Add "members" to its definition, without "claims", "compose" and "containers". In pods it needs "data" too',
   ],
   upgrade: [
     'has no upgrade that would change its nodes here',

@@ -147,7 +147,8 @@ async function possibleCombinations(
   const { profile } = system.open(any.plan(any.draw(0)));
   const capabilities = await (await environmentNamed(environment, [], profile)).capabilities(profile);
   return new Combinations(system, fixed, huntMs, (plan) =>
-    refuseMissingFaults(environment, capabilities, faultsOfPlan(plan)),
+    // A delay needs the same links as link faults.
+    refuseMissingFaults(environment, capabilities, [...faultsOfPlan(plan), ...(plan.linkDelayMs > 0 ? ['link'] : [])]),
   );
 }
 

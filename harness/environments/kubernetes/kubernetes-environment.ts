@@ -8,7 +8,6 @@ import { needsRelay } from '../docker/relay/relayed-links.ts';
 import { supportedFaults, unsupervised } from '../faults/supported-faults.ts';
 import { type PodApi, podVariable } from './pod-api.ts';
 import { PodCluster } from './pod-cluster.ts';
-import { changesMembers } from './pod-needs.ts';
 import { tunnelCapabilities } from './pod-tunnels.ts';
 import { remotePodApi } from './remote-pod-api.ts';
 
@@ -64,8 +63,6 @@ export class KubernetesEnvironment implements Environment {
     if (api === null) throw new OutsideOfCluster(system);
     const { container: setup, readyTimeoutMs = usualReadyTimeoutMs } = system;
     invariant(setup !== undefined, 'the plan has checked that the system runs in containers');
-    if (changesMembers(place) && (setup.data ?? []).length === 0)
-      throw new UsageError(`${system.name}: a member in a pod is erased by its folders. Add "data" to the definition.`);
     const [noTunnels] = Object.values(
       needsRelay(system, place) ? await api.refusedCapabilities(tunnelCapabilities) : {},
     );
