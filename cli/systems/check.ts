@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { testedDefinition } from '#definitions';
 import { NodeLost, shellQuoted, UsageError } from '#foundation';
+import { clusterOptions } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { newDirectory, workloadOfRun } from '#harness/run';
@@ -83,6 +84,7 @@ export async function checkSystemCommand(
     ...(quorumOptions.quorums === undefined ? [] : ['--quorums', shellQuoted(quorumOptions.quorums)]),
     ...(quorumOptions.unsafeQuorums === true ? ['--unsafe-quorums'] : []),
     ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),
+    ...clusterOptions().map(shellQuoted),
   ];
   process.stdout.write(`No problems. Next: ${next.join(' ')}\n`);
   return 0;

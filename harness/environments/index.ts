@@ -29,6 +29,7 @@ export { StarveFault } from './faults/starve-fault.ts';
 export { supportedFaults } from './faults/supported-faults.ts';
 export { waitOnClock } from './faults/wait-on-clock.ts';
 export { OutsideOfCluster } from './kubernetes/index.ts';
+export { clusterOptions } from './kubernetes/pod-api.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
 export type { CuttableLinks, LinkObservation } from './links/cuttable-links.ts';
 export { LinkFault } from './links/link-fault.ts';
