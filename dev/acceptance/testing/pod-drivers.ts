@@ -106,7 +106,12 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
       'ENTRYPOINT ["/busybox", "httpd"]',
       'CMD ["-f", "-p", "8080", "-h", "/www"]',
     );
-    let command: readonly string[] | null = ['/busybox', 'sh', '-c', 'id -u; cat /proc/$$/environ /proc/$$/status; true'];
+    let command: readonly string[] | null = [
+      '/busybox',
+      'sh',
+      '-c',
+      'id -u; cat /proc/$$/environ /proc/$$/status; true',
+    ];
     const driver = await driverOf(image, {
       environment: () => ({ 'odd.name': "it's $HOME" }),
       files: ({ address }) => ({ '/www/index.html': address }),
