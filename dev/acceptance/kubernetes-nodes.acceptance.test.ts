@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { useCluster } from './kubernetes-cluster.ts';
 import { namespaceVariable, testPodDrivers } from './testing/pod-drivers.ts';
 
@@ -11,80 +11,75 @@ const cluster = useCluster();
 const inside = process.env[namespaceVariable];
 const patiently = { timeout: 180_000, interval: 200 };
 
-if (inside !== undefined) testPodDrivers(cluster, inside);
-else
-  describe('from outside of the cluster', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-pods-'));
-    afterAll(() => rmSync(folder, { recursive: true }));
-    const run = (namespace: string, options: string): string =>
-      `run register --environment kubernetes --namespace ${namespace} --store ${folder}/${namespace} --rate 50 ${options}`;
-    const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 60';
+if (inside === undefined) testFromOutside();
+else testPodDrivers(cluster, inside);
 
-    test('etcd on two hosts is valid under partitions, kills and pauses, and its serializable reads are not', async () => {
+function testFromOutside(): void {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-pods-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const run = (namespace: string, options: string): string =>
+    `run register --environment kubernetes --namespace ${namespace} --store ${folder}/${namespace} --rate 50 ${options}`;
+  const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 60';
+
+  test('etcd on two hosts is valid under partitions, kills and pauses, and its serializable reads are not', async () => {
+    const namespace = await cluster.namespace();
+    const { all } = await cluster.ballotproof(run(namespace, `--system etcd ${faults}`));
+    expect(all).toMatch(/^VALID/m);
+    expect(all).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
+    for (const kind of ['partition', 'kill', 'pause'])
+      expect(all).toMatch(new RegExp(`${kind}: ([1-9]\\d*) of \\1 windows were proved effective`));
+    const stale = await cluster.ballotproof(run(namespace, `--system etcd --set reads=serializable ${faults}`));
+    expect(stale).toMatchObject({ exitCode: 1, all: expect.stringMatching(/^INVALID/m) });
+  }, 900_000);
+
+  test.each([
+    ['clock,link', '--system etcd --link-delay 5'],
+    ['stop,restart,replace-member', '--system etcd'],
+    ['partition,kill,link', '--nodes 3'],
+  ])(
+    'the faults %s take effect with %s',
+    async (kinds, options) => {
+      const line = `${options} --nemesis ${kinds} --nemesis-interval 6 --time-limit 60`;
+      expect((await cluster.ballotproof(run(await cluster.namespace(), line))).all).toMatch(/^VALID/m);
+    },
+    900_000,
+  );
+
+  test.each([
+    ['deleted', 'delete pod POD --wait=false', 'somebody else deleted'],
+    ['deleted by force', 'delete pod POD --force', 'somebody else deleted'],
+    ['silent', 'exec POD --container holder -- busybox kill -STOP HOLDER', 'did not answer for 10 s'],
+  ])(
+    'a run whose pod is %s is unknown, although the system has a bug',
+    async (_, line, sentence) => {
       const namespace = await cluster.namespace();
-      const { all } = await cluster.ballotproof(run(namespace, `--system etcd ${faults}`));
-      expect(all).toMatch(/^VALID/m);
-      expect(all).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
-      for (const kind of ['partition', 'kill', 'pause'])
-        expect(all).toMatch(new RegExp(`${kind}: ([1-9]\\d*) of \\1 windows were proved effective`));
-      const stale = await cluster.ballotproof(run(namespace, `--system etcd --set reads=serializable ${faults}`));
-      expect(stale).toMatchObject({ exitCode: 1, all: expect.stringMatching(/^INVALID/m) });
-    }, 900_000);
+      const kubectl = (words: string): Promise<string> => cluster.kubectl(`--namespace ${namespace} ${words}`);
+      const options = '--system etcd --set reads=serializable --nemesis kill --nemesis-interval 2 --time-limit 10m';
+      const command = cluster.ballotproof(run(namespace, options));
+      const hasKilled = async (): Promise<boolean> => {
+        const controller = await kubectl('get pods --selector batch.kubernetes.io/job-name --output name');
+        return (await kubectl(`exec ${controller} -- grep -rl nemesis --include history.jsonl ${folder}`)) !== '';
+      };
+      await expect.poll(hasKilled, patiently).toBe(true);
+      const pod = /pod\/(\S+-n2)$/m.exec(await kubectl('get pods --output name'))?.[1] ?? '';
+      const holder = await kubectl(`exec ${pod} --container holder -- busybox pidof node`);
+      await kubectl(line.replace('POD', pod).replace('HOLDER', holder));
+      const { exitCode, all } = await command;
+      expect(all).toMatch(new RegExp(`^UNKNOWN: .* the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
+      expect([exitCode, await kubectl('get pods --output name')]).toEqual([2, '']);
+    },
+    300_000,
+  );
 
-    test.each([
-      ['clock,link', '--system etcd --link-delay 5'],
-      ['stop,restart,replace-member', '--system etcd'],
-      ['partition,kill,link', '--nodes 3'],
-    ])(
-      'the faults %s take effect with %s',
-      async (kinds, options) => {
-        const line = `${options} --nemesis ${kinds} --nemesis-interval 6 --time-limit 60`;
-        expect((await cluster.ballotproof(run(await cluster.namespace(), line))).all).toMatch(/^VALID/m);
-      },
-      900_000,
-    );
-
-    test.each([
-      ['deleted', 'delete pod POD --wait=false', 'somebody else deleted'],
-      ['deleted by force', 'delete pod POD --force', 'somebody else deleted'],
-      ['silent', 'exec POD --container holder -- busybox kill -STOP HOLDER', 'did not answer for 10 s'],
-    ])(
-      'a run whose pod is %s is unknown, although the system has a bug',
-      async (_, line, sentence) => {
-        const namespace = await cluster.namespace();
-        const kubectl = (words: string): Promise<string> => cluster.kubectl(`--namespace ${namespace} ${words}`);
-        const options = '--system etcd --set reads=serializable --nemesis kill --nemesis-interval 2 --time-limit 10m';
-        const command = cluster.ballotproof(run(namespace, options));
-        const hasKilled = async (): Promise<boolean> => {
-          const controller = await kubectl('get pods --selector batch.kubernetes.io/job-name --output name');
-          return (await kubectl(`exec ${controller} -- grep -rl nemesis --include history.jsonl ${folder}`)) !== '';
-        };
-        await expect.poll(hasKilled, patiently).toBe(true);
-        const pod = /pod\/(\S+-n2)$/m.exec(await kubectl('get pods --output name'))?.[1] ?? '';
-        const holder = await kubectl(`exec ${pod} --container holder -- busybox pidof node`);
-        await kubectl(line.replace('POD', pod).replace('HOLDER', holder));
-        const { exitCode, all } = await command;
-        expect(all).toMatch(new RegExp(`^UNKNOWN: .* the pod of n2 on host h\\d was lost: .*${sentence}`, 'm'));
-        expect([exitCode, await kubectl('get pods --output name')]).toEqual([2, '']);
-      },
-      300_000,
-    );
-
-    test('the drivers keep their contract', async () => {
-      const variables = [
-        `${namespaceVariable}=${await cluster.namespace()}`,
-        `BALLOTPROOF_TEST_CLUSTER=${cluster.state}`,
-      ];
-      const cwd = join(import.meta.dirname, '../..');
-      const vitest = [
-        'node_modules/vitest/vitest.mjs',
-        'run',
-        '-c',
-        'vitest.acceptance.config.ts',
-        import.meta.filename,
-      ];
-      // Only a process in the network of the cluster reaches the pods.
-      const { exitCode, all } = await cluster.start(['env', ...variables, process.execPath, ...vitest], { cwd });
-      expect({ exitCode, all }).toMatchObject({ exitCode: 0 });
-    }, 1_800_000);
-  });
+  test('the drivers keep their contract', async () => {
+    const variables = [
+      `${namespaceVariable}=${await cluster.namespace()}`,
+      `BALLOTPROOF_TEST_CLUSTER=${cluster.state}`,
+    ];
+    const cwd = join(import.meta.dirname, '../..');
+    const vitest = ['node_modules/vitest/vitest.mjs', 'run', '-c', 'vitest.acceptance.config.ts', import.meta.filename];
+    // Only a process in the network of the cluster reaches the pods.
+    const { exitCode, all } = await cluster.start(['env', ...variables, process.execPath, ...vitest], { cwd });
+    expect({ exitCode, all }).toMatchObject({ exitCode: 0 });
+  }, 1_800_000);
+}

@@ -117,7 +117,12 @@ export class PodHolder extends FilterAgent<PodRequest> implements FilteredNetwor
     await this.ask({ kind: 'launch', job, container, script: `exec >${output} 2>&1\n${script}`, isNode });
     const ended = this.#statusOf(job);
     ended.catch(() => null); // the loss of the pod is reported anyway
-    return { ended, takeOutput: () => this.read(output).finally(() => this.remove(output)) };
+    const takeOutput = async (): Promise<Buffer> => {
+      const printed = await this.read(output);
+      await this.remove(output);
+      return printed;
+    };
+    return { ended, takeOutput };
   }
 
   /** Runs a script of busybox to its end. @throws OperatingError SCRIPT_FAILED after `timeoutMs` */
