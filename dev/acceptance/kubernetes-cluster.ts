@@ -6,7 +6,8 @@ import { execa, type ResultPromise } from 'execa';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 
 type Place = Readonly<{ cwd?: string; kubeconfig?: string; input?: string }>;
-type Running = ResultPromise<{ reject: false; all: true }>;
+type Lenient = Readonly<{ reject: false; all: true }>;
+type Running = ResultPromise<Lenient>;
 
 /** A real Kubernetes with the hosts h1 and h2. */
 export type TestCluster = Readonly<{
@@ -58,7 +59,8 @@ export function useCluster(): TestCluster {
     const pid = readFileSync(join(state, 'pid'), 'utf8').trim();
     const path = `${process.env['PATH']}:${readFileSync(join(state, 'path'), 'utf8').trim()}`;
     const env = { KUBECONFIG: kubeconfig, KUBECACHEDIR: join(state, 'cache'), PATH: path };
-    return execa('nsenter', ['--target', pid, '--net', ...command], { ...options, env, reject: false, all: true });
+    const all = { ...options, env, reject: false, all: true } as const;
+    return execa<Lenient>('nsenter', ['--target', pid, '--net', ...command], all);
   };
   const kubectl: TestCluster['kubectl'] = async (line, place) => {
     const { failed, stdout, all } = await start(['kubectl', ...line.split(' ')], place);
