@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execa, type ResultPromise } from 'execa';
+import { execa, type Result, type ResultPromise } from 'execa';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 
 type Place = Readonly<{ cwd?: string; kubeconfig?: string; input?: string }>;
@@ -23,7 +23,7 @@ export type TestCluster = Readonly<{
   /** Starts a command line of Ballotproof. */
   startBallotproof(line: string, place?: Place): Running;
   /** Runs a command line of Ballotproof. If that names images that the hosts lack, it loads them and runs it again. */
-  ballotproof(line: string, place?: Place): Promise<Awaited<Running>>;
+  ballotproof(line: string, place?: Place): Promise<Result<Lenient>>;
 }>;
 
 const script = join(import.meta.dirname, 'kubernetes-in-namespaces.sh');

@@ -4,6 +4,7 @@ import { dockerCommand } from '../environments/docker/docker-command.ts';
 import { type Engine, findEngine, isEngine } from '../environments/docker/engine.ts';
 import { heldImage } from '../environments/docker/held-image.ts';
 import { ensureNodeImage } from '../environments/docker/node-image.ts';
+import { tunnelPackages } from '../environments/docker/relay/relayed-links.ts';
 import { pulledImage, systemImage } from '../environments/docker/system-image.ts';
 import { imageSettings } from '../environments/images/image-settings.ts';
 import type { PodApi } from '../environments/kubernetes/pod-api.ts';
@@ -14,8 +15,8 @@ type Source = Parameters<PodApi['image']>[0];
 type Offered = ReturnType<PodApi['image']>;
 type Parts = ClusterPlace & Readonly<{ store: string; say(line: string): void; signal: AbortSignal }>;
 
-/** What the controller, the clients and the holders need beside Node. */
-const tools = ['busybox-static', 'iptables', 'libfaketime', 'libatomic1', 'python3', 'curl'];
+/** What the controller, the clients, the holders and the tunnels need beside Node. */
+const tools = ['busybox-static', 'iptables', 'libfaketime', 'libatomic1', 'python3', 'curl', ...tunnelPackages];
 
 /** Builds images in the local engine, and pushes them to the registry. Without one, the hosts have to have them. */
 export class ClusterImages {

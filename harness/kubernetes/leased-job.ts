@@ -7,7 +7,7 @@ import type { ListedPod } from './pod-state.ts';
 /** The cluster removes a Job this long after its last renewal. */
 const leaseSeconds = 60;
 const renewEveryMs = 10_000;
-const removeTimeoutMs = 60_000;
+const removeTimeoutMs = 20_000;
 const jobLabel = 'ballotproof/job';
 
 /** `replacements`: how often the Job replaces the lost pod of an index (default: 0). */

@@ -1,4 +1,4 @@
-import { errorLine, OperatingError, waitUntil } from '#foundation';
+import { errorLine, OperatingError, UsageError, waitUntil } from '#foundation';
 import type { NewPod, PodApi, PodCall, PodReply, RunningPod } from '../environments/kubernetes/pod-api.ts';
 import type { ClusterImages } from './cluster-images.ts';
 import type { LeasedJob } from './leased-job.ts';
@@ -9,7 +9,7 @@ type Parts = Readonly<{ job: LeasedJob; images: ClusterImages; say(line: string)
 
 /** A cluster may have to add a host, and pull the images. */
 const startTimeoutMs = 600_000;
-const removeTimeoutMs = 60_000;
+const removeTimeoutMs = 20_000;
 /** After this time the user hears why a pod waits. */
 const patienceMs = 20_000;
 const methods: readonly string[] = ['image', 'create', 'remove', 'refusedCapabilities'] satisfies (keyof PodApi)[];
@@ -52,6 +52,7 @@ export class OwnedPods implements PodApi {
         else
           obstacle = `pod ${pod?.metadata.name ?? `of ${job.name}`} does not run: ${state.reason.replace(/\.$/, '')}`;
         if (state.kind === 'lacks-image') throw images.missing(state.reason);
+        if (state.kind === 'refused') throw new UsageError(`${obstacle}. Check the image.`);
         if (state.kind === 'failed') throw new OperatingError('POD_LOST', `${obstacle}.`);
       }
       if (running.length === chosen.length) return true;

@@ -24,10 +24,10 @@ export type ListedPod = Readonly<{
   }>;
 }>;
 
-/** `lacks-image`: its host does not have an image, and cannot pull it. */
+/** `lacks-image`: its host does not have an image, and cannot pull it. `refused`: no container can be made of an image. */
 export type PodState =
   | Readonly<{ kind: 'running'; pod: RunningPod }>
-  | Readonly<{ kind: 'waiting' | 'failed' | 'lacks-image'; reason: string }>;
+  | Readonly<{ kind: 'waiting' | 'failed' | 'lacks-image' | 'refused'; reason: string }>;
 
 export function podState({ metadata, spec, status }: ListedPod): PodState {
   const { containerStatuses: containers = [], initContainerStatuses: first = [], podIP: address } = status;
@@ -38,6 +38,7 @@ export function podState({ metadata, spec, status }: ListedPod): PodState {
     if (reason === 'ErrImageNeverPull') return { kind: 'lacks-image', reason: `host ${host} lacks the image ${image}` };
     if (/^(?:ErrImagePull|ImagePullBackOff|InvalidImageName)$/.test(reason))
       return { kind: 'lacks-image', reason: `host ${host} cannot pull the image ${image} (${message})` };
+    if (reason.startsWith('CreateContainer')) return { kind: 'refused', reason: `${image} cannot start: ${message}` };
     const hasEnded =
       state.terminated !== undefined && !(state.terminated.exitCode === 0 && first.some((one) => one.name === name));
     if (hasEnded || reason.endsWith('Error'))

@@ -8,7 +8,7 @@ import { LinkFilter } from '../docker/link-filter.ts';
 import { openProxiedLinks, reachProxiedLinks } from '../docker/proxied-links.ts';
 import { recordImages, recordVersions } from '../docker/record-images.ts';
 import { tunnelPort } from '../docker/relay/packet-relay.ts';
-import { needsRelay, RelayedLinks, tunnelPackages } from '../docker/relay/relayed-links.ts';
+import { needsRelay, RelayedLinks } from '../docker/relay/relayed-links.ts';
 import { RoutedLinks } from '../docker/routed-links.ts';
 import type { ClusterDriver, ClusterResources } from '../drivers.ts';
 import { linkDelays, noDelays } from '../links/link-delays.ts';
@@ -100,7 +100,7 @@ export class PodCluster implements ClusterDriver {
     const { api, system, setup, source, place } = this.#parts;
     const [holderImage, image] = [await api.image('ballotproof'), await api.image(source)];
     const upgradeImage = system.upgrade?.image === undefined ? null : await api.image(system.upgrade.image);
-    const tunnels = needsRelay(system, place) ? [tunnelContainer(await api.image({ packages: tunnelPackages }))] : [];
+    const tunnels = needsRelay(system, place) ? [tunnelContainer(holderImage)] : [];
     return system.nodes.map((node) => {
       // The paths of the files have to be known before the pod has an address.
       const files = Object.keys(setup.files(this.#placeOf(node, '0.0.0.0')));
