@@ -69,10 +69,9 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
 async function trialsOf(command: Command): Promise<readonly Trial[]> {
   const options = command.opts<RunCommandOptions & SystemHuntOptions>();
   const { environment, system: source } = options;
-  const isBuiltIn = systemNamed(source).huntsScenarios;
   const traits = environment === undefined ? null : traitsOf(environment);
   if (options.on !== undefined) throw new UsageError('a worker cannot start workers; leave out --on.');
-  if (isBuiltIn && traits?.hasContainers !== true) return [];
+  if (!systemNamed(source).needsThisMachine && traits?.hasContainers !== true) return [];
   if (traits?.isVirtual !== true) throw new UsageError('workers run this only with --environment sim.');
   const [run] = command.name() === 'run' ? await planRuns(command.args[0], { ...options, seed: '1' }) : [];
   const fixed = { ...fixedOf(options), ...(run !== undefined && { workload: run.plan.workload }) };

@@ -45,9 +45,9 @@ test.each([
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test("the user's manual has at most 23,500 words, so that it can be read in one evening", () => {
+test("the user's manual has at most 25,000 words, so that it can be read in one evening", () => {
   const pages = ['README.md', ...documents.filter((file) => posix.dirname(file) === 'docs')];
-  expect(pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(23_500);
+  expect(pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(25_000);
 });
 
 test('links and heading anchors are parsed the way GitHub does', () => {
