@@ -46,6 +46,8 @@ export type { LocalRead, NodeRecords, SeenAssertion, SeenDigest, SeenLeader } fr
 export { oracleVerdicts } from './oracles/oracle-verdicts.ts';
 export { sdkAssertions } from './oracles/sdk-assertions.ts';
 export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
+export { checkEcho } from './plain/check-echo.ts';
+export { checkFinalSums } from './plain/check-final-sums.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
 export {
   plantLostElement,
@@ -62,11 +64,14 @@ export {
   plantOldToken,
   plantRepeatedAdd,
   plantRepeatedAnswer,
+  plantWrongEcho,
+  plantWrongSum,
   plantWrongTotal,
 } from './self-test/plant-wrong-answer.ts';
 export type { Choice } from './self-test/shuffled.ts';
 export { measureAvailability, type TimeWindow } from './statistics/measure-availability.ts';
 export { readsAndWrites } from './statistics/reads-and-writes.ts';
+export { stableLatencies } from './statistics/stable-latencies.ts';
 export { type OperationSummary, summarizeOperations } from './statistics/summarize-operations.ts';
 export { checkTransactions } from './transactions/check-transactions.ts';
 export { anomaliesForbiddenBy, consistencyModel } from './transactions/consistency-models.ts';

@@ -7,6 +7,7 @@ const modules: Readonly<Record<string, () => Promise<Add>>> = {
   explore: async () => (await import('./explore.ts')).addExplore,
   findings: async () => (await import('./findings.ts')).addFindings,
   hunt: async () => (await import('./simulation/commands.ts')).addHunt,
+  maelstrom: async () => (await import('./maelstrom.ts')).addMaelstrom,
   mutants: async () => (await import('./mutants.ts')).addMutants,
   nightly: async () => (await import('./nightly.ts')).addNightly,
   quorum: async () => (await import('./quorum/commands.ts')).addQuorum,

@@ -105,6 +105,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('shrink').description('reduce a failing run to a small one that still fails');
   program.command('retest').description('say whether a change of your program has fixed a simulated failure');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
+  program.command('maelstrom').description('test a node that was written for Maelstrom, with its flags');
   program.commandsGroup('Results and examples:');
   program.command('check').description('check a stored run or a history file');
   program

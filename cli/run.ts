@@ -17,12 +17,22 @@ export type RunCommandOptions = Omit<TestRequest, 'preset'> &
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
   const { system: source, store, json, ...request } = options;
   const tests = await prepareTests(await loadSystem(source), { ...request, preset }, { store, say });
+  return runTests(tests, { store, json });
+}
 
+type AfterRun = (test: PlannedTest, files: RunFiles) => void;
+
+/** Executes runs one after the other. `afterRun` comes before each report. Returns the exit status of the worst verdict. */
+export async function runTests(
+  tests: readonly PlannedTest[],
+  { store, json }: Readonly<{ store: string; json: boolean | undefined }>,
+  afterRun?: AfterRun,
+): Promise<number> {
   using runner = terminalRunner(store);
   const outcomes: RunOutcome[] = [];
   for (const test of tests) {
     if (runner.stop.aborted) break;
-    outcomes.push(await runOnce(test, runner, json === true));
+    outcomes.push(await runOnce(test, runner, json === true, afterRun));
   }
   return exitStatus[strongestOutcome(outcomes)];
 }
@@ -36,11 +46,17 @@ export async function planRuns(
 }
 
 /** Executes one run and prints its report. If the harness fails, prints the error, so that the next run can start. */
-async function runOnce(test: PlannedTest, runner: TestRunner, isJson: boolean): Promise<RunOutcome> {
+async function runOnce(
+  test: PlannedTest,
+  runner: TestRunner,
+  isJson: boolean,
+  afterRun?: AfterRun,
+): Promise<RunOutcome> {
   const { plan, profile } = test;
   say(`${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`);
   try {
     const { judgement, files, results, summary } = await runner.run(test);
+    afterRun?.(test, files);
     printResult({ json: isJson }, results, () => summary);
     await sendResult({ kind: 'run', results });
     if (isJson) for (const line of briefLines(results, files)) say(line);

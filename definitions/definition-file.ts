@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { UsageError } from '#foundation';
 import type { SystemDefinition } from './definition.ts';
+import type { TestedDefinition } from './tested-definition.ts';
 
 /** A definition with its name. */
 export type LoadedDefinition = Readonly<{
@@ -12,6 +13,8 @@ export type LoadedDefinition = Readonly<{
   isBundled?: boolean;
   /** The program that runs it in the simulator. */
   controller?: URL;
+  /** For an adapter: makes the system, in place of `testedDefinition`. */
+  adapted?(loaded: LoadedDefinition): TestedDefinition;
 }>;
 
 /** The definition in a YAML file or a module. Their readers load only now, because `check` must start without zod. @throws UsageError */

@@ -19,6 +19,11 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition } from './definition-file.ts';
+export { loadMaelstrom } from './maelstrom/load-maelstrom.ts';
+export { maelstromProfile } from './maelstrom/maelstrom-profile.ts';
+export { type MaelstromOptions, maelstromRun } from './maelstrom/maelstrom-run.ts';
+export { isMaelstromSource } from './maelstrom/node-program.ts';
+export { networkLogName } from './maelstrom/traffic.ts';
 export { definedSystem } from './nodes/defined-system.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';

@@ -1,3 +1,4 @@
+import type { GivenOption } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 
 /** A defined system in the plan of a run: the data needed to repeat and judge the run without the definition. */
@@ -7,6 +8,8 @@ export type PlannedDefinition = Readonly<{
   source: string;
   /** The settings given with `--set`. */
   set: Readonly<Record<string, string>>;
+  /** The flags of `maelstrom test`; absent: another command made the plan. */
+  typed?: readonly GivenOption[];
   /** The value of `--image`; null: the definition's image. */
   image: string | null;
   /** Whether its nodes are defined elsewhere; absent: no. */

@@ -53,6 +53,7 @@ export type DefinitionToRun = LoadedDefinition & Readonly<{ nodes?: readonly str
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
 
+export type TestedDefinition = TestedSystem<DefinitionOptions, DefinedFields>;
 export type DefinedRunPlan = RunPlan & DefinedFields;
 
 export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionHelp>> = {
@@ -75,7 +76,8 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
 const nodesMax = 31;
 
 /** A definition as the harness plans and runs it. */
-export function testedDefinition(loaded: DefinitionToRun): TestedSystem<DefinitionOptions, DefinedFields> {
+export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
+  if (loaded.adapted !== undefined) return loaded.adapted(loaded);
   const { name, definition } = loaded;
   const custom = customWorkloadsOf(definition);
   const certificatesOf = certificateFinder(loaded.source);

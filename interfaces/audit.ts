@@ -14,6 +14,8 @@ export type AuditFinding = Readonly<{ row: string; verdict: VerdictKind; sentenc
 export type HarnessRecord = Readonly<{
   ops: readonly Op[];
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
+  /** The directory of the run; absent: the record is not stored. */
+  directory?: string;
   /** Alarms that the nodes raised while running. */
   alarms: readonly Readonly<{ node: string; message: string }>[];
 }>;
@@ -67,6 +69,8 @@ export type SystemAudit = Readonly<{
   promisesRecovery: boolean;
   /** Whether the exit of a node is a violation. Otherwise the nodes report their bugs by alarms, and an exit has another cause. */
   isExitViolation: boolean;
+  /** Whether its nodes may have no state, no quorums and no traffic, so that `valid` needs no evidence of those (default: false). */
+  isLenient?: boolean;
   /** What link faults hit, for example `single messages`. */
   linkUnit: string;
   /** Whether nodes report a digest of their state, and how many reads they served on leases. */

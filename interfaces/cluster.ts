@@ -67,7 +67,10 @@ export interface Cluster extends AsyncDisposable {
   readonly steering?: Steering | null;
   /** The host of each node; absent: all run on this machine. */
   readonly hosts?: Readonly<Record<string, string>> | undefined;
-  /** Aborts with a `NodeLost` when somebody else has taken a node away. Nothing that happens then is evidence. Absent: nobody can. */
+  /**
+   * Aborts with a `NodeLost` when somebody else has taken a node away, or as `LineRouter.broken`. Nothing that happens then is evidence.
+   * Absent: neither can happen.
+   */
   readonly lost?: AbortSignal | undefined;
   /** Absent: its nodes cannot be watched. */
   readonly listen?: NodeEvents;

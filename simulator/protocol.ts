@@ -11,6 +11,7 @@ import type {
   InterferenceEffect,
   LinkTrouble,
   NodeEvent,
+  RoutedMessage,
   RuleHits,
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
@@ -120,6 +121,7 @@ export type ControllerEvent =
   | Readonly<{ kind: 'exited'; node: string; exit: Exit }>
   | Readonly<{ kind: 'executed'; number: number; exit: Exit }>
   | Readonly<{ kind: 'stop' }>
+  | Readonly<{ kind: 'output' }>
   | Readonly<{ kind: 'hit'; node: string }>
   | NodeEvent;
 
@@ -171,7 +173,13 @@ export interface Control {
   prepared(): unknown;
   /** Gives a node that is down a new root. Without that, it has a copy of the machine. */
   install(node: string, container: Container): void;
-  start(node: string, command: Command): void;
+  /** `hasPipes`: its standard input and output lead to the controller (default: false). */
+  start(node: string, command: Command, hasPipes?: boolean): void;
+  writeInput(node: string, text: string): void;
+  /** What nodes with pipes have printed since the last call. The event `output` says that there is some. */
+  takeOutput(): readonly (readonly [node: string, text: string])[];
+  isCapturing(): boolean;
+  captureMessage(message: RoutedMessage): void;
   /** Runs a command beside the running node. The event `executed` with this number tells its end. */
   execute(node: string, command: Command, number: number): void;
   /** Kills the command if it still runs, and returns its output. */

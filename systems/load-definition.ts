@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import { definitionIn, type LoadedDefinition } from '#definitions';
+import { definitionIn, isMaelstromSource, type LoadedDefinition, loadMaelstrom } from '#definitions';
 import { moduleUrl, nearestWord, UsageError } from '#foundation';
 import { findDefinition, type RunFiles } from '#harness/run';
 import { knownSystems } from './known-systems.ts';
@@ -13,6 +13,7 @@ export const controller: URL = moduleUrl('systems/simulated-controller.ts');
  * @throws UsageError with a description of the problem
  */
 export async function loadDefinition(source: string): Promise<LoadedDefinition> {
+  if (isMaelstromSource(source)) return { ...loadMaelstrom(source), controller };
   const known = source.replace(/^(\.\/)?systems\//, '').replace(/\/$/, '');
   const load = Object.hasOwn(knownSystems, known) ? knownSystems[known] : undefined;
   if (load !== undefined) return { name: known, source: known, definition: await load(), isBundled: true, controller };
@@ -23,7 +24,8 @@ export async function loadDefinition(source: string): Promise<LoadedDefinition> 
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */
 export function storedSource(files: RunFiles, source: string): string {
-  const found = Object.hasOwn(knownSystems, source) ? source : findDefinition(files, source);
+  const found =
+    Object.hasOwn(knownSystems, source) || isMaelstromSource(source) ? source : findDefinition(files, source);
   if (found === null)
     throw new UsageError(
       `the definition ${source} of this run cannot be read here. Start in its project, or give "replay" and "shrink" its path with --system.`,

@@ -6,6 +6,8 @@ import {
   customWorkloadsOf,
   type DefinedRunPlan,
   definedProfile,
+  isMaelstromSource,
+  maelstromProfile,
 } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
 import { type RunFiles, readPlan, runFiles } from '#harness/run';
@@ -51,7 +53,8 @@ export function repeatableRun(
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
   const custom = async () =>
     customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
-  const run = { files, plan, profile: definedProfile(plan, custom, controller) };
+  const profile = definedProfile(plan, custom, controller);
+  const run = { files, plan, profile: isMaelstromSource(profile.source) ? maelstromProfile(plan, profile) : profile };
   return {
     ...run,
     checkClaims: (asked) => checkRunClaims(files, plan, asked),

@@ -4,6 +4,7 @@ import { counter } from './counter.ts';
 import { keyedLock } from './keyed-lock.ts';
 import { keyedQueue } from './keyed-queue.ts';
 import { keyedSet } from './keyed-set.ts';
+import { maelstromWorkloads } from './maelstrom-workloads.ts';
 import { monotonic } from './monotonic.ts';
 import { registers } from './register.ts';
 import { rwRegister } from './rw-register.ts';
@@ -39,10 +40,12 @@ export const usualAliases: Readonly<Record<string, string>> = {
   lock: 'single-lock',
 };
 
-/** The bundled workload with a name or a short name. */
+/** The bundled workload, or that of Maelstrom, with a name or a short name. */
 export function bundledWorkload(
   name: string,
   aliases: Readonly<Record<string, string>> = usualAliases,
 ): Workload | undefined {
-  return bundledWorkloads.find((workload) => workload.name === name || workload.name === aliases[name]);
+  return [...bundledWorkloads, ...maelstromWorkloads].find(
+    (workload) => workload.name === name || workload.name === aliases[name],
+  );
 }

@@ -42,6 +42,8 @@ export type RegisterOptions = Readonly<{
   keys?: 'skewed';
   /** Whether clients use compare-and-set (default: true). If not, writes replace the cas operations. */
   hasCas?: boolean;
+  /** Whether a cas may expect that the register was never written (default: true). */
+  expectsNull?: boolean;
 }>;
 
 /**
@@ -102,8 +104,10 @@ function intentFor(register: Register, options: RegisterOptions, rng: Rng): { in
   if (share < 0.5) return { intent: { f: 'read', key, value: null }, next: { ...register, opsIssued: opsIssued + 1 } };
   const fresh = options.values === 'unique' ? valuesUsed + 1 : rng.int(0, 4);
   const next = { ...register, opsIssued: opsIssued + 1, valuesUsed: valuesUsed + 1 };
-  if (share < 0.75 || options.hasCas === false) return { intent: { f: 'write', key, value: fresh }, next };
-  return { intent: { f: 'cas', key, value: [rng.pick(register.seen), fresh] }, next };
+  const expected = register.seen.filter((value) => value !== null || options.expectsNull !== false);
+  if (share < 0.75 || options.hasCas === false || expected.length === 0)
+    return { intent: { f: 'write', key, value: fresh }, next };
+  return { intent: { f: 'cas', key, value: [rng.pick(expected), fresh] }, next };
 }
 
 /** The register's value after `event`; undefined if the event does not reveal it. */

@@ -24,6 +24,27 @@ export function plantRepeatedAdd(ops: readonly Op[], choose: Choice): Planting {
   });
 }
 
+/** A final read of a counter returns one more than all adds could give. */
+export function plantWrongSum(ops: readonly Op[], choose: Choice): Planting {
+  return plantAnswer(ops, choose, 'no final read succeeded', (read, others) => {
+    if (!read.final) return null;
+    const adds = others.filter(({ f, type }) => f === 'add' && type !== 'fail');
+    const most = adds.reduce(
+      (sum, { type, input }) => sum + Math.max(Number(input), type === 'ok' ? Number(input) : 0),
+      0,
+    );
+    return { answer: most + 1, why: `although the adds give at most ${most}` };
+  });
+}
+
+/** An echo returns another text than it was given. */
+export function plantWrongEcho(ops: readonly Op[], choose: Choice): Planting {
+  return plantAnswer(ops, choose, 'no echo was answered', ({ input }) => ({
+    answer: `${String(input)}!`,
+    why: `although it was given ${JSON.stringify(input)}`,
+  }));
+}
+
 /** A read of a bank returns a total that is one too high. */
 export function plantWrongTotal(ops: readonly Op[], choose: Choice): Planting {
   return plantAnswer(ops, choose, 'no bank was read', ({ f, output }) => {
@@ -38,7 +59,8 @@ export function plantWrongTotal(ops: readonly Op[], choose: Choice): Planting {
 /** An operation returns the same value as an earlier one: an identifier, the token of a lock, an element of a queue. */
 export function plantRepeatedAnswer(ops: readonly Op[], choose: Choice): Planting {
   return plantAnswer(ops, choose, 'no two operations of one kind returned something', (operation, others) => {
-    const isValue = ({ output }: Operation): boolean => typeof output === 'number';
+    const isValue = ({ output }: Operation): boolean =>
+      typeof output === 'number' || (operation.f === 'generate' && typeof output === 'string');
     if (!repeatable.has(operation.f) || !isValue(operation)) return null;
     const earlier = others.find((other) => other.f === operation.f && isValue(other) && precedes(other, operation));
     return earlier === undefined ? null : { answer: earlier.output, why: `as at ${earlier.completeIndex}` };

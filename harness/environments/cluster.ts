@@ -74,7 +74,7 @@ class NodeCluster implements Cluster {
     this.#resources = resources;
     this.nodes = system.nodes;
     this.hosts = resources.hosts;
-    this.lost = resources.lost;
+    this.lost = resources.lost ?? resources.router?.broken;
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
     this.#adminPorts = new AdminPorts(runDirectory);
@@ -140,6 +140,7 @@ class NodeCluster implements Cluster {
   }
 
   async collect(): Promise<readonly CollectedNode[]> {
+    this.#resources.router?.end();
     for (const { driver } of this.#members) driver.beginEnd?.();
     await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
     for (const files of this.#assertionFiles) files.read({ renews: false });
@@ -156,6 +157,7 @@ class NodeCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
+    this.#resources.router?.end();
     await Promise.all(this.#members.map((node) => node.close()));
     for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();

@@ -1,4 +1,14 @@
-import type { Cluster, Endpoint, Exit, FailedStart, NodeAddress, NodeFile, StartAs, StartOccasion } from '#interfaces';
+import type {
+  Cluster,
+  Endpoint,
+  Exit,
+  FailedStart,
+  LineRouter,
+  NodeAddress,
+  NodeFile,
+  StartAs,
+  StartOccasion,
+} from '#interfaces';
 import type { NodeClocks, ServerClocks } from './clock/index.ts';
 import type { FaultyNode } from './faults/faulty-node.ts';
 import type { NodeFaultInjectorParts } from './faults/node-fault-injector.ts';
@@ -86,6 +96,8 @@ export type ClusterResources = Pick<NodeFaultInjectorParts, 'links' | 'badLinks'
     steering?: LinkSteering | null;
     /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */
     listeners?: NodeListeners;
+    /** Carries the messages of nodes that have no network; absent: they have one. */
+    router?: LineRouter | undefined;
     /** As in `Cluster`. */
     hosts?: Cluster['hosts'];
     lost?: Cluster['lost'];

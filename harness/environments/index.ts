@@ -1,3 +1,4 @@
+export type { CuttableLinks, LinkObservation } from '#interfaces';
 export { adminPortsOf } from './admin-ports.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
@@ -31,7 +32,6 @@ export { waitOnClock } from './faults/wait-on-clock.ts';
 export { OutsideOfCluster } from './kubernetes/index.ts';
 export { clusterOptions } from './kubernetes/pod-api.ts';
 export { hasProc, runDirectories } from './left-overs/index.ts';
-export type { CuttableLinks, LinkObservation } from './links/cuttable-links.ts';
 export { LinkFault } from './links/link-fault.ts';
 export { MessageGate } from './links/message-gate.ts';
 export { PartitionFault } from './links/partition-fault.ts';

@@ -44,7 +44,12 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const observations = readObservations(files);
   const loss = readLoss(files);
   const { ops } = await readHistory(files.history);
-  const record = { ops, digests: observations?.digests ?? null, alarms: observations?.alarms ?? [] };
+  const record = {
+    directory: files.directory,
+    ops,
+    digests: observations?.digests ?? null,
+    alarms: observations?.alarms ?? [],
+  };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
   const workload = await workloadOfRun(plan, profile);
   const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));

@@ -51,6 +51,7 @@ export function planFaults(
       changeable: changeableQuorums,
       rollingTarget: system.rollingTarget ?? null,
       traits: { ...(!can.has('rounds') && { hidesRounds: true }), ...(!can.has('persistence') && { losesData: true }) },
+      ...(system.partitions !== undefined && { partitions: system.partitions }),
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,

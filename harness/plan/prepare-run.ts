@@ -49,12 +49,13 @@ export function prepareRun<Asked, Own extends object>(
   );
   // The simulated built-in node needs no warm-up: its clients are known to work, and it starts at once.
   const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
-  return {
+  const whole = {
     ...plan,
     readsBack: true,
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };
+  return (system.revised?.(whole) ?? whole) as RunPlan & Own;
 }
 
 /** A combination of workloads, such as `register,bank`, is a preset too. */

@@ -72,6 +72,10 @@ export type SystemPlan<Own> = Readonly<{
   seeksStaleReads?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */
   triesClients?: boolean;
+  /** The variants that `partition` stands for (default: all). */
+  partitions?: readonly string[];
+  /** Changes the finished plan in ways for which there are no options (default: it stays). */
+  revised?(plan: RunPlan): RunPlan;
   /** The workloads for which there are clients. */
   workloads: readonly string[];
   /** What to do about another workload, as a sentence. */

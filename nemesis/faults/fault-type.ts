@@ -69,6 +69,8 @@ export type ClusterShape = Readonly<{
   kinds: readonly string[];
   hasLeader: boolean;
   isolatesFirst: boolean;
+  /** The variants that `partition` stands for (default: all). */
+  partitions?: readonly string[] | undefined;
 }>;
 
 export type FaultDeck<Plan> = Readonly<{ deal: () => FaultCard<Plan> }>;

@@ -52,7 +52,8 @@ export const partition: FaultType<Partition, OnLeader> = {
     return `partition "${named.join()}" takes no target; leave out "@${entry.text.split('@')[1]}"`;
   },
   deck: (entry, cluster, rng) => {
-    const fitting = variantsOf(entry, variants).filter((variant) => nodesMin[variant] <= cluster.nodes.length);
+    const usual = variants.filter((variant) => cluster.partitions?.includes(variant) ?? true);
+    const fitting = variantsOf(entry, variants, usual).filter((variant) => nodesMin[variant] <= cluster.nodes.length);
     const cards = fitting.flatMap((variant) => cardsOf(variant, entry, cluster));
     return targetDeck(cards, cluster, rng);
   },

@@ -6,6 +6,7 @@ import type { Disk } from '../disk/disk.ts';
 import { CALL, FLAG, MS, SIGNAL } from '../linux.ts';
 import { fileTableOf, limitFiles } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
+import { StandardPipes } from '../machine/standard-pipes.ts';
 import type { Route } from '../network/route.ts';
 import { killProcesses, signalProcess, startProgram } from '../processes/lifecycle.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -36,7 +37,7 @@ export class Controller implements ControlChannel {
     const pipe = new NativeBuffer(8);
     check(syscall(CALL.pipe2, pipe.address, FLAG.CLOEXEC), 'pipe2');
     this.#events = pipe.view.getInt32(4, true);
-    startProgram(world.clients, world.request.controller, pipe.view.getInt32(0, true));
+    startProgram(world.clients, world.request.controller, [pipe.view.getInt32(0, true)]);
   }
 
   takeRequest(thread: Thread, { bufferAt, size }: Arguments<'write'>): void {
@@ -59,6 +60,8 @@ export class Controller implements ControlChannel {
     if (hasFailed)
       this.#world.inspector?.capture?.note(host, `ends with ${'code' in exit ? `status ${exit.code}` : exit.signal}`);
     if (host.root.isContainer) killProcesses([...host.processes.values()]);
+    host.pipes?.close();
+    host.pipes = null;
     if (host.isNode) this.send({ kind: 'exited', node: host.name, exit });
     else this.#world.end ??= { kind: 'exited', exit };
   }
@@ -82,6 +85,11 @@ function controlOf(world: World): Control {
   const note = (node: string, text: string): void => world.inspector?.capture?.note(world.named(node), text);
   const executions = new Executions();
   const interferences: BegunInterference[] = [];
+  // The pipe of the events would fill, so the controller fetches the output. The timer keeps the clock from jumping before it has.
+  const outputs: [string, string][] = [];
+  const onOutput = (node: string, text: string): void => {
+    if (outputs.push([node, text]) === 1) agenda.after(0, () => world.control.send({ kind: 'output' }));
+  };
   return {
     begin: (ports, delaysMs) => {
       for (const [index, node] of world.nodes.entries()) {
@@ -104,11 +112,19 @@ function controlOf(world: World): Control {
     },
     prepared: () => request.prepared,
     install: (node, container) => world.named(node).replaceRoot(new ImageRoot(world.named(node), container)),
-    start: (node, command) => {
+    start: (node, command, hasPipes) => {
+      const host = world.named(node);
+      const pipes = hasPipes === true ? new StandardPipes(host, (text) => onOutput(node, text)) : null;
       note(node, 'starts');
-      network.plugIn(world.named(node));
-      startProgram(world.named(node), command);
+      network.plugIn(host);
+      host.pipes = pipes;
+      startProgram(host, command, pipes?.ofProgram);
+      for (const end of pipes?.ofProgram ?? []) syscall(CALL.close, end);
     },
+    writeInput: (node, text) => world.named(node).pipes?.write(text),
+    takeOutput: () => outputs.splice(0),
+    isCapturing: () => request.inspection?.capture !== undefined,
+    captureMessage: (message) => world.inspector?.capture?.message(message),
     execute: (node, command, number) => executions.begin(world.named(node), command, number),
     endExecution: (number) => executions.end(number),
     pathOf: (node, path) => world.named(node).root.outside(path, true),

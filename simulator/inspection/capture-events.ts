@@ -1,4 +1,5 @@
 /** The lines of a capture, which is gzipped JSON. Hosts are indexes, and times count from the start of the simulation. */
+import type { RoutedMessage } from '#interfaces';
 import type { PacketKind } from '../trace-file/trace-record.ts';
 
 export type CaptureEvent = Readonly<{ atNs: number }> &
@@ -7,6 +8,8 @@ export type CaptureEvent = Readonly<{ atNs: number }> &
     // The time 0 of the history.
     | Readonly<{ is: 'history' }>
     | (Readonly<{ is: 'packet' }> & CapturedPacket)
+    // It has the time at which its way ended.
+    | (Readonly<{ is: 'message' }> & RoutedMessage)
     | Readonly<{ is: 'fate'; packet: number; fate: Fate }>
     | Readonly<{ is: 'write'; host: number; path: string; size: number; data: string }>
     | Readonly<{ is: 'sync'; host: number; path: string; endNs: number; isDone: boolean }>

@@ -1,6 +1,7 @@
 import { appendFileSync, readlinkSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { orElse } from '#foundation';
+import type { RoutedMessage } from '#interfaces';
 import { spansOf } from '#simulator/tracer';
 import type { Host } from '../machine/host.ts';
 import { nodePlaces } from '../places.ts';
@@ -61,6 +62,10 @@ export class Capture {
 
   fate(packet: number | undefined, fate: Fate): void {
     if (packet !== undefined) this.#add({ is: 'fate', atNs: this.#nowNs, packet, fate });
+  }
+
+  message(message: RoutedMessage): void {
+    this.#add({ is: 'message', atNs: this.#nowNs, ...message });
   }
 
   /** The thread is about to write to its disk. */

@@ -19,6 +19,7 @@ import { CallRules } from '../system-calls/call-rules.ts';
 import type { World } from '../world.ts';
 import { FileIdentities } from './file-identities.ts';
 import { HostLog } from './host-log.ts';
+import type { StandardPipes } from './standard-pipes.ts';
 import { Watchers } from './watchers.ts';
 
 const clockStepNs = 100;
@@ -58,6 +59,8 @@ export class Host {
   isEnding = false;
   /** The fault that stalls its threads. */
   stall: Stall | null = null;
+  /** Null: its main process has no input, and its output goes to the log. */
+  pipes: StandardPipes | null = null;
   starts = 0;
   #root: Root | null = null;
   /** The wall time at the last change of each file outside its disk. */
@@ -140,6 +143,7 @@ export class Host {
   /** Sends what its programs have written, and wakes the threads whose descriptors are ready. */
   settle(): void {
     if (!this.#hasNews) return;
+    if (this.pipes?.exchange() === true) this.watchers.forget();
     this.watchers.settle();
     this.#hasNews = false;
   }

@@ -30,12 +30,13 @@ const PR_TSC_SIGSEGV = 2;
 const CLONE = { VM: 0x100, VFORK: 0x4000, THREAD: 0x10000 } as const;
 const noInput = openSync('/dev/null', 'r');
 
-/** Starts the main process of a host. */
-export function startProgram(host: Host, command: Command, input: number = noInput): void {
-  const output = host.log.descriptor;
+/** Starts the main process of a host. By default it has no input, and its output goes to the log. */
+export function startProgram(host: Host, command: Command, stdio: readonly number[] = []): void {
+  const log = host.log.descriptor;
+  const [input = noInput, output = log] = stdio;
   host.beginLife();
   host.root.beginLife(command);
-  host.main = start(host, command, [input, output, output], (exit) => host.world.control.exited(host, exit));
+  host.main = start(host, command, [input, output, log], (exit) => host.world.control.exited(host, exit));
 }
 
 /** Starts a further process on a host. Null: it has ended already. */

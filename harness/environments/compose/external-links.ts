@@ -1,6 +1,6 @@
+import type { LinkObservation } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
 import { LinkFilter } from '../docker/link-filter.ts';
-import type { LinkObservation } from '../links/cuttable-links.ts';
 
 /** The links between externally defined containers. A stopped container has no network, so its links cannot be dialled. */
 export class ExternalLinks extends LinkFilter {

@@ -1,8 +1,7 @@
 import { connect } from 'node:net';
 import { waitUntil } from '#foundation';
-import type { Address } from '#interfaces';
+import type { Address, LinkObservation } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
-import type { LinkObservation } from '../links/cuttable-links.ts';
 import type { DialOutcome } from './holder/protocol.ts';
 import type { LinkFilter } from './link-filter.ts';
 import { type LinkCounters, probePort } from './rule-set.ts';

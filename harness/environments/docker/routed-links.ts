@@ -1,5 +1,5 @@
+import type { CuttableLinks, LinkObservation } from '#interfaces';
 import { clientsSender, type Link } from '#nemesis';
-import type { CuttableLinks, LinkObservation } from '../links/cuttable-links.ts';
 
 /** Uses one mechanism to cut links between nodes, and another for links from the clients. */
 export class RoutedLinks implements CuttableLinks {

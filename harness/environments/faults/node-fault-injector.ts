@@ -1,7 +1,6 @@
 import { invariant } from '#foundation';
-import type { Clock, ClusterNode, Interferences, QuorumNode, System } from '#interfaces';
+import type { Clock, ClusterNode, CuttableLinks, Interferences, QuorumNode, System } from '#interfaces';
 import { ClockFault, clockedNode, type StatedNode } from '../clock/index.ts';
-import type { CuttableLinks } from '../links/cuttable-links.ts';
 import { LinkFault, type PacketLinks, type TroubledLinks } from '../links/link-fault.ts';
 import { PartitionFault } from '../links/partition-fault.ts';
 import { ActionFault } from './action-fault.ts';

@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitUntil } from '#foundation';
-import type { LinkObservation } from './cuttable-links.ts';
+import type { LinkObservation } from '#interfaces';
 import type { LinkProxy } from './link-proxy.ts';
 
 const quietMs = 200;

@@ -3,7 +3,7 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, waitUntil } from '#foundation';
-import type { Installation, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
+import type { Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { assertionVariables } from '../assertion-files.ts';
 import {
   type ClockAgent,
@@ -40,6 +40,7 @@ export type ProcessDriverParts = Readonly<{
   clockAgent?: ClockAgent | null;
   /** Whether the node's data is on a dedicated disk. */
   hasDisk: boolean;
+  router?: LineRouter | undefined;
 }>;
 
 type Ports = Readonly<{ peer: number; client: number; admin?: number }>;
@@ -158,6 +159,7 @@ export class ProcessDriver implements NodeDriver {
       },
       secrets: system.secrets ?? {},
       logPath: this.files.log,
+      router: this.#parts.router,
       isGroup: system.isOneProcess !== true,
     });
     this.clocks.processBegan(0);

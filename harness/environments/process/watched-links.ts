@@ -1,4 +1,4 @@
-import type { CuttableLinks } from '../links/cuttable-links.ts';
+import type { CuttableLinks } from '#interfaces';
 import type { ProxyNetwork } from '../links/proxy-network.ts';
 import type { NodeProcesses } from './connection-senders.ts';
 import { directConnections } from './direct-connections.ts';

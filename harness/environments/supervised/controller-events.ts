@@ -1,11 +1,13 @@
 import { createInterface } from 'node:readline';
-import type { Command, Exit } from '#interfaces';
+import type { Command, Exit, NodeLines } from '#interfaces';
 import { ask, type ControllerEvent } from '#simulator';
 import { NodeListeners } from '../node-listeners.ts';
 
 /** What the supervisor sends to the standard input of its controller. */
 export class ControllerEvents {
   readonly listeners: NodeListeners = new NodeListeners((kinds) => ask('listen', kinds));
+  /** For each node with pipes, the reader of its latest start. */
+  readonly readers: Map<string, NodeLines> = new Map();
   readonly #stop = new AbortController();
   /** For each node, the starts whose end has not been reported. */
   readonly #running = new Map<string, ((exit: Exit) => void)[]>();
@@ -19,7 +21,8 @@ export class ControllerEvents {
     createInterface({ input: process.stdin }).on('line', (line) => {
       const event = JSON.parse(line) as ControllerEvent;
       if (event.kind === 'stop') this.#stop.abort();
-      else if (event.kind === 'exited') this.#running.get(event.node)?.shift()?.(event.exit);
+      else if (event.kind === 'output') this.#takeOutput();
+      else if (event.kind === 'exited') this.#takeExit(event.node, event.exit);
       else if (event.kind === 'executed') this.#executions.get(event.number)?.(event.exit);
       else if (event.kind === 'hit') this.#takeHit(event.node);
       else this.listeners.emit(event);
@@ -59,6 +62,16 @@ export class ControllerEvents {
     this.#hits.set(node, hit);
     ask('announceHit', node);
     return hit.promise;
+  }
+
+  #takeOutput(): void {
+    for (const [node, text] of ask('takeOutput')) this.readers.get(node)?.take(text);
+  }
+
+  #takeExit(node: string, exit: Exit): void {
+    if (this.readers.has(node)) this.#takeOutput();
+    this.readers.get(node)?.end();
+    this.#running.get(node)?.shift()?.(exit);
   }
 
   #takeHit(node: string): void {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot } from '#foundation';
-import type { Address, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
+import type { Address, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, Upgrade } from '#interfaces';
 import { ask } from '#simulator';
 import { assertionVariables } from '../assertion-files.ts';
 import type { Started } from '../drivers.ts';
@@ -20,6 +20,7 @@ export type ProgramDriverParts = Readonly<{
   ports: ReadonlyMap<string, SupervisedPorts>;
   events: ControllerEvents;
   upgrade?: Upgrade | undefined;
+  router?: LineRouter | undefined;
 }>;
 
 const host = '127.0.0.1';
@@ -41,7 +42,7 @@ export class ProgramDriver extends SupervisedDriver {
   }
 
   async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {
-    const { node, setup, ports, events, upgrade } = this.#parts;
+    const { node, setup, ports, events, upgrade, router } = this.#parts;
     const byNode = <Value>(valueOf: (own: SupervisedPorts) => Value): Record<string, Value> =>
       Object.fromEntries([...ports].map(([name, own]) => [name, valueOf(own)]));
     const { [node]: _, ...peers } = byNode(({ port }): Address => ({ host, port }));
@@ -61,7 +62,9 @@ export class ProgramDriver extends SupervisedDriver {
     });
     const isUpgraded = upgrade?.version !== undefined && upgrade.nodes.has(node);
     const env = { ...assertionVariables(this.files.assertions), ...nodeVariables(node, command, isUpgraded) };
-    ask('start', node, { ...command, env });
+    ask('start', node, { ...command, env }, router !== undefined);
+    const lines = router?.attach(node, (text) => ask('writeInput', node, text));
+    if (lines !== undefined) events.readers.set(node, lines);
     return { exited: events.exitOf(node) };
   }
 

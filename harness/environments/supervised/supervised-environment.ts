@@ -60,16 +60,23 @@ export class SupervisedEnvironment implements Environment {
         Object.fromEntries(all),
         nodes.map((from) => nodes.map((to) => (from === to ? 0 : delays({ from, to })))),
       );
+      const router = setup?.router?.({
+        directory: place.directory,
+        ...(ask('isCapturing') && { capture: (message) => ask('captureMessage', message) }),
+      });
       const members =
         setup === undefined
           ? await imageNodes(system, { events, readyTimeoutMs }, signal)
           : {
-              drivers: nodes.map((node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade })),
+              drivers: nodes.map(
+                (node) => new ProgramDriver({ node, setup, ports, events, upgrade: system.upgrade, router }),
+              ),
             };
       ask('beginHistory'); // the cluster starts its clock next
       return {
         ...members,
-        links: supervisedLinks(),
+        links: router ?? supervisedLinks(),
+        router,
         listeners: events.listeners,
         interferences: supervisedInterferences,
         ...supervisedBadLinks(),

@@ -1,11 +1,10 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
-import type { Interferences, NodeCalls } from '#interfaces';
+import type { CuttableLinks, Interferences, NodeCalls } from '#interfaces';
 import type { Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../disk/index.ts';
-import type { CuttableLinks } from '../links/cuttable-links.ts';
 import type { PacketLinks, TroubledLinks } from '../links/link-fault.ts';
 import type { ControllerEvents } from './controller-events.ts';
 

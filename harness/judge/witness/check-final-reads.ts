@@ -30,8 +30,17 @@ export function checkFinalReads(
 }
 
 /** Every other workload has to read each of its keys. So a new one is checked, or objected to until it is listed here. */
-const withoutReads: readonly string[] = ['single-lock', 'keyed-lock', 'unique-ids', 'watch'];
-const ofOneObject: readonly string[] = ['single-set', 'single-queue'];
+const withoutReads: readonly string[] = [
+  'single-lock',
+  'keyed-lock',
+  'unique-ids',
+  'watch',
+  'echo',
+  'lin-kv',
+  'txn-list-append',
+  'txn-rw-register',
+];
+const ofOneObject: readonly string[] = ['single-set', 'single-queue', 'broadcast', 'g-set', 'g-counter', 'pn-counter'];
 
 /** Null: a custom workload. Clients are divided among several workloads by their process numbers. */
 function neededThroughEachNode(ops: readonly Op[], { workload, concurrency }: FinalPlan): number | null {

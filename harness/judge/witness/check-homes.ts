@@ -6,7 +6,14 @@ import { keysOf } from './accessed-keys.ts';
 const operationsMin = 20;
 
 /** In these workloads every client uses every key. */
-const onSharedKeys: readonly string[] = ['register', 'append', 'rw-register'];
+const onSharedKeys: readonly string[] = [
+  'register',
+  'append',
+  'rw-register',
+  'lin-kv',
+  'txn-list-append',
+  'txn-rw-register',
+];
 
 /**
  * Checks that the clients were spread over the nodes, and the keys over the clients. Otherwise stale reads could go

@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { errorMessage, OperatingError } from '#foundation';
 import type { CapturedHost, CapturedPacket, CaptureEvent, Fate } from '#simulator';
+import { withRoutedMessages } from './routed-messages.ts';
 
 /** `obstacle`: what kept it back; null: nothing did. `arrivedNs` null: it never arrived. `isTaken`: an open socket got it. */
 export type Packet = Omit<CapturedPacket, 'data' | 'writtenNs'> & {
@@ -69,12 +70,9 @@ export function captureOf(lines: readonly CaptureEvent[]): Capture {
       packet.obstacle ??= before.obstacle;
     latest.set(packet.end, packet);
   }
-  return {
-    hosts: start.hosts,
-    wallNs: BigInt(start.epochSeconds) * 10n ** 9n + BigInt(Math.round(beganNs)),
-    packets,
-    events,
-  };
+  const wallNs = BigInt(start.epochSeconds) * 10n ** 9n + BigInt(Math.round(beganNs));
+  const routed = lines.flatMap((line) => (line.is === 'message' ? { ...line, atNs: line.atNs - beganNs } : []));
+  return withRoutedMessages({ hosts: start.hosts, wallNs, packets, events }, routed);
 }
 
 function noteFate(packet: Packet, fate: Fate, atNs: number): void {

@@ -1,0 +1,113 @@
+import { basename } from 'node:path';
+import { invariant, seededRng, UsageError } from '#foundation';
+import type { PlannedTest, RunPlan } from '#harness/plan';
+import type { Capability } from '#interfaces';
+import type { SystemDefinition } from '../definition.ts';
+import type { LoadedDefinition } from '../definition-file.ts';
+import { type DefinedRunPlan, type TestedDefinition, testedDefinition } from '../tested-definition.ts';
+import { initSeconds, MaelstromNodes } from './maelstrom-nodes.ts';
+import { maelstromProfile } from './maelstrom-profile.ts';
+import { maelstromSettings, settingDefaults } from './maelstrom-settings.ts';
+import { nodeCommand, programOf, requireExecutable, sourceOf } from './node-program.ts';
+import { protocols } from './requests.ts';
+
+/** No fault of links, disks or connections can reach these nodes. */
+const capabilities: readonly Capability[] = ['process', 'simulation', 'clock', 'clock-rate', 'cues'];
+/** These wait for the nodes to agree, and then read through each. */
+const eventual: readonly string[] = ['broadcast', 'g-set', 'g-counter', 'pn-counter'];
+const agreeMs = 10_000;
+/** As in Maelstrom, both directions of a link are cut, and no client is. */
+const partitions = ['isolate', 'halves', 'random-halves', 'ring'];
+const otherPartitions = ['bridge', 'deaf', 'mute', 'clients'].map((variant) => `partition:${variant}`);
+
+/** The definition of the node that `--system maelstrom:PROGRAM` names. @throws UsageError */
+export function loadMaelstrom(source: string): LoadedDefinition {
+  requireExecutable(programOf(source));
+  const whole = sourceOf(programOf(source));
+  return { name: basename(programOf(whole)), source: whole, definition: definitionOf(whole, null), adapted };
+}
+
+/** `nodes` null: it serves only for plans. */
+function definitionOf(source: string, nodes: MaelstromNodes | null): SystemDefinition {
+  const running = (): MaelstromNodes => {
+    invariant(nodes !== null, 'a run has a definition of its own');
+    return nodes;
+  };
+  return {
+    nodes: 5,
+    settings: settingDefaults,
+    startSeconds: initSeconds,
+    load: { rate: '5', concurrency: '1n' },
+    hunt: { without: [...otherPartitions, 'kill', 'restart', 'starve'] },
+    process: ({ data }, settings) => nodeCommand(programOf(source), maelstromSettings(settings).args, data),
+    // Nothing is asked, so this is also true of a paused node.
+    ready: async ({ name }) => running().isReady(name) && 'listening',
+    workloads: Object.fromEntries(
+      Object.keys(protocols).map((workload) => [workload, ({ name }) => running().session(name, workload)]),
+    ),
+  };
+}
+
+function adapted({ adapted: _, ...loaded }: LoadedDefinition): TestedDefinition {
+  const plain = testedDefinition(loaded);
+  return {
+    ...plain,
+    presets: Object.keys(protocols).map((workload) => ({ name: workload, description: '', options: { workload } })),
+    plan: (given, preset) => {
+      const { workload = '' } = given;
+      if (workload.includes(','))
+        throw new UsageError(`--workload ${workload}: a node for Maelstrom takes one workload.`);
+      const planned = plain.plan(given, preset);
+      const { nodes, lists, latencyMs } = maelstromSettings(planned.own.system.set);
+      return {
+        ...planned,
+        nodes: nodes?.slice(0, planned.nodes.length) ?? planned.nodes.map((_node, place) => `n${place}`),
+        can: new Set(capabilities.filter((capability) => planned.can.has(capability))),
+        own: { system: { ...planned.own.system, ...(eventual.includes(workload) && { agreeMs }) } },
+        defaults: {
+          ...planned.defaults,
+          nemesis: 'none',
+          ...(workload === 'lin-kv' && { opTimeout: `${Math.max(1000, 10 * latencyMs)}ms` }),
+        },
+        append: lists,
+        partitions,
+        revised,
+        noClientAdvice: () => 'These are the workloads of Maelstrom.',
+      };
+    },
+    open: (plan) => opened(loaded, plan),
+  };
+}
+
+/**
+ * The run keeps no state from before its faults, and tries no clients first: nodes need not have either. Each fault moves to the middle of
+ * its window, so that there is work before and after it.
+ */
+function revised({ readsBack: _reads, warmUpMs: _warmUp, ...plan }: RunPlan): RunPlan {
+  const { schedule, when, nemesisIntervalMs, register, concurrency, nodes } = plan;
+  const shiftMs = when === undefined ? Math.floor(nemesisIntervalMs / 4) : 0;
+  return {
+    ...plan,
+    schedule: schedule.map((step) => ({ ...step, atMs: step.atMs + shiftMs })),
+    register: { ...register, keysInUse: Math.max(1, Math.floor(concurrency / (2 * nodes.length))) },
+  };
+}
+
+function opened(loaded: LoadedDefinition, plan: DefinedRunPlan): PlannedTest {
+  const [settings, rng] = [maelstromSettings(plan.system.set), seededRng(plan.seed).fork('maelstrom')];
+  const nodes = new MaelstromNodes({ name: loaded.name, nodes: plan.nodes, workload: plan.workload, settings, rng });
+  const { system, profile } = testedDefinition({ ...loaded, definition: definitionOf(loaded.source, nodes) }).open(
+    plan,
+  );
+  invariant(system.process !== undefined, 'the definition has a process');
+  return {
+    plan,
+    profile: maelstromProfile(plan, profile),
+    system: {
+      ...system,
+      process: { ...system.process, router: (place) => nodes.open(place) },
+      prepare: () => nodes.prepare(),
+      failedStart: (failure) => nodes.failedStart(failure),
+    },
+  };
+}
