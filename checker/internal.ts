@@ -40,7 +40,7 @@ export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence } from './naming/anomaly-sentence.ts';
-export { assertionGoals } from './oracles/assertions-hold.ts';
+export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
 export type { LocalRead, NodeRecords, SeenAssertion, SeenDigest, SeenLeader } from './oracles/oracle.ts';
 export { oracleVerdicts } from './oracles/oracle-verdicts.ts';

@@ -55,8 +55,8 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
     return;
   }
   const options = command.opts<RunCommandOptions>();
-  const { system, environment } = options;
-  if (!runsHere && systemNamed(system).needsThisMachine) return;
+  const { system, antithesis, environment } = options;
+  if (!runsHere && (antithesis !== undefined || systemNamed(system).needsThisMachine)) return;
   const [first] = await planRuns(argument, { ...options, seed: '1' });
   if (first === undefined || environment === undefined) return;
   // A simulator has the same faults on every machine. A container engine that is down fails only its own tests.
@@ -71,6 +71,7 @@ async function trialsOf(command: Command): Promise<readonly Trial[]> {
   const { environment, system: source } = options;
   const traits = environment === undefined ? null : traitsOf(environment);
   if (options.on !== undefined) throw new UsageError('a worker cannot start workers; leave out --on.');
+  if (options.antithesis !== undefined) throw new UsageError('workers cannot run an Antithesis set-up.');
   if (!systemNamed(source).needsThisMachine && traits?.hasContainers !== true) return [];
   if (traits?.isVirtual !== true) throw new UsageError('workers run this only with --environment sim.');
   const [run] = command.name() === 'run' ? await planRuns(command.args[0], { ...options, seed: '1' }) : [];

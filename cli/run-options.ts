@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { type OptionHelp, runOptions } from '#harness/plan';
 import { namedFaults, targetWords } from '#nemesis';
 import { knownSystems, systemOptions } from '#systems';
+import { addSetUpOptions } from './chosen-system.ts';
 import {
   clusterHelp,
   collected,
@@ -34,6 +35,7 @@ export function addRun(run: Command, end: (status: number) => void): void {
     run.optionsGroup(`${option.group}:`);
     if (option.isRepeated !== true) run.option(option.flag, help);
     else run.option(option.flag, help, collected);
+    if (option === systemOption) addSetUpOptions(run);
   }
   run
     .optionsGroup('Repetition and output:')

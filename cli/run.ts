@@ -5,18 +5,19 @@ import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type TestRequest, type TestRunner } from '#harness/runner';
-import { loadSystem } from '#systems';
+import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { printResult, say } from './print.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
 export type RunCommandOptions = Omit<TestRequest, 'preset'> &
-  Readonly<{ system?: string; set?: readonly string[]; store: string; json?: boolean }>;
+  SystemChoice &
+  Readonly<{ set?: readonly string[]; store: string; json?: boolean }>;
 
 /** Runs a preset once or more, increasing the seed each time. Returns the exit status of the worst verdict. */
 export async function runCommand(preset: string | undefined, options: RunCommandOptions): Promise<number> {
-  const { system: source, store, json, ...request } = options;
-  const tests = await prepareTests(await loadSystem(source), { ...request, preset }, { store, say });
+  const { store, json, ...request } = withoutChoice(options);
+  const tests = await prepareTests(await chosenSystem(options), { ...request, preset }, { store, say });
   return runTests(tests, { store, json });
 }
 
@@ -40,9 +41,10 @@ export async function runTests(
 /** The runs of a command line. Starts nothing. @throws UsageError */
 export async function planRuns(
   preset: string | undefined,
-  { system: source, store: _store, json: _json, ...request }: RunCommandOptions,
+  options: RunCommandOptions,
 ): Promise<readonly PlannedTest[]> {
-  return planTests(await loadSystem(source), { ...request, preset });
+  const { store: _store, json: _json, ...request } = withoutChoice(options);
+  return planTests(await chosenSystem(options), { ...request, preset });
 }
 
 /** Executes one run and prints its report. If the harness fails, prints the error, so that the next run can start. */

@@ -1,6 +1,7 @@
 import { SupervisedEnvironment } from '#harness/environments';
 import type { GivenOption, SystemProfile } from '#interfaces';
 import { usualAliases } from '#workloads';
+import { setUpProfile } from './antithesis/set-up-profile.ts';
 import { type AuditedPlan, auditDefined, definedTitle } from './audit/audit-defined.ts';
 import { quorumsArgument, quorumsOfRun } from './quorums/declared-quorums.ts';
 
@@ -13,7 +14,7 @@ export function definedProfile(
   const { system, nodes } = plan;
   const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
   const [quorums = null, changeTo = null] = quorumsOfRun(system);
-  return {
+  const profile: SystemProfile = {
     name,
     title: definedTitle(system, nodes.length),
     source,
@@ -40,4 +41,5 @@ export function definedProfile(
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
     },
   };
+  return system.isSetUp === true ? setUpProfile(plan, profile) : profile;
 }

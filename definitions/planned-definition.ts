@@ -14,6 +14,8 @@ export type PlannedDefinition = Readonly<{
   image: string | null;
   /** Whether its nodes are defined elsewhere; absent: no. */
   isForeign?: boolean;
+  /** Whether it is an Antithesis set-up, and `source` its Compose file; absent: no. */
+  isSetUp?: boolean;
   needs: SystemDefinition['needs'] | null;
   /** The quorums with which the nodes start, as in a quorum file; absent: the definition declares none. */
   quorums?: Readonly<Record<string, unknown>>;

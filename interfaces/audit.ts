@@ -1,4 +1,4 @@
-import type { Explanation, Op, SeenLeader, Verdict, VerdictKind } from '#checker';
+import type { Explanation, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
 
 /** The verdict of one checker, under its name in the summary. Some checkers add an explanation, and a sentence that names the anomaly. */
@@ -18,6 +18,19 @@ export type HarnessRecord = Readonly<{
   directory?: string;
   /** Alarms that the nodes raised while running. */
   alarms: readonly Readonly<{ node: string; message: string }>[];
+  /** Absent: none. */
+  assertions?: readonly SeenAssertion[] | undefined;
+  commands?: readonly FoundCommand[] | undefined;
+}>;
+
+/** A test command that a service has, whether or not it ran. */
+export type FoundCommand = Readonly<{ service: string; template: string; name: string }>;
+
+/** A test command or an assertion, with its result in a run or a hunt. `kind`: `command`, or that of the assertion. */
+export type Property = Readonly<{
+  kind: string;
+  name: string;
+  result: 'failed' | 'failed, but allowed' | 'passed' | 'never reached';
 }>;
 
 /** The result of comparing the nodes' files with the harness's record. */

@@ -6,6 +6,8 @@ export type HuntOffer = Readonly<{
   faults?: readonly string[];
   /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */
   without?: readonly string[];
+  /** Whether dense runs keep its usual rate and number of clients, because each operation is expensive (default: false). */
+  keepsLoad?: boolean;
   /** The numbers of nodes that dense runs take in turn; the first is the usual one. */
   nodes?: readonly number[];
 }>;

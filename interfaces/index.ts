@@ -18,6 +18,7 @@ export type * from './line-router.ts';
 export type * from './quorum-control.ts';
 export type * from './recorder.ts';
 export type * from './rng.ts';
+export type * from './services.ts';
 export type * from './steering.ts';
 export type * from './system.ts';
 export type * from './system-profile.ts';

@@ -64,6 +64,8 @@ export type SystemProfile = Readonly<{
    * the commands that they get, and `audit` compares the history with that.
    */
   receipts?: Readonly<{ failStatuses: readonly number[] }>;
+  /** Whether its operations are the starts of its own test commands, which are neither reads nor writes (default: false). */
+  hasTestCommands?: boolean;
   /** The workloads that short names such as `set` stand for. */
   workloadAliases: Readonly<Record<string, string>>;
   /** Loads the custom workloads of its definition; absent: the run uses none. */

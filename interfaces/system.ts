@@ -5,6 +5,7 @@ import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
 import type { LineRouter, RouterPlace } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
+import type { ServiceHooks } from './services.ts';
 import type { SteeringSupport } from './steering.ts';
 
 export type Address = Readonly<{ host: string; port: number }>;
@@ -92,6 +93,8 @@ export interface System {
   readonly process?: ProcessSetup;
   /** How its nodes run in containers; absent: they cannot. */
   readonly container?: ContainerSetup;
+  /** Only for a simulated Compose file; absent: its services have no clients of their own. */
+  readonly services?: ServiceHooks;
   /** Time limit for a node to become ready after a start (default: that of the environment). */
   readonly readyTimeoutMs?: number;
   /** Values to hide in logs, by name (default: none). */

@@ -5,7 +5,15 @@ import type { NemesisEvent } from './nemesis-event.ts';
 /** The fault of a window, in force. */
 export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs'> & Readonly<{ fault: WindowFault }>;
 
-export type FaultActionsParts = Readonly<{ cluster: Cluster; recorder: Recorder; signal: AbortSignal }>;
+export type FaultActionsParts = Readonly<{
+  cluster: Cluster;
+  recorder: Recorder;
+  signal: AbortSignal;
+  /** Its result is aborted while the system asks for a time without faults. Faults are then healed, and new ones wait. Absent: it never asks. */
+  calm?: (() => AbortSignal) | undefined;
+}>;
+
+const calmEveryMs = 100;
 
 /** Probes and heals faults, and records each action as a `NemesisEvent`. */
 export class FaultActions {
@@ -90,6 +98,25 @@ export class FaultActions {
     signal.throwIfAborted();
     const delayMs = (timeNs - cluster.clock.nowNs()) / 1e6;
     if (delayMs > 0) await cluster.clock.sleep(delayMs, signal);
+  }
+
+  /** Like `sleepUntil`, for a fault in force: a calm ends it early. */
+  async holdUntil(timeNs: number): Promise<void> {
+    const { cluster, signal, calm } = this.#parts;
+    if (calm === undefined) return this.sleepUntil(timeNs);
+    const delayMs = Math.max(0, (timeNs - cluster.clock.nowNs()) / 1e6);
+    await cluster.clock.sleep(delayMs, AbortSignal.any([signal, calm()])).catch(() => signal.throwIfAborted());
+  }
+
+  get isCalm(): boolean {
+    return this.#parts.calm?.().aborted === true;
+  }
+
+  /** Waits for the end of a calm. False: it lasts beyond `timeNs`. */
+  async outlastCalm(timeNs: number): Promise<boolean> {
+    const { cluster, signal } = this.#parts;
+    while (this.isCalm && cluster.clock.nowNs() < timeNs) await cluster.clock.sleep(calmEveryMs, signal);
+    return !this.isCalm;
   }
 
   record(f: string, value: NemesisEvent): void {

@@ -1,7 +1,7 @@
 import { InvariantViolation, invariant } from '#foundation';
 import type { Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
-import { FaultActions, type WindowActive } from './fault-actions.ts';
+import { FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import { type FaultPlan, faultOnLeader, faultOnQuorums, overlapOnLeader, plannedKind } from './fault-plan.ts';
 import { findLeader } from './find-leader.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
@@ -30,6 +30,7 @@ export type SchedulePerformance = Readonly<{
   /** Is told `clientsAt` of each stage; null: the clients work as usual. Absent: they always do. */
   directClients?: (nodes: readonly string[] | null) => void;
   signal: AbortSignal;
+  calm?: FaultActionsParts['calm'];
 }>;
 
 /**
@@ -51,11 +52,19 @@ class Performer {
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #signal: AbortSignal;
 
-  constructor({ schedule, cluster, quorums = null, recorder, directClients = () => {}, signal }: SchedulePerformance) {
+  constructor({
+    schedule,
+    cluster,
+    quorums = null,
+    recorder,
+    directClients = () => {},
+    signal,
+    calm,
+  }: SchedulePerformance) {
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
-    this.#actions = new FaultActions({ cluster, recorder, signal });
+    this.#actions = new FaultActions({ cluster, recorder, signal, calm });
     this.#directClients = directClients;
     this.#signal = signal;
   }
@@ -66,6 +75,8 @@ class Performer {
     try {
       for (const [window, step] of this.#schedule.entries()) {
         await this.#actions.sleepUntil(Math.max(startNs + step.atMs * 1e6, restedNs));
+        if (this.#actions.isCalm && !(await this.#actions.outlastCalm(startNs + (step.atMs + step.healAfterMs) * 1e6)))
+          continue;
         await this.#performStep(window, step, startNs);
         // On a machine that is too slow for the schedule, windows start late, but always with a pause between them.
         restedNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
@@ -92,7 +103,7 @@ class Performer {
     await this.#actions.probe(window, active, 'injected');
     // A fault that started late, because the leader was hard to find, still lasts for half of its time.
     const earliestNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
-    await this.#actions.sleepUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
+    await this.#actions.holdUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
     await this.#waitForSuccessor(active.fault);
     await this.#actions.probe(window, active, 'before-heal');
     await this.#actions.heal(window, active);

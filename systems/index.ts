@@ -1,7 +1,7 @@
 export { findingsVerdict, findingText } from './finding-report.ts';
 export { findingArguments, findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
-export { loadDefinition } from './load-definition.ts';
+export { controller, loadDefinition } from './load-definition.ts';
 export { loadSystem, systemNamed, systemOptions } from './load-system.ts';
 export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';

@@ -1,6 +1,14 @@
 import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import { definitionIn, isMaelstromSource, type LoadedDefinition, loadMaelstrom } from '#definitions';
+import {
+  type DefinedRunPlan,
+  definitionIn,
+  isMaelstromSource,
+  type LoadedDefinition,
+  loadMaelstrom,
+  plannedSetUp,
+  testedDefinition,
+} from '#definitions';
 import { moduleUrl, nearestWord, UsageError } from '#foundation';
 import { findDefinition, type RunFiles } from '#harness/run';
 import { knownSystems } from './known-systems.ts';
@@ -20,6 +28,16 @@ export async function loadDefinition(source: string): Promise<LoadedDefinition> 
   if (!existsSync(source)) throw new UsageError(unknownSystem(source));
   const name = basename(source, extname(source));
   return { name, source, definition: await definitionIn(source), controller };
+}
+
+/** The system of a plan, whose definition or set-up is now at `source`. @throws UsageError */
+export async function plannedSystem(
+  plan: DefinedRunPlan,
+  source: string,
+): Promise<ReturnType<typeof testedDefinition>> {
+  return plan.system.isSetUp === true
+    ? plannedSetUp(plan, source, controller)
+    : testedDefinition(await loadDefinition(source));
 }
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */

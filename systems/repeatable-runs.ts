@@ -5,7 +5,7 @@ import type { JudgedRun } from '#harness/judge';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import { isSupervised } from '#harness/runner';
 import type { RepeatableRun } from '#harness/search';
-import { storedSource } from './load-definition.ts';
+import { plannedSystem, storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
 
 export { repeatablePaxosRun } from '#cluster-node/system';
@@ -15,12 +15,12 @@ export function repeatableDefinedRun(
   run: JudgedRun & Readonly<{ plan: DefinedRunPlan }>,
   given?: string,
 ): RepeatableRun {
-  const { quorums, isForeign } = run.plan.system;
+  const { quorums, isForeign, isSetUp } = run.plan.system;
   let system: Promise<TestedSystem> | undefined;
   let source = given;
   const open = async (one: RunPlan) => {
     source ??= storedSource(run.files, run.plan.system.source);
-    system ??= loadSystem(source);
+    system ??= isSetUp === true ? plannedSystem(run.plan, source) : loadSystem(source);
     const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
     const test = (await system).open(plan);
     return { ...test, profile: { ...test.profile, repeats: run.files.directory } };

@@ -1,10 +1,10 @@
 import { realpathSync } from 'node:fs';
-import { type DefinedRunPlan, testedDefinition } from '#definitions';
+import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
 import { runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
 import type { ChangedSystem, RepeatableRun } from '#harness/search';
-import { loadDefinition, storedSource } from './load-definition.ts';
+import { plannedSystem, storedSource } from './load-definition.ts';
 import { readRun } from './read-run.ts';
 import { repeatableDefinedRun } from './repeatable-runs.ts';
 
@@ -26,7 +26,7 @@ export async function retestedSystems(
   const oldSource = given === undefined ? find() : orElse(find, given);
   const source = given ?? oldSource;
   const asked = { environment: plan.environment, set, ...(image !== undefined && { image }) };
-  const named = testedDefinition(await loadDefinition(source)).plan(asked, plan.scenario).own.system;
+  const named = (await plannedSystem(plan, source)).plan(asked, plan.scenario).own.system;
   const fields = {
     name: named.name,
     set: { ...plan.system.set, ...named.set },

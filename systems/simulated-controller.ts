@@ -1,10 +1,10 @@
 /** The controller of a simulated run of a definition. The supervisor starts it with the definition and the working directory. */
 
-import { type DefinedRunPlan, testedDefinition } from '#definitions';
+import { type DefinedRunPlan, workOfSetUp } from '#definitions';
 import { orElse } from '#foundation';
 import { controlSimulation } from '#harness/runner';
 import { observeCluster } from '#rollout';
-import { loadDefinition } from './load-definition.ts';
+import { plannedSystem } from './load-definition.ts';
 
 const [source = '', folder = '.'] = process.argv.slice(2);
 process.env['BALLOTPROOF_WARNED'] = 'all'; // the command has loaded the definition before
@@ -13,8 +13,12 @@ orElse(() => process.chdir(folder), undefined);
 await controlSimulation(
   async (stored) => {
     const plan = stored as DefinedRunPlan;
-    return testedDefinition(await loadDefinition(source)).open(plan);
+    return (await plannedSystem(plan, source)).open(plan);
   },
-  (plan) => ('observation' in plan ? observeCluster : null),
+  (stored) => {
+    const plan = stored as DefinedRunPlan;
+    if (plan.system.isSetUp === true) return workOfSetUp(plan);
+    return 'observation' in plan ? observeCluster : null;
+  },
 );
 process.exit(0); // also if a client has left something open

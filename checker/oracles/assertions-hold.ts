@@ -4,7 +4,7 @@ import { held, type OracleVerdict, type RunRecords, type SeenAssertion, violated
 /** No `always` is false and no `unreachable` is reached. Each assertion that fails is a check of its own, with its own fingerprint. */
 export function assertionsHold({ assertions = [], allowedAssertions = [] }: RunRecords): readonly OracleVerdict[] {
   if (assertions.length === 0) return [];
-  const failed = Map.groupBy(assertions.filter(isFailure), ({ message }) => message);
+  const failed = Map.groupBy(assertions.filter(isFailedAssertion), ({ message }) => message);
   const messages = [...failed.keys()].toSorted();
   const violations = messages
     .filter((message) => !allowedAssertions.includes(message))
@@ -25,7 +25,7 @@ export function assertionGoals(
   return { wanted: messagesOf(goals), met: messagesOf(met) };
 }
 
-function isFailure({ kind, result }: SeenAssertion): boolean {
+export function isFailedAssertion({ kind, result }: SeenAssertion): boolean {
   return kind === 'unreachable' ? result !== 'declared' : kind === 'always' && result === 'false';
 }
 

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { definitionOptions } from '#definitions';
+import { definitionOptions, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { huntOnWorkers, ownersHunt } from '#harness/kubernetes';
@@ -8,25 +8,26 @@ import { asksForVirtualTime, runOptions } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { type FixedOptions, type HuntPlace, huntedSystemText, huntSystem, likelyCombinations } from '#harness/search';
-import { knownSystems, loadSystem, systemNamed } from '#systems';
+import { knownSystems, systemNamed } from '#systems';
+import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
 
 /** The options of `hunt --system`, as unchecked text. It also has the options of `run`. */
-export type SystemHuntOptions = Readonly<{
-  system?: string;
-  seed?: string;
-  seeds?: string;
-  timeLimit?: string;
-  environment?: string;
-  workers?: string;
-  on?: string;
-  continue?: boolean;
-  store: string;
-  json?: boolean;
-}>;
+export type SystemHuntOptions = SystemChoice &
+  Readonly<{
+    seed?: string;
+    seeds?: string;
+    timeLimit?: string;
+    environment?: string;
+    workers?: string;
+    on?: string;
+    continue?: boolean;
+    store: string;
+    json?: boolean;
+  }>;
 
 export const systemHuntLimit = '10m';
 
@@ -53,6 +54,7 @@ export function withSystemOptions(command: Command): Command {
       '--system <name or file>',
       `system to hunt in: the file of your definition, or ${Object.keys(knownSystems).join(', ')} (default: paxos, the built-in node)`,
     );
+  addSetUpOptions(command);
   for (const [name, { flag, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
     const option = new Option(flag, helps[name]).hideHelp(helps[name] === undefined);
@@ -64,14 +66,15 @@ export function withSystemOptions(command: Command): Command {
 
 /** Whether the parsed command hunts with plans for `run`, not with scenarios. @throws UsageError for an option of the other kind of hunt */
 export function isSystemHunt(command: Command, file: string | undefined): boolean {
-  const drawsPlans = !systemNamed(command.opts<SystemHuntOptions>().system).huntsScenarios;
+  const { system, antithesis } = command.opts<SystemHuntOptions>();
+  const drawsPlans = antithesis !== undefined || !systemNamed(system).huntsScenarios;
   if (drawsPlans && file !== undefined) {
     throw new UsageError(`${file} and --system cannot be combined: a scenario file is for the built-in node.`);
   }
   for (const option of command.options) {
     const name = option.attributeName();
     if (command.getOptionValueSource(name) !== 'cli' || [...common, ...shared].includes(name)) continue;
-    if (Object.hasOwn(ofRun, name) === drawsPlans) continue;
+    if (Object.hasOwn({ ...ofRun, ...setUpOptions }, name) === drawsPlans) continue;
     throw new UsageError(
       drawsPlans
         ? `${option.long} works only for the built-in node; leave it out, or leave out --system.`
@@ -89,8 +92,10 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     throw new UsageError(
       '--on kubernetes needs --environment sim. For real nodes in pods, use --environment kubernetes.',
     );
+  if (cluster !== null && options.antithesis !== undefined)
+    throw new UsageError('workers cannot run an Antithesis set-up; leave out --on.');
   const limits = limitsOf(options);
-  const system = await loadSystem(options.system);
+  const system = await chosenSystem(options);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const [fixed, place] = [fixedOf(options), { ...limits, runner, store }];
   // In a night, a worker runs whole hunts.
@@ -112,7 +117,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
 /** Checks the options and the definition. Starts nothing. @throws UsageError */
 export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
   limitsOf(options);
-  likelyCombinations(await loadSystem(options.system), fixedOf(options));
+  likelyCombinations(await chosenSystem(options), fixedOf(options));
 }
 
 function limitsOf(options: SystemHuntOptions): Omit<HuntPlace, 'runner' | 'store'> {

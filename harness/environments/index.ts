@@ -1,5 +1,6 @@
 export type { CuttableLinks, LinkObservation } from '#interfaces';
 export { adminPortsOf } from './admin-ports.ts';
+export { AssertionFiles, assertionFileNames, assertionVariables } from './assertion-files.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';
 export type { ClockedNode, ClockSetting } from './clock/index.ts';
 export { ClockFault, readClocks, tryClockPatch } from './clock/index.ts';
@@ -17,7 +18,7 @@ export {
   reachContainers,
   workingPacketFilter,
 } from './docker/index.ts';
-export { mayFailMappedFiles } from './exit.ts';
+export { exitText, mayFailMappedFiles } from './exit.ts';
 export type { Injectors, PreparedFault } from './faults/begun-faults.ts';
 export { BegunFaults } from './faults/begun-faults.ts';
 export type { FaultyNode, NodeLife } from './faults/faulty-node.ts';
@@ -36,4 +37,5 @@ export { LinkFault } from './links/link-fault.ts';
 export { MessageGate } from './links/message-gate.ts';
 export { PartitionFault } from './links/partition-fault.ts';
 export { NodeFiles } from './node-files.ts';
+export { NodeListeners } from './node-listeners.ts';
 export { missingSupervision, SupervisedEnvironment } from './supervised/index.ts';

@@ -9,16 +9,19 @@ const faultsOfEpisodes = 7;
  * Why a dense run proves too little. Single faults may miss, because others have already stopped their nodes. But many have to take effect,
  * and there have to be writes for them to lose. The final writes and reads show that the cluster has recovered.
  */
-export function denseDoubts({ dense, windows }: RunFacts): readonly string[] {
+export function denseDoubts({ dense, windows, properties }: RunFacts): readonly string[] {
   if (dense === undefined) return [];
   const effective = windows.filter(({ outcome }) => outcome === 'effective').length;
   // A system may refuse an action while other faults disturb it.
   const expected = effective === 0 ? windows : windows.filter((window) => !isRefusedAction(window));
   const cuts = windows.filter(({ kind }) => kind === 'partition');
+  const failures = windows
+    .filter(({ outcome }) => outcome === 'failed')
+    .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`);
+  // A test command may outlast all faults, and the services of a set-up need not talk to each other.
+  if (properties !== undefined) return failures;
   return [
-    ...windows
-      .filter(({ outcome }) => outcome === 'failed')
-      .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`),
+    ...failures,
     ...(effective * 3 < expected.length
       ? [`only ${effective} of ${counted(windows.length, 'fault')} took effect`]
       : []),

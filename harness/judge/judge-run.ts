@@ -49,6 +49,8 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     ops,
     digests: observations?.digests ?? null,
     alarms: observations?.alarms ?? [],
+    assertions: observations?.records?.assertions,
+    commands: observations?.commands,
   };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
   const workload = await workloadOfRun(plan, profile);

@@ -26,7 +26,7 @@ export function prepareRun<Asked, Own extends object>(
   asked: AskedRun & Partial<Asked>,
   tested: TestedSystem<Asked, Own>,
 ): RunPlan & Own {
-  const preset = presetOf(presetName, asked.workload, [...presets, ...tested.presets]);
+  const preset = presetOf(presetName ?? tested.usualPreset, asked.workload, [...presets, ...tested.presets]);
   const defined = Object.fromEntries(Object.entries(asked).filter(([, value]) => value !== undefined)) as typeof asked;
   refuseUnknownOptions(Object.keys(defined), tested);
   const withoutEngine = environmentNames.find(

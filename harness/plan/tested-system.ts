@@ -25,6 +25,8 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
   options: Readonly<Record<string, OptionHelp>>;
   /** Presets that it adds to the bundled ones. */
   presets: readonly Preset[];
+  /** The preset of a run that names none (default: `register`). */
+  usualPreset?: string;
   /** What it offers to `hunt` (default: nothing). */
   hunt?: HuntOffer;
   /** Whether it has a way to run in `environment`. */

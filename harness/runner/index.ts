@@ -7,4 +7,5 @@ export { removeAllLeftOvers } from './remove-all-left-overs.ts';
 export { type ReportedRun, runAndReport } from './run-and-report.ts';
 export { commitOf, sourceCommit } from './source-commit.ts';
 export { isSupervised, NotSimulated, superviseRun } from './supervise-run.ts';
+export { type RunExecution, startCluster } from './test-cluster.ts';
 export type { TestRunner } from './test-runner.ts';

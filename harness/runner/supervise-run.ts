@@ -149,7 +149,9 @@ export async function superviseRun(
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
-  if (place !== null) keepScripts(files, place, { system, seen: end.files, record });
+  // A run also depends on the test commands that it did not start.
+  if (place !== null && profile.hasTestCommands !== true)
+    keepScripts(files, place, { system, seen: end.files, record });
   return end;
 }
 

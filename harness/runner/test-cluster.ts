@@ -153,7 +153,7 @@ async function observeCluster(
   };
 }
 
-function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
+export function startCluster(run: StoredRun, execution: RunExecution, signal: AbortSignal): Promise<Cluster> {
   const { plan, environment, system, profile } = execution;
   const { seed, clock: clockMode, linkDelayMs, linkDelaysMs } = plan;
   const needs = plannedNeeds(plan.schedule);

@@ -59,6 +59,8 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
   readonly settings: readonly (readonly string[])[];
   /** Whether the system declares its quorums. */
   readonly hasQuorums: boolean;
+  /** As in `HuntOffer`. */
+  readonly keepsLoad: boolean;
   /** The names of the system's operator actions. */
   readonly actions: readonly string[];
   readonly #system: TestedSystem;
@@ -95,8 +97,9 @@ export class Combinations implements Omit<HuntSearch<Combination>, 'run'> {
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
     const { workloads, customFaults = {}, actions = {}, defaults, can } = system.plan(fixed, 'register');
     this.actions = Object.keys(actions);
+    this.keepsLoad = system.hunt?.keepsLoad === true;
     this.hasQuorums = can.has('quorums');
-    const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined;
+    const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
     this.#busyRate = rate === 0 ? null : Math.min(rate === 'max' ? simulatedRateMax : rate, simulatedRateMax);
     refuseUnknownNames(system, workloads, { custom: Object.keys(customFaults), actions: this.actions });

@@ -1,9 +1,11 @@
 import type { VerdictKind } from '#checker';
 import { counted, shellQuoted, visibleText } from '#foundation';
+import type { Property } from '#interfaces';
 import { differenceLines, type RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
+import { huntedProperties, propertyLines } from './hunted-properties.ts';
 import type { Attempt } from './search.ts';
 import { type Tried, triedLines } from './tried.ts';
 import type { Untried } from './untried.ts';
@@ -25,6 +27,8 @@ export type HuntedSystem = Readonly<{
   reached: Readonly<{ leaderChanges: number; clientErrors: number; logLines: number }>;
   /** The messages of the assertions that should be true at some time. Absent: the nodes have none. */
   assertions?: Readonly<{ met: readonly string[]; neverTrue: readonly string[] }>;
+  /** Absent: the system has no test commands. */
+  properties?: readonly Property[];
   tried: Tried;
   /** The number of the last run that reached a new situation. */
   lastNewsRun: number;
@@ -75,6 +79,7 @@ export function huntedSystem(
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
+  const properties = huntedProperties(reached);
   const command = (name: string, { directory }: HuntedPlan): string =>
     `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
@@ -100,6 +105,7 @@ export function huntedSystem(
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
+    ...(properties.length > 0 && { properties }),
     failures: failures.map(({ first, count }) => ({ ...reported(first), count, ...commands(first) })),
     unknown: unknown.map(reported),
     ...(repeats !== null && {
@@ -121,6 +127,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     ...(failures.length === 0
       ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...assertionLines(hunted), ...newsLines(hunted)]
       : []),
+    ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
     ...repeatLines(hunted),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
     ...unknown.flatMap(({ run, sentence: why, directory }) => [
@@ -156,8 +163,8 @@ function untriedLines({ faults, workloads }: Untried): readonly string[] {
   ];
 }
 
-function assertionLines({ assertions }: HuntedSystem): readonly string[] {
-  if (assertions === undefined) return [];
+function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
+  if (assertions === undefined || properties !== undefined) return [];
   const { met, neverTrue } = assertions;
   return [
     `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,

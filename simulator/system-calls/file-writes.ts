@@ -1,11 +1,12 @@
 /** Changes to files. On the disk of a node, each that succeeds is recorded, so that it can be lost. */
-import { constants } from 'node:fs';
+import { constants, readlinkSync } from 'node:fs';
 import { type Arguments, AT_FDCWD, lengthOf, pathAt, spansOf } from '#simulator/tracer';
 import { sectorBytes } from '../disk/file-content.ts';
 import { statusAt } from '../disk/name-journal.ts';
 import { CALL, ERROR, FLAG } from '../linux.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
+import { isAppendOnly } from './append-only.ts';
 import { type Handlers, handlers } from './handlers.ts';
 import { diskOf, sync } from './syncs.ts';
 
@@ -22,7 +23,11 @@ export const fileWriteCalls: Handlers = handlers({
     }),
   ftruncate: (thread, { descriptor, size }) => {
     const file = thread.inspect(descriptor);
-    if (file?.isFile === true && size >= 0) diskOf(thread, file)?.truncate(file, size, () => thread.execute());
+    if (file?.isFile !== true || size < 0) return;
+    const disk = diskOf(thread, file);
+    if (disk) disk.truncate(file, size, () => thread.execute());
+    else if (isAppendOnly(readlinkSync(`/proc/self/fd/${file.copy}`).replace(/^.*(?=\/run\/ballotproof\/run\/)/, '')))
+      thread.answer(0);
   },
   truncate: (thread, { nameAt, size }) => {
     const path = thread.host.root.outside(pathAt(thread.tid, AT_FDCWD, nameAt), true);

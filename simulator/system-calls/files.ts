@@ -14,6 +14,7 @@ import { places } from '../places.ts';
 import type { Thread } from '../processes/thread.ts';
 import { temporaryEntry } from '../roots/machine-root.ts';
 import { isKernelPath } from '../roots/root.ts';
+import { isAppendOnly } from './append-only.ts';
 import { openFifo } from './fifos.ts';
 import { answerMissing, type Handlers, handlers } from './handlers.ts';
 import { lock } from './locks.ts';
@@ -82,7 +83,7 @@ function open(thread: Thread, { folder = AT_FDCWD, nameAt, flags = creatFlags }:
   if (openFifo(thread, path, flags)) return;
   const target = (flags & (constants.O_CREAT | constants.O_TRUNC)) === 0 ? path : root.outside(path, true);
   if (disk?.names.has(target) === true) return openOnDisk(thread, disk, target, flags);
-  if (thread.callName !== 'creat' && isLog(thread, path)) {
+  if (thread.callName !== 'creat' && (isAppendOnly(path) || isLog(thread, path))) {
     // The output is a file, but must behave as a pipe does: `>/dev/stderr` cuts nothing off.
     return void thread.execute({ flags: (flags & ~constants.O_TRUNC) | constants.O_APPEND });
   }

@@ -8,15 +8,17 @@ import { stateVolumes } from './state-volumes.ts';
 
 /**
  * The names of externally defined nodes, and whether a Compose file gives each a volume for its state. Starts nothing.
+ * `services` chooses among those of a Compose file.
  * @throws UsageError, without `secrets`, when they cannot be determined or used
  */
 export async function externalNodeNames(
   source: ExternalNodes,
   secrets: Secrets = {},
+  services: readonly string[] | undefined = source.services,
 ): Promise<Readonly<{ nodes: readonly string[]; hasVolumes: boolean }>> {
   if ('compose' in source) {
     const project = await readProject(source, secrets);
-    const nodes = projectNodes(project, source);
+    const nodes = projectNodes(project, { ...source, ...(services !== undefined && { services }) });
     return { nodes, hasVolumes: nodes.every((node) => stateVolumes(project.file, node).length > 0) };
   }
   const { docker } = await engineOrThrow();

@@ -3,7 +3,6 @@ import type { System } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import { exitText } from '../exit.ts';
 import { healthCheck } from '../images/image-settings.ts';
-import { logTail } from '../log-file.ts';
 import { savedLogTail } from '../node.ts';
 import type { ImageDriver } from './image-driver.ts';
 import type { StartCondition } from './service.ts';
@@ -85,10 +84,10 @@ async function complete(container: SupervisedContainer, signal: AbortSignal): Pr
   if (!('code' in end) || end.code !== 0) return fail(container, exitText(end));
 }
 
-async function fail({ service: { name } }: SupervisedContainer, what: string): Promise<never> {
-  ask('saveLog', name);
+async function fail(container: SupervisedContainer, what: string): Promise<never> {
+  const { name } = container;
   const { log } = nodePlaces(name);
-  const tail = (await logTail(log, 5).catch(() => '')).replaceAll('\n', ' / ');
+  const tail = (await container.logTail()).replaceAll('\n', ' / ');
   throw new UsageError(
     `the service ${name}, on which another depends, ${what}. ${tail === '' ? 'Its log is empty' : `Its log ends with: ${tail}`} (${log})`,
   );

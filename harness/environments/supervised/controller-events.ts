@@ -39,19 +39,18 @@ export class ControllerEvents {
     return new Promise((resolve) => this.#running.set(node, [...(this.#running.get(node) ?? []), resolve]));
   }
 
-  /** Runs a command beside a running node. `exit` null: it was killed after `timeoutMs`. */
+  /** Runs a command beside a running node. `exit` null: it was killed when `stop` aborted. */
   async execute(
     node: string,
     command: Command,
-    timeoutMs: number,
+    stop: AbortSignal,
   ): Promise<Readonly<{ exit: Exit | null; output: string }>> {
     const number = this.#executionCount++;
     const { promise, resolve } = Promise.withResolvers<Exit | null>();
-    const timer = setTimeout(resolve, timeoutMs, null);
+    stop.addEventListener('abort', () => resolve(null), { once: true });
     this.#executions.set(number, resolve);
     ask('execute', node, command, number);
     const exit = await promise;
-    clearTimeout(timer);
     this.#executions.delete(number);
     return { exit, output: ask('endExecution', number) };
   }

@@ -1,7 +1,8 @@
 import { OperatingError } from '#foundation';
-import type { Command, Exit } from '#interfaces';
-import { ask } from '#simulator';
+import type { Command, Exit, RunningService } from '#interfaces';
+import { ask, nodePlaces } from '#simulator';
 import { exitText } from '../exit.ts';
+import { logTail } from '../log-file.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import type { Service, ServiceImage } from './service.ts';
 
@@ -16,12 +17,15 @@ export type Additions = Readonly<{
 const restartMs = { first: 100, last: 60_000, calm: 10_000 } as const;
 
 /** One container in a simulation: its root, its starts, and its restarts by policy. */
-export class SupervisedContainer {
+export class SupervisedContainer implements RunningService {
+  readonly name: string;
+  readonly directory: string;
   readonly service: Service;
   /** The end of its latest start; null: it has never started. */
   exited: Promise<Exit> | null = null;
   /** How it has ended for good; null: it runs, will start again, or has never started. */
   end: Exit | null = null;
+  hasCompleted = false;
   restarts = 0;
   readonly #events: ControllerEvents;
   #additions: Additions;
@@ -31,6 +35,8 @@ export class SupervisedContainer {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(service: Service, events: ControllerEvents) {
+    this.name = service.name;
+    this.directory = nodePlaces(service.name).directory;
     this.service = service;
     this.#events = events;
     this.#additions = { image: service.image, files: {}, variables: {} };
@@ -68,6 +74,7 @@ export class SupervisedContainer {
     ask('start', name, this.#command(words ?? [...entrypoint, ...command]));
     void exited.then((exit) => {
       if (this.exited !== exited) return;
+      this.hasCompleted ||= 'code' in exit && exit.code === 0;
       if (!this.#restartsAfter(exit)) return void (this.end = exit);
       this.#pauseMs =
         performance.now() - startedMs > restartMs.calm || this.restarts === 0
@@ -87,10 +94,35 @@ export class SupervisedContainer {
 
   /** Runs a command in its root, and returns the output. @throws OperatingError unless it ends with status 0 in time */
   async run(words: readonly string[], timeoutMs: number, what: string): Promise<string> {
-    const { exit, output } = await this.#events.execute(this.service.name, this.#command(words), timeoutMs);
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), timeoutMs);
+    const { exit, output } = await this.execute(words, {}, late.signal);
+    clearTimeout(timer);
     if (exit !== null && 'code' in exit && exit.code === 0) return output;
     const how = exit === null ? `did not end within ${timeoutMs / 1000} s` : exitText(exit);
     throw new OperatingError('SCRIPT_FAILED', `${what} ${how}: ${output.trim()}`);
+  }
+
+  execute(
+    words: readonly string[],
+    variables: Readonly<Record<string, string>>,
+    stop: AbortSignal,
+  ): ReturnType<RunningService['execute']> {
+    const command = this.#command(words);
+    return this.#events.execute(this.name, { ...command, env: { ...command.env, ...variables } }, stop);
+  }
+
+  life(): ReturnType<RunningService['life']> {
+    return ask('life', this.name);
+  }
+
+  pathOf(path: string): string {
+    return ask('pathOf', this.name, path);
+  }
+
+  logTail(): Promise<string> {
+    ask('saveLog', this.name);
+    return logTail(nodePlaces(this.name).log, 5).catch(() => '');
   }
 
   #restartsAfter(exit: Exit): boolean {

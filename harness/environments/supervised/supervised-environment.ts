@@ -1,6 +1,6 @@
 import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, RunPlace, System } from '#interfaces';
-import { ask } from '#simulator';
+import { ask, nodePlaces } from '#simulator';
 import { missingForTracer } from '#simulator/tracer/availability';
 import { createAssertionFiles } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
@@ -13,9 +13,12 @@ import type { ControllerEvents } from './controller-events.ts';
 import { ImageDriver } from './image-driver.ts';
 import { namespaces } from './namespaces.ts';
 import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
-import type { PreparedServices } from './service.ts';
+import type { PreparedServices, Service } from './service.ts';
 import { SupervisedContainer } from './supervised-container.ts';
 import { supervisedBadLinks, supervisedInterferences, supervisedLinks } from './supervised-faults.ts';
+
+/** `clients`: the services that are clients of the nodes. */
+type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone'> & Readonly<{ clients?: readonly string[] }>;
 
 /** Node n1 has port 20100, and its named ports follow. Adding 10000, as Redis Cluster does, gives no other node's port. */
 const portsFrom = 20_000;
@@ -64,7 +67,7 @@ export class SupervisedEnvironment implements Environment {
         directory: place.directory,
         ...(ask('isCapturing') && { capture: (message) => ask('captureMessage', message) }),
       });
-      const members =
+      const { clients, ...members }: Members =
         setup === undefined
           ? await imageNodes(system, { events, readyTimeoutMs }, signal)
           : {
@@ -75,7 +78,7 @@ export class SupervisedEnvironment implements Environment {
       ask('beginHistory'); // the cluster starts its clock next
       return {
         ...members,
-        links: router ?? supervisedLinks(),
+        links: router ?? supervisedLinks(clients),
         router,
         listeners: events.listeners,
         interferences: supervisedInterferences,
@@ -93,11 +96,14 @@ async function imageNodes(
   system: System,
   { events, readyTimeoutMs }: Readonly<{ events: ControllerEvents; readyTimeoutMs: number }>,
   signal: AbortSignal,
-): Promise<Pick<ClusterResources, 'drivers' | 'startsFirstAlone'>> {
-  const { container: setup, nodes } = system;
+): Promise<Members> {
+  const { container: setup, nodes, services: hooks } = system;
   invariant(setup !== undefined, 'the plan has checked that the system has a program or an image');
   const { services, upgrade } = ask('prepared') as PreparedServices;
-  const containers = services.map((service) => new SupervisedContainer(service, events));
+  const containers = services.map(
+    (service) =>
+      new SupervisedContainer(withVariables(service, hooks?.prepare(nodePlaces(service.name).directory)), events),
+  );
   const drivers = containers
     .slice(0, nodes.length)
     .map((container) => new ImageDriver({ container, system, setup, upgrade, events }));
@@ -105,9 +111,16 @@ async function imageNodes(
   if ('compose' in setup.image) {
     for (const { files } of drivers) createAssertionFiles(files.assertions);
     await composeUp(containers, signal);
+    if (hooks !== undefined) return { drivers, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }
   return { drivers, startsFirstAlone: setup.startsFirstAlone };
+}
+
+function withVariables(service: Service, variables: Readonly<Record<string, string>> = {}): Service {
+  const { settings } = service.image;
+  const image = { ...service.image, settings: { ...settings, variables: { ...settings.variables, ...variables } } };
+  return { ...service, image };
 }
 
 function portsOf(index: number, names: readonly string[]): SupervisedPorts {

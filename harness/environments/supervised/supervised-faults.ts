@@ -1,19 +1,25 @@
 /** The parts of a cluster that faults act on, as requests to the supervisor. The faults themselves are those of real nodes. */
 import { SystemClock } from '#foundation';
 import type { CuttableLinks, Interferences, NodeCalls } from '#interfaces';
-import type { Link } from '#nemesis';
+import { clientsSender, type Link } from '#nemesis';
 import { ask, type DiskTrouble, nodePlaces } from '#simulator';
 import type { ServerClocks } from '../clock/index.ts';
 import { type FaultyDisk, tryWrite } from '../disk/index.ts';
 import type { PacketLinks, TroubledLinks } from '../links/link-fault.ts';
 import type { ControllerEvents } from './controller-events.ts';
 
-export function supervisedLinks(): CuttableLinks {
+/** `clients`: the services that a cut of the clients hits too. */
+export function supervisedLinks(clients: readonly string[] = []): CuttableLinks {
+  const hostsOf = (end: string): readonly string[] => (end === clientsSender ? [end, ...clients] : [end]);
+  const between = (links: readonly Link[]): readonly Link[] =>
+    links.flatMap((link) =>
+      hostsOf(link.from).flatMap((from) => hostsOf(link.to).flatMap((to) => (from === to ? [] : { from, to }))),
+    );
   const cuts = new Map<object, readonly Link[]>();
   return {
     cut: async (owner, links) => {
-      cuts.set(owner, links);
-      ask('cut', links);
+      cuts.set(owner, between(links));
+      ask('cut', between(links));
     },
     restore: async (owner) => {
       ask('restore', cuts.get(owner) ?? []);
@@ -21,7 +27,10 @@ export function supervisedLinks(): CuttableLinks {
     },
     observe: async (links) => ask('passes', links).map((passes) => (passes ? 'passes' : 'cut')),
     // There is no way past a link.
-    traffic: async (links) => ({ stopped: ask('held', links).reduce((sum, held) => sum + held, 0), bypassed: [] }),
+    traffic: async (links) => ({
+      stopped: ask('held', between(links)).reduce((sum, held) => sum + held, 0),
+      bypassed: [],
+    }),
   };
 }
 

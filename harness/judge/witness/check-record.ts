@@ -32,6 +32,11 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false;
+  if (profile.hasTestCommands === true) {
+    // The commands may ask for a time without faults, which shortens windows or leaves them out.
+    const schedule = plan.schedule.map((step) => ({ ...step, healAfterMs: 0 }));
+    return checkSchedule(ops, { ...plan, schedule }, { isWhole: false });
+  }
   return [
     ...(isPlayed ? [] : checkProcesses(ops, plan)),
     ...(isPlayed ? [] : checkHomes(ops, plan)),

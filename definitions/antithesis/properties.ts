@@ -1,0 +1,37 @@
+import type { Op, SeenAssertion } from '#checker';
+import { isFailedAssertion } from '#checker';
+import type { HarnessRecord, Property } from '#interfaces';
+import { commandOf } from './commands-workload.ts';
+
+/** The commands and the assertions of a run, each with its result. `allowed`: the messages of the assertions that may fail. */
+export function properties(
+  { ops, commands = [], assertions = [] }: HarnessRecord,
+  allowed: readonly string[],
+): readonly Property[] {
+  const starts = Map.groupBy(
+    ops.filter(({ process }) => process !== 'nemesis'),
+    commandOf,
+  );
+  const names = new Set([...commands.map(({ template, name }) => `${template}/${name}`), ...starts.keys()]);
+  const byMessage = Map.groupBy(assertions, ({ message }) => message);
+  return [
+    ...[...names].toSorted().map((name) => ({ kind: 'command', name, result: ofCommand(starts.get(name) ?? []) })),
+    ...[...byMessage.keys()].toSorted().map((name) => {
+      const seen = byMessage.get(name) ?? [];
+      return { kind: seen[0]?.kind ?? '', name, result: ofAssertion(seen, allowed.includes(name)) };
+    }),
+  ];
+}
+
+function ofCommand(ops: readonly Op[]): Property['result'] {
+  if (ops.some(({ type }) => type === 'fail')) return 'failed';
+  return ops.some(({ type }) => type === 'ok') ? 'passed' : 'never reached';
+}
+
+/** An assertion that need not be reached passes unless it fails. A `sometimes` is reached when it is true. */
+function ofAssertion(seen: readonly SeenAssertion[], isAllowed: boolean): Property['result'] {
+  if (seen.some(isFailedAssertion)) return isAllowed ? 'failed, but allowed' : 'failed';
+  const isMet = ({ kind, result, mustHit }: SeenAssertion): boolean =>
+    kind === 'sometimes' ? result === 'true' : result !== 'declared' || !mustHit;
+  return seen.some(isMet) ? 'passed' : 'never reached';
+}

@@ -1,0 +1,135 @@
+import { statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { UsageError } from '#foundation';
+import { externalNodeNames } from '#harness/environments';
+import { type OptionHelp, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
+import type { SystemDefinition } from '../definition.ts';
+import { externalNodes } from '../nodes/defined-system.ts';
+import type { PlannedDefinition } from '../planned-definition.ts';
+import { type DefinedRunPlan, type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
+import { commandsWorkload } from './commands-workload.ts';
+import { survey, surveyServices } from './survey.ts';
+import { testSetUp } from './test-set-up.ts';
+
+/** The options that choose a set-up. */
+export type SetUpOptions = Readonly<{ antithesis: string; services?: string; allowAssertion?: readonly string[] }>;
+
+export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
+  antithesis: {
+    group: 'System',
+    flag: '--antithesis <folder>',
+    help: 'simulate an Antithesis set-up: the folder with its Compose file, or that file',
+  },
+  services: {
+    group: 'System',
+    flag: '--services <names>',
+    help: 'services of the set-up that get faults, with commas (default: all but jobs and those with test commands)',
+  },
+  allowAssertion: {
+    group: 'System',
+    flag: '--allow-assertion <message>',
+    help: 'an assertion of the set-up that may fail; can be given several times',
+    isRepeated: true,
+  },
+};
+
+type SetUpSystem = TestedSystem<DefinitionOptions, Readonly<{ system: PlannedDefinition }>>;
+type SetUp = Readonly<{ source: string; definition: SystemDefinition; controller: URL; nodes: readonly string[] }>;
+
+/** `environment`: the simulator. `say` gets the choice of the nodes. */
+export type SetUpPlace = Readonly<{ controller: URL; environment: string; store: string; say: (line: string) => void }>;
+
+const fileNames = ['docker-compose.yaml', 'docker-compose.yml', 'compose.yaml', 'compose.yml'];
+
+/** The system of an Antithesis set-up. Without `services` it is started once, to choose its nodes. @throws UsageError */
+export async function loadSetUp(options: SetUpOptions, place: SetUpPlace): Promise<TestedSystem> {
+  const { controller, environment } = place;
+  refuseRealNodes(environment);
+  const source = composeFileOf(options.antithesis);
+  const definition = definitionOf(source, options.allowAssertion ?? []);
+  const setUp = { source, definition, controller };
+  const names = options.services?.split(',').map((name) => name.trim()) ?? (await chooseNodes(setUp, place));
+  const found = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [...new Set(names)]);
+  return setUpSystem({ ...setUp, ...found });
+}
+
+/** The system of a planned run of a set-up, whose Compose file is now at `source`. Starts nothing. @throws UsageError */
+export function plannedSetUp({ system, nodes }: DefinedRunPlan, source: string, controller: URL): SetUpSystem {
+  const file = composeFileOf(source);
+  return setUpSystem({
+    source: file,
+    definition: definitionOf(file, system.allowedAssertions ?? []),
+    controller,
+    nodes,
+  });
+}
+
+/** The work of the simulated controller for the plan of a set-up. */
+export function workOfSetUp(plan: DefinedRunPlan): typeof testSetUp {
+  return 'isSurvey' in plan ? surveyServices : testSetUp;
+}
+
+function definitionOf(source: string, allowedAssertions: readonly string[]): SystemDefinition {
+  return {
+    nodes: 1,
+    compose: resolve(source),
+    allowedAssertions,
+    load: { rate: '2', concurrency: '4' },
+    // The service kills nodes only on request, so a set-up need not survive that.
+    hunt: { without: ['kill', 'restart'] },
+    ready: async () => true,
+    customWorkloads: { commands: commandsWorkload },
+    workloads: { commands: () => ({ perform: async () => null }) },
+  };
+}
+
+function setUpSystem(setUp: SetUp & Readonly<{ hasVolumes?: boolean }>): SetUpSystem {
+  const tested = testedDefinition({ name: 'the set-up', ...setUp });
+  return {
+    ...tested,
+    usualPreset: 'commands',
+    hunt: { ...tested.hunt, keepsLoad: true },
+    runsIn: (environment) => traitsOf(environment).isVirtual,
+    plan: (given, preset) => {
+      refuseRealNodes(given.environment);
+      const planned = tested.plan(given, preset);
+      return {
+        ...planned,
+        own: { system: { ...planned.own.system, isSetUp: true } },
+        defaults: { ...planned.defaults, nemesis: 'partition,pause' },
+        noClientAdvice: () => 'Its test commands are the workload, so name no other.',
+      };
+    },
+  };
+}
+
+async function chooseNodes(setUp: Omit<SetUp, 'nodes'>, place: SetUpPlace): Promise<readonly string[]> {
+  const { environment, store, say } = place;
+  say('starting the set-up once, to find its test commands and jobs; --services skips this');
+  const system = setUpSystem({ ...setUp, nodes: ['any'] });
+  const plan = prepareRun(undefined, { environment, nemesis: 'none', seed: '0' }, system);
+  const { lasting, holders } = await survey(system.open(plan), store);
+  const servers = lasting.filter((name) => !holders.includes(name));
+  if (lasting.length === 0)
+    throw new UsageError(`${setUp.source}: all services end by themselves. Keep those with test commands running.`);
+  say(
+    servers.length > 0
+      ? `faults hit ${servers.join(', ')}, and spare the test commands in ${holders.join(', ')}`
+      : `faults hit ${lasting.join(', ')}, because no service is without test commands`,
+  );
+  return servers.length > 0 ? servers : lasting;
+}
+
+function composeFileOf(path: string): string {
+  const isFile = (one: string): boolean => statSync(one, { throwIfNoEntry: false })?.isFile() === true;
+  const file = isFile(path) ? path : fileNames.map((name) => join(path, name)).find(isFile);
+  if (file !== undefined) return file;
+  throw new UsageError(
+    `--antithesis ${path}: there is no Compose file. Name the folder with docker-compose.yaml, or the file itself.`,
+  );
+}
+
+function refuseRealNodes(environment: string): void {
+  if (traitsOf(environment).isVirtual) return;
+  throw new UsageError(`--environment ${environment}: an Antithesis set-up runs only in the simulator; leave it out.`);
+}

@@ -1,0 +1,68 @@
+import { readdirSync, statSync } from 'node:fs';
+import { orElse, UsageError } from '#foundation';
+import type { RunningService } from '#interfaces';
+
+const prefixes = [
+  'first',
+  'parallel_driver',
+  'serial_driver',
+  'singleton_driver',
+  'anytime',
+  'eventually',
+  'finally',
+] as const;
+
+export type Prefix = (typeof prefixes)[number];
+
+/** An executable of a test template. `path` is in its service. */
+export type TestCommand = Readonly<{
+  service: RunningService;
+  template: string;
+  name: string;
+  prefix: Prefix;
+  path: string;
+}>;
+
+export const templatesFolder = '/opt/antithesis/test/v1';
+
+/** The test commands in the files that the services have now. @throws UsageError unless a template can run */
+export function testCommands(services: readonly RunningService[]): readonly TestCommand[] {
+  const commands = services.flatMap((service) =>
+    namesIn(service, templatesFolder)
+      .filter((template) => !template.startsWith('helper_'))
+      .flatMap((template) => commandsOf(service, template)),
+  );
+  if (commands.some(isLoad)) return commands;
+  throw new UsageError(
+    commands.length === 0
+      ? `no service has a test command. Put one into ${templatesFolder}/NAME/ of an image or a volume, such as parallel_driver_write.`
+      : `no test template has a driver or an anytime_ command. Add one to ${templatesFolder}/${commands[0]?.template}/.`,
+  );
+}
+
+export function isDriver({ prefix }: TestCommand): boolean {
+  return prefix.endsWith('_driver');
+}
+
+/** Whether the command runs during faults. */
+export function isLoad(command: TestCommand): boolean {
+  return isDriver(command) || command.prefix === 'anytime';
+}
+
+function commandsOf(service: RunningService, template: string): readonly TestCommand[] {
+  return namesIn(service, `${templatesFolder}/${template}`).flatMap((name) => {
+    const path = `${templatesFolder}/${template}/${name}`;
+    const prefix = prefixes.find((one) => name.startsWith(`${one}_`));
+    if (prefix === undefined) return [];
+    const status = statSync(service.pathOf(path), { throwIfNoEntry: false });
+    if (status?.isDirectory() === true) return [];
+    if (status !== undefined && (status.mode & 0o111) !== 0) return { service, template, name, prefix, path };
+    throw new UsageError(
+      `the test command ${path} of ${service.name} is not executable. Use "chmod +x", or give it the prefix helper_.`,
+    );
+  });
+}
+
+function namesIn(service: RunningService, folder: string): readonly string[] {
+  return orElse(() => readdirSync(service.pathOf(folder)), []).toSorted();
+}

@@ -1,0 +1,113 @@
+import { seededRng } from '#foundation';
+import { exitText, NodeListeners } from '#harness/environments';
+import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
+import { type RunExecution, startCluster } from '#harness/runner';
+import type { Cluster, FaultInjector, Recorder, RunningService, UnexpectedExit } from '#interfaces';
+import { performDense, performSchedule } from '#nemesis';
+import { CommandRuns } from './command-runs.ts';
+import { runTemplate } from './run-template.ts';
+import { hasFailed, SetUpServices } from './set-up-services.ts';
+
+const readyTimeoutMs = 20_000;
+
+/** The work of the simulated controller for a set-up. It is that of any run, with test commands in place of clients. */
+export async function testSetUp(run: StoredRun, execution: RunExecution): Promise<void> {
+  const { plan, stop: signal, observe } = execution;
+  const { directory } = run.files;
+  using services = new SetUpServices();
+  observe({ kind: 'phase', phase: 'start' });
+  await using started = await startSetUp(run, execution, services);
+  const cluster = withJobs(started, services);
+  const { clock } = cluster;
+  using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true);
+
+  observe({ kind: 'phase', phase: 'workload' });
+  // Dense faults wait for acknowledged writes. Here the success of a command counts as one.
+  const writes = new NodeListeners();
+  const rng = seededRng(plan.seed);
+  const writers = rng.fork('writers');
+  const onSuccess = (): void => writes.emit({ kind: 'write', node: writers.pick(plan.nodes) });
+  const runs = new CommandRuns({ recorder, output: services.output, directory, onSuccess });
+  const performFaults = (): Promise<void> => perform(execution, { cluster, recorder, writes, services });
+  const over = new AbortController();
+  const serving = services.stopFaults.serve(clock, over.signal);
+  await runTemplate(services.commands, { plan, runs, performFaults, clock, rng: rng.fork('commands'), signal });
+  over.abort();
+  await serving;
+
+  // The stop of the nodes is no part of the test, so what it does to other services does not count.
+  observe({ kind: 'phase', phase: 'collect' });
+  const spared = services.all.filter(({ name }) => !plan.nodes.includes(name));
+  const unexpectedExits = [...cluster.unexpectedExits(), ...(await Promise.all(spared.filter(hasFailed).map(exitOf)))];
+  const assertions = services.output.assertions();
+  const mishaps = started.mishaps?.() ?? [];
+  writeJson(run.files.observations, {
+    version: 1,
+    isInterrupted: signal.aborted,
+    steps: null,
+    final: { wanted: 0, waitedMs: 0 },
+    notReady: null,
+    digests: null,
+    alarms: [],
+    records: { assertions },
+    commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
+    unexpectedExits,
+    ...(mishaps.length > 0 && { mishaps }),
+    recorderLagP99Ms: 0,
+    hostClockMovedMs: 0,
+    collected: relativeTo(directory, await started.collect(execution.abandon)),
+  } satisfies RunObservations);
+}
+
+/** Resolves when the set-up is complete. A node is ready whenever it runs. @throws UsageError */
+export function startSetUp(run: StoredRun, execution: RunExecution, services: SetUpServices): Promise<Cluster> {
+  const isReady = async ({ node }: Readonly<{ node: string }>): Promise<boolean> =>
+    services.all.find(({ name }) => name === node)?.life()?.isPaused === false;
+  const { prepare: _ofFirstNode, ...system } = execution.system;
+  return startCluster(run, { ...execution, system: { ...system, services, isReady } }, execution.stop);
+}
+
+type FaultParts = Readonly<{ cluster: Cluster; recorder: Recorder; writes: NodeListeners; services: SetUpServices }>;
+
+function perform({ plan, stop: signal }: RunExecution, { writes, services, ...parts }: FaultParts): Promise<void> {
+  const { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs } = plan;
+  const performance = { ...parts, schedule, signal, calm: services.stopFaults.calm };
+  if (when === undefined) return performSchedule(performance);
+  const dense = { writes: writes.listen, intervalMs, timeLimitMs, probeMs: 1, readyTimeoutMs };
+  return performDense({ ...performance, ...dense, givesUpOnRenames: when === 'any' });
+}
+
+/** A node that exits with status 0 is a job that has done its work. That is no crash, and later faults leave it out. */
+function withJobs(cluster: Cluster, services: SetUpServices): Cluster {
+  const isDone = (node: string): boolean =>
+    services.all.some((one) => one.name === node && one.end !== null && !hasFailed(one));
+  const faults: FaultInjector = {
+    healAll: (signal) => cluster.faults.healAll(signal),
+    inject: async (fault, signal, how) => {
+      if (!('nodes' in fault) || !fault.nodes.some(isDone)) return cluster.faults.inject(fault, signal, how);
+      const nodes = fault.nodes.filter((node) => !isDone(node));
+      if (nodes.length > 0) return cluster.faults.inject({ ...fault, nodes }, signal, how);
+      const idle = { effective: true, healed: true, isIdle: true, evidence: `${fault.nodes.join(', ')} had ended` };
+      return { fault, probe: async () => idle, heal: async () => undefined };
+    },
+  };
+  const { nodes, clock, listen } = cluster;
+  return {
+    nodes,
+    clock,
+    ...(listen !== undefined && { listen }),
+    faults: services.stopFaults.watching(faults),
+    connect: (node) => cluster.connect(node),
+    status: async () => null,
+    digest: async () => null,
+    ready: (timeoutMs, signal) => cluster.ready(timeoutMs, signal),
+    unexpectedExits: () => cluster.unexpectedExits().filter(({ exit }) => !(exit && 'code' in exit && exit.code === 0)),
+    collect: (signal) => cluster.collect(signal),
+    [Symbol.asyncDispose]: async () => undefined,
+  };
+}
+
+async function exitOf(service: RunningService): Promise<Omit<UnexpectedExit, 'atNs'>> {
+  const exit = service.end ?? { code: 0 };
+  return { node: service.name, exit, status: exitText(exit), logTail: await service.logTail() };
+}

@@ -1,0 +1,32 @@
+import type { Exit } from './cluster.ts';
+
+/** A service of a simulated Compose file, whether or not it is a node. */
+export interface RunningService {
+  readonly name: string;
+  /** Its directory in the run. It sees the same path. */
+  readonly directory: string;
+  /** How it has ended without a restart by its policy; null: it runs, will start again, or has never started. */
+  readonly end: Exit | null;
+  /** Whether it has ever exited with status 0. */
+  readonly hasCompleted: boolean;
+  /** `start` counts its starts. Null: it is down. */
+  life(): Readonly<{ start: number; isPaused: boolean }> | null;
+  /** The path at which the controller finds one of its files. */
+  pathOf(path: string): string;
+  /** The last lines of its log. */
+  logTail(): Promise<string>;
+  /** Runs a program with the variables, the user and the folder of the service. `exit` null: `stop` has killed it. */
+  execute(
+    words: readonly string[],
+    variables: Readonly<Record<string, string>>,
+    stop: AbortSignal,
+  ): Promise<Readonly<{ exit: Exit | null; output: string }>>;
+}
+
+/** For a Compose file whose services bring their own clients. */
+export interface ServiceHooks {
+  /** Called before the first start of each service. The result replaces variables of the service. */
+  prepare(directory: string): Readonly<Record<string, string>>;
+  /** Replaces the wait for the nodes. Returns the services that `partition:clients` cuts off. @throws UsageError */
+  settle(services: readonly RunningService[], signal: AbortSignal): Promise<readonly string[]>;
+}
