@@ -13,16 +13,16 @@ export type SystemChoice = Partial<SetUpOptions> & Readonly<{ system?: string }>
 export function chosenSystem(
   options: SystemChoice & Readonly<{ environment?: string; store: string }>,
 ): Promise<TestedSystem> {
-  const { system, antithesis, services, allowAssertion, environment = '', store } = options;
+  const { system, antithesis, services, allow, environment = '', store } = options;
   if (antithesis !== undefined) return loadSetUp({ ...options, antithesis }, { controller, environment, store, say });
-  if (services === undefined && allowAssertion === undefined) return loadSystem(system);
-  const [flag, key] = services === undefined ? ['allow-assertion', 'allowedAssertions'] : ['services', 'services'];
+  if (services === undefined && allow === undefined) return loadSystem(system);
+  const [flag, key] = services === undefined ? ['allow', 'allowedAssertions'] : ['services', 'services'];
   throw new UsageError(`--${flag} needs --antithesis. A definition has the key "${key}" instead.`);
 }
 
 /** The other options. */
 export function withoutChoice<Options extends SystemChoice>(options: Options): Omit<Options, keyof SystemChoice> {
-  const { system: _system, antithesis: _setUp, services: _services, allowAssertion: _allowed, ...others } = options;
+  const { system: _system, antithesis: _setUp, services: _services, allow: _allowed, ...others } = options;
   return others;
 }
 

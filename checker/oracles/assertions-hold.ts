@@ -11,7 +11,7 @@ export function assertionsHold({ assertions = [], allowedAssertions = [] }: RunR
     .map((message) => violation(message, failed.get(message) ?? []));
   if (violations.length > 0) return violations;
   const reached = new Set(assertions.flatMap(({ result, message }) => (result === 'declared' ? [] : message)));
-  const except = messages.length === 0 ? '' : `, except those that "allowedAssertions" excuses: ${quoted(messages)}`;
+  const except = messages.length === 0 ? '' : `, except those that are allowed to: ${quoted(messages)}`;
   return [held('assertions', `The nodes reached ${counted(reached.size, 'assertion')}. None failed${except}.`)];
 }
 

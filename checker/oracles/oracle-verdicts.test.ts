@@ -167,7 +167,7 @@ describe('assertions', () => {
   test('a definition excuses only the messages that it lists', () => {
     const allowedAssertions = ['disk error'];
     expect(judged({ allowedAssertions, ...written(line('disk error', 'always')) })).toMatch(
-      /^valid .*excuses: "disk error"/,
+      /^valid .*allowed to: "disk error"/,
     );
     expect(judged({ allowedAssertions, ...written(line('disk error twice', 'always')) })).toMatch(/^invalid/);
   });

@@ -5,24 +5,27 @@ import type { WorkloadDefinition } from '#interfaces';
 /** The value of an operation, whose `f` is the name of the command. `output`: a file of the run. `status`: a number, or a signal. */
 export type CommandValue = Readonly<{ template: string; output: string; status?: number | string }>;
 
-/** The starts of test commands as a workload. None may fail. */
-export const commandsWorkload: WorkloadDefinition = {
-  next: () => {
-    invariant(false, 'the template of a set-up chooses its commands');
-  },
-  check: (history) => {
-    const failures = history.filter(({ type }) => type === 'fail');
-    return [...Map.groupBy(failures, commandOf)].map(([command, [first, ...more]]) => {
-      const { node, error, timeNs, value } = first as Op;
-      const again = more.length === 0 ? '' : `, and failed ${counted(more.length, 'more time')}`;
-      return `${command} failed in ${node} at ${(timeNs / 1e9).toFixed(1)} s${again}: it ${error} (${(value as CommandValue).output})`;
-    });
-  },
-  plant: (history) => {
-    const ok = history.find(({ type }) => type === 'ok');
-    return ok === undefined ? null : history.map((op) => (op === ok ? { ...op, type: 'fail' } : op));
-  },
-};
+/** The starts of test commands as a workload. None may fail, except those that `allowed` names. */
+export function commandsWorkload(allowed: readonly string[]): WorkloadDefinition {
+  return {
+    next: () => {
+      invariant(false, 'the template of a set-up chooses its commands');
+    },
+    check: (history) => {
+      const failures = history.filter((op) => op.type === 'fail' && !allowed.includes(commandOf(op)));
+      return [...Map.groupBy(failures, commandOf)].map(([command, [first, ...more]]) => {
+        const { node, error, timeNs, value } = first as Op;
+        const again = more.length === 0 ? '' : `, and failed ${counted(more.length, 'more time')}`;
+        return `${command} failed in ${node} at ${(timeNs / 1e9).toFixed(1)} s${again}: it ${error} (${(value as CommandValue).output})`;
+      });
+    },
+    plant: (history) => {
+      const ok = history.find(({ type }) => type === 'ok');
+      const value: CommandValue = { template: 'planted', output: '' };
+      return ok === undefined ? null : history.map((op) => (op === ok ? { ...op, type: 'fail', value } : op));
+    },
+  };
+}
 
 /** For example `main/parallel_driver_write`. */
 export function commandOf({ f, value }: Op): string {

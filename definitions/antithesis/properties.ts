@@ -3,7 +3,7 @@ import { isFailedAssertion } from '#checker';
 import type { HarnessRecord, Property } from '#interfaces';
 import { commandOf } from './commands-workload.ts';
 
-/** The commands and the assertions of a run, each with its result. `allowed`: the messages of the assertions that may fail. */
+/** The commands and the assertions of a run, each with its result. `allowed`: the names of those that may fail. */
 export function properties(
   { ops, commands = [], assertions = [] }: HarnessRecord,
   allowed: readonly string[],
@@ -14,13 +14,16 @@ export function properties(
   );
   const names = new Set([...commands.map(({ template, name }) => `${template}/${name}`), ...starts.keys()]);
   const byMessage = Map.groupBy(assertions, ({ message }) => message);
-  return [
+  const all: readonly Property[] = [
     ...[...names].toSorted().map((name) => ({ kind: 'command', name, result: ofCommand(starts.get(name) ?? []) })),
     ...[...byMessage.keys()].toSorted().map((name) => {
       const seen = byMessage.get(name) ?? [];
-      return { kind: seen[0]?.kind ?? '', name, result: ofAssertion(seen, allowed.includes(name)) };
+      return { kind: seen[0]?.kind ?? '', name, result: ofAssertion(seen) };
     }),
   ];
+  return all.map((one) =>
+    one.result === 'failed' && allowed.includes(one.name) ? { ...one, result: 'failed, but allowed' } : one,
+  );
 }
 
 function ofCommand(ops: readonly Op[]): Property['result'] {
@@ -29,8 +32,8 @@ function ofCommand(ops: readonly Op[]): Property['result'] {
 }
 
 /** An assertion that need not be reached passes unless it fails. A `sometimes` is reached when it is true. */
-function ofAssertion(seen: readonly SeenAssertion[], isAllowed: boolean): Property['result'] {
-  if (seen.some(isFailedAssertion)) return isAllowed ? 'failed, but allowed' : 'failed';
+function ofAssertion(seen: readonly SeenAssertion[]): Property['result'] {
+  if (seen.some(isFailedAssertion)) return 'failed';
   const isMet = ({ kind, result, mustHit }: SeenAssertion): boolean =>
     kind === 'sometimes' ? result === 'true' : result !== 'declared' || !mustHit;
   return seen.some(isMet) ? 'passed' : 'never reached';

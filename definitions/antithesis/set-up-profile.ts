@@ -14,9 +14,9 @@ export function setUpProfile({ system, nodes }: AuditedPlan, defined: SystemProf
     options: [
       ['antithesis', source],
       ['services', nodes.join(',')],
-      ...allowedAssertions.map((message): GivenOption => ['allow-assertion', message]),
+      ...allowedAssertions.map((property): GivenOption => ['allow', property]),
     ],
-    customWorkloads: async () => ({ commands: commandsWorkload }),
+    customWorkloads: async () => ({ commands: commandsWorkload(allowedAssertions) }),
     audit: async (files, record) => {
       const audit = await defined.audit(files, record);
       const all = properties(record, allowedAssertions);

@@ -12,7 +12,7 @@ import { survey, surveyServices } from './survey.ts';
 import { testSetUp } from './test-set-up.ts';
 
 /** The options that choose a set-up. */
-export type SetUpOptions = Readonly<{ antithesis: string; services?: string; allowAssertion?: readonly string[] }>;
+export type SetUpOptions = Readonly<{ antithesis: string; services?: string; allow?: readonly string[] }>;
 
 export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
   antithesis: {
@@ -25,10 +25,10 @@ export const setUpOptions: Readonly<Record<keyof SetUpOptions, OptionHelp>> = {
     flag: '--services <names>',
     help: 'services of the set-up that get faults, with commas (default: all but jobs and those with test commands)',
   },
-  allowAssertion: {
+  allow: {
     group: 'System',
-    flag: '--allow-assertion <message>',
-    help: 'an assertion of the set-up that may fail; can be given several times',
+    flag: '--allow <property>',
+    help: 'an assertion or test command of the set-up that may fail, as the report names it; can be given several times',
     isRepeated: true,
   },
 };
@@ -46,7 +46,7 @@ export async function loadSetUp(options: SetUpOptions, place: SetUpPlace): Promi
   const { controller, environment } = place;
   refuseRealNodes(environment);
   const source = composeFileOf(options.antithesis);
-  const definition = definitionOf(source, options.allowAssertion ?? []);
+  const definition = definitionOf(source, options.allow ?? []);
   const setUp = { source, definition, controller };
   const names = options.services?.split(',').map((name) => name.trim()) ?? (await chooseNodes(setUp, place));
   const found = await externalNodeNames(externalNodes(definition) ?? { compose: [] }, {}, [...new Set(names)]);
@@ -78,7 +78,7 @@ function definitionOf(source: string, allowedAssertions: readonly string[]): Sys
     // The service kills nodes only on request, so a set-up need not survive that.
     hunt: { without: ['kill', 'restart'] },
     ready: async () => true,
-    customWorkloads: { commands: commandsWorkload },
+    customWorkloads: { commands: commandsWorkload(allowedAssertions) },
     workloads: { commands: () => ({ perform: async () => null }) },
   };
 }

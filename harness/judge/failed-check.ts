@@ -9,6 +9,8 @@ export function failedCheck({
   findings,
   facts,
 }: Readonly<{ findings: readonly RuleResult[]; facts: RunFacts }>): string {
+  const command = facts.properties?.find(({ kind, result }) => kind === 'command' && result === 'failed');
+  if (command !== undefined) return `command [${command.name}]`;
   const rejecting = facts.verdicts.find(({ verdict }) => verdict.kind === 'invalid');
   if (rejecting !== undefined) return rejecting.checker;
   const [alarm] = facts.alarms;
