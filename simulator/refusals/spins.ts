@@ -28,6 +28,8 @@ const forkGapNs = MS;
 const spinNs = SECOND;
 /** A thread that has waited in loops for `afterNs` sleeps in each round, for a part of that time. */
 const preemption = { afterNs: 100 * MS, part: 1 / 100, lastNs: 4 * MS } as const;
+/** The busyness of a thread that has made a thousand polls without a timeout, and has never waited. */
+const pollingBusyness = 100_000;
 /** After the last SIGTERM, time has to pass before the watchdog ends the node, because its moment would not repeat. */
 const lastPreemption = { afterNs: 2 * MS, part: 1 / 4, lastNs: 100 * MS } as const;
 
@@ -37,6 +39,7 @@ const lastPreemption = { afterNs: 2 * MS, part: 1 / 4, lastNs: 100 * MS } as con
  */
 export class Spins {
   readonly #forks = new WeakMap<Thread, Readonly<{ rounds: number; atNs: number }>>();
+  readonly #hastyPolls = new WeakMap<Thread, Readonly<{ rounds: number; calls: number }>>();
   readonly #shares = new Map<Thread, number>();
   #sinceNs = 0;
   #spunNs = 0;
@@ -56,6 +59,15 @@ export class Spins {
     const rounds = last !== undefined && atNs - last.atNs < forkGapNs ? last.rounds + 1 : 1;
     this.#forks.set(thread, { rounds, atNs });
     return this.#add(thread, forking, rounds);
+  }
+
+  /** At each poll without a timeout. Returns how long it may wait for a descriptor: twice as long with each round in which nothing else happens. */
+  noteHastyPoll(thread: Thread): number {
+    if (thread.busyness < pollingBusyness || !thread.host.isNode) return 0;
+    const [last, { calls }] = [this.#hastyPolls.get(thread), thread.process];
+    const rounds = last?.calls === calls - 1 ? last.rounds + 1 : 0;
+    this.#hastyPolls.set(thread, { rounds, calls });
+    return rounds === 0 ? 0 : Math.min(preemption.lastNs, 100 * US * 2 ** rounds);
   }
 
   /** At each `rdtsc`. @throws Refusal */

@@ -39,10 +39,7 @@ export const pollCalls: Handlers = handlers({
 
 function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPause, clear, left }: Poll): void {
   const { host } = thread;
-  if (timeoutNs === 0) {
-    thread.busyness += host.isNode ? hastiness.ofNode : hastiness.ofClient;
-    return;
-  }
+  if (timeoutNs === 0) return pollHastily(thread, list);
   const watched = list();
   if (watched.some(({ descriptor }) => descriptor < 0)) return; // the kernel reports it
   const deadline = timeoutNs === null ? null : deadlineOf(thread, timeoutNs);
@@ -68,6 +65,19 @@ function poll(thread: Thread, { watched: list, timeoutNs, maskAt = 0, endsAtPaus
     // Only the kernel can run the handler with the mask of the call.
     onSignal: mask === null ? interrupt : runInKernel,
   });
+}
+
+/** The kernel runs a poll without a timeout. A thread that does nothing else is preempted first, until a descriptor is ready. */
+function pollHastily(thread: Thread, list: Poll['watched']): void {
+  const { host, world } = thread;
+  thread.busyness += host.isNode ? hastiness.ofNode : hastiness.ofClient;
+  const sleepNs = world.spins.noteHastyPoll(thread);
+  const watched = sleepNs === 0 ? null : list();
+  if (watched === null || watched.some(({ descriptor }) => descriptor < 0)) return;
+  const { busyness } = thread;
+  const goOn = (): void => void (thread.busyness = busyness); // it has not chosen to wait
+  const isReady = (): boolean => host.watchers.isReady(watched);
+  thread.waitUntil({ watched, isReady, deadline: host.clock.after(sleepNs), onReady: goOn, onTimeout: goOn });
 }
 
 function deadlineOf({ host, process }: Thread, timeoutNs: number): Deadline {

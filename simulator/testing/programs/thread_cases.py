@@ -1,5 +1,6 @@
 """Threads and futexes."""
 import mmap
+import select
 from bed import *
 
 EXIT, FUTEX = 60, 202
@@ -130,6 +131,17 @@ def test_a_long_busy_wait_is_preempted():
         with takes(1.5):
             while not ended:
                 look()
+
+
+@simulated
+def test_a_loop_of_polls_waits_for_its_descriptor():
+    (source, sink), rounds = os.pipe(), 0
+    later(2, os.write, sink, b'x')
+    began = time.monotonic()
+    while not select.select([source], [], [], 0)[0]:
+        rounds += 1
+    near(time.monotonic() - began, 2, 0.002)
+    near(rounds, 1500, 100)
 
 
 def machine_code(text):
