@@ -91,6 +91,8 @@ export type SystemProfile = Readonly<{
   ): SystemDrawing | null;
   /** A script that is played to steered nodes before the workload, with its number of operations; absent: there is none. */
   script?: Readonly<{ operations: number; perform(stage: PlayStage): Promise<readonly StepOutcome[]> }>;
+  /** For a system without a definition: the shell command of its nodes, which names the variables that they inherit. */
+  nodeCommand?(): string;
   /** As in `System`. */
   hidesClocks?: boolean;
   /** The environment `sim`; absent: the system cannot be simulated. */

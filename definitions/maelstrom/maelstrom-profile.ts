@@ -3,7 +3,7 @@ import { traitsOf } from '#harness/plan';
 import type { AuditFinding, NamedVerdict, SystemAudit, SystemProfile } from '#interfaces';
 import type { DefinedRunPlan } from '../tested-definition.ts';
 import { maelstromSettings } from './maelstrom-settings.ts';
-import { programOf } from './node-program.ts';
+import { nodeCommand, programOf } from './node-program.ts';
 import { type MessageCounts, storedCounts } from './traffic.ts';
 
 const quantiles = [0, 0.5, 0.95, 0.99, 1];
@@ -17,6 +17,7 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
   const { isVirtual } = traitsOf(plan.environment);
   return {
     ...defined,
+    nodeCommand: () => nodeCommand(programOf(source), args, '.'),
     ...(typed !== undefined && {
       command: {
         name: ['maelstrom', 'test'],
@@ -41,7 +42,7 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
       const latencies = ['broadcast', 'g-set'].includes(plan.workload) ? stableLatencies(operations) : [];
       return {
         ...audit,
-        ...figures(counts, operations.length, latencies),
+        ...figures(counts, operations.length, { latencies, isVirtual }),
         verdicts: availability === 0 ? [] : [availabilityVerdict(operations, availability)],
         findings: unservedRequests(operations),
         isLenient: true,
@@ -89,7 +90,11 @@ function unservedRequests(operations: readonly Operation[]): readonly AuditFindi
 }
 
 /** `latencies`: ascending. */
-function figures(counts: MessageCounts | null, operations: number, latencies: readonly number[]): Partial<SystemAudit> {
+function figures(
+  counts: MessageCounts | null,
+  operations: number,
+  { latencies, isVirtual }: Readonly<{ latencies: readonly number[]; isVirtual: boolean }>,
+): Partial<SystemAudit> {
   if (counts === null) return {};
   const { clients, servers } = counts;
   const all = {
@@ -118,10 +123,12 @@ function figures(counts: MessageCounts | null, operations: number, latencies: re
           Number(one.perOperation.toFixed(2)),
         ]),
       ],
-      notes:
-        stable.length === 0
+      notes: [
+        ...(stable.length === 0
           ? []
-          : [`Stable latencies: ${stable.map(([quantile, ms]) => `${label(quantile)} ${ms} ms`).join(', ')}.`],
+          : [`Stable latencies: ${stable.map(([quantile, ms]) => `${label(quantile)} ${ms} ms`).join(', ')}.`]),
+        ...(isVirtual ? ['For a diagram, use "replay --messages" on the files of this run.'] : []),
+      ],
     },
     facts: {
       messages: Object.fromEntries(groups),

@@ -3,7 +3,8 @@ import { resolve } from 'node:path';
 import { orElse, scriptQuoted, UsageError } from '#foundation';
 
 const prefix = 'maelstrom:';
-const scriptBytesMax = 65_536;
+/** A seed must not depend on these variables, which differ between terminals. */
+const ofSessions = /^(?:(?:OLD)?PWD|SHLVL|SHELL|\w*TERM\w*|COLUMNS|LINES|HOSTNAME|LOGNAME|(?:SSH|XDG)_\w+)$/;
 
 /** Whether a value of `--system` names a node for Maelstrom, as `maelstrom:./node.py` does. */
 export function isMaelstromSource(source: string): boolean {
@@ -30,9 +31,16 @@ export function requireExecutable(program: string): void {
     throw new UsageError(`--bin ${program}: the file is not executable. Run "chmod +x" on it.`);
 }
 
-/** The shell command of a node. A simulated one sees only those temporary files that its command names, so it names those of a wrapper script. */
+/**
+ * The shell command of a node. A simulated one gets only the temporary files and the variables that its command names. So a comment names
+ * the files of a wrapper script, and the variables whose names are in the program.
+ */
 export function nodeCommand(program: string, args: readonly string[], folder: string): string {
-  const text = orElse(() => (statSync(program).size < scriptBytesMax ? readFileSync(program, 'latin1') : ''), '');
-  const named = text.startsWith('#!') ? (text.match(/(?:\/var)?\/tmp\/[\w.-]+/g) ?? []) : [];
+  const text = orElse(() => readFileSync(program, 'latin1'), '');
+  const files = text.startsWith('#!') ? (text.match(/(?:\/var)?\/tmp\/[\w.-]+/g) ?? []) : [];
+  const variables = Object.keys(process.env).filter(
+    (name) => /^\w{3,}$/.test(name) && !ofSessions.test(name) && text.includes(name),
+  );
+  const named = [...new Set(files), ...variables.toSorted().map((name) => `$${name}`)];
   return `cd ${scriptQuoted(folder)} && exec ${[program, ...args].map(scriptQuoted).join(' ')} # ${named.join(' ')}`;
 }

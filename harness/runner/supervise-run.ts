@@ -135,7 +135,7 @@ export async function superviseRun(
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
-  const text = place === null ? '' : (fileTextOrNull(profile.source) ?? '');
+  const text = profile.nodeCommand?.() ?? (place === null ? '' : (fileTextOrNull(profile.source) ?? ''));
   const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in (system.secrets ?? {})));
   const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
