@@ -6,7 +6,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   'checker/**/*',
   'cli/{disk-faults,documented-output,quorum-fault-runs,repeatable-runs,simulated-definitions,simulated-images,simulated-programs,transaction-runs}',
-  'cli/documented-steps',
+  'cli/{antithesis,documented-steps,maelstrom}',
   'cli/quorum/simulated-paxos',
   'cli/simulation/{debugging,dense-runs,exact-search,member-runs,operator-runs,simulation}',
   'cluster-node/simulator/**/*',

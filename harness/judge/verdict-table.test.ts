@@ -24,6 +24,23 @@ const noProof = 'Despite "promisesRecovery", this is no proof, because';
 /** One case per row, and a second one where a row has two sentences. */
 const cases: readonly Case[] = [
   [
+    'only partitions that the nodes did not notice',
+    { isLenient: true, windows: [goodWindow({ outcome: 'idle' })] },
+    'valid',
+    0,
+    'the nodes sent no message over a link while it was cut',
+  ],
+  [
+    'a fault that met nothing of a set-up',
+    {
+      properties: [],
+      windows: [goodWindow(), goodWindow({ number: 2, text: 'pause', outcome: 'idle', evidence: 'gone' })],
+    },
+    'valid',
+    0,
+    'window 2 (pause) does not count: gone',
+  ],
+  [
     'a dense run that proves too little',
     { dense: { writes: 0 }, windows: Array.from({ length: 7 }, () => goodWindow()) },
     'unknown',

@@ -1,0 +1,88 @@
+import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { findCompose, findEngine, isEngine } from '#harness/environments';
+import { isSupervisorAbsent } from '../harness/environments/supervised/testing/simulate.ts';
+import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+
+const isPossible = !isSupervisorAbsent && isEngine(await findEngine()) && (await findCompose()) !== null;
+const fixture = join(import.meta.dirname, '../definitions/antithesis/testing/set-up');
+const folder = mkdtempSync(join(tmpdir(), 'ballotproof-antithesis-'));
+const store = join(folder, 'store');
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.unstubAllEnvs());
+
+function ballotproof(...words: readonly string[]): Promise<Ended> {
+  vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
+  return startBallotproof(...words, '--store', store).ended;
+}
+
+/** Runs a copy of the fixture, in which `scripts` replace or add files. */
+function run(options: string, scripts: Readonly<Record<string, string>> = {}): Promise<Ended> {
+  const copy = mkdtempSync(join(folder, 'set-up-'));
+  cpSync(fixture, copy, { recursive: true });
+  for (const [path, text] of Object.entries(scripts)) {
+    writeFileSync(join(copy, path), `#!/bin/sh\n${text}\n`);
+    chmodSync(join(copy, path), 0o755);
+  }
+  return ballotproof(
+    ...`run --time-limit 12 --nemesis-interval 4 --seed 1 ${options}`.split(' '),
+    '--antithesis',
+    copy,
+  );
+}
+
+/** For each start of a command in the latest run: its name, and then those of the commands that were running. */
+function starts(): readonly (readonly string[])[] {
+  const running = new Map<unknown, string>();
+  const lines = readFileSync(join(store, 'latest/history.jsonl'), 'utf8').trimEnd().split('\n');
+  return lines.flatMap((line) => {
+    const { process, type, f } = JSON.parse(line) as Readonly<{ process: unknown; type: string; f: string }>;
+    const beside = [...running.values()];
+    if (type === 'invoke' && process !== 'nemesis') running.set(process, f);
+    else running.delete(process);
+    return running.size > beside.length ? [[f, ...beside]] : [];
+  });
+}
+
+describe.skipIf(!isPossible)('an Antithesis set-up', () => {
+  const quick = '--services head,tail';
+
+  test('runs its commands as their prefixes say, spares their service, and lists its properties', async () => {
+    const { status, stdout, stderr } = await run('--nemesis partition:isolate');
+    expect(status, stdout + stderr).toBe(0);
+    expect(stderr).toContain('faults hit head, tail, and spare the test commands in client');
+    expect(stdout).toMatch(/passed +always +the tail has each acknowledged element/);
+    expect(stdout).toMatch(/passed +sometimes +an addition fails/);
+    expect(stdout).toMatch(/never reached +sometimes +the set is full/);
+    expect(readFileSync(join(store, 'latest/commands/1-first_add.log'), 'utf8')).toBe('nobody in /tmp\n');
+
+    const all = starts();
+    expect([all[0], all.at(-1)]).toEqual([['first_add'], ['eventually_read']]);
+    const drivers = all.slice(1, -1);
+    expect(new Set(drivers.flat())).toEqual(new Set(['parallel_driver_add', 'serial_driver_calm']));
+    expect(new Set(drivers.filter((names) => names.length > 1).flat())).toEqual(new Set(['parallel_driver_add']));
+  });
+
+  test('with a bug fails an assertion that a later program tries to erase, and repeats', async () => {
+    vi.stubEnv('ACKNOWLEDGE', 'early');
+    const { stdout } = await run(`${quick} --nemesis partition:isolate`);
+    expect(stdout).toMatch(/^INVALID: Failed assertion: "the tail has each acknowledged element" was false on client/);
+    expect((await ballotproof('replay', join(store, 'latest'))).stdout).toMatch(/^INVALID: the same run/);
+  });
+
+  test('fails with a command that fails, unless that is allowed', async () => {
+    const scripts = { 'test/main/anytime_look': 'echo wrong; exit 3' };
+    const options = `${quick} --nemesis none --time-limit 4`;
+    expect((await run(options, scripts)).stdout).toMatch(/^INVALID: .*main\/anytime_look failed .* status 3.* wrong/);
+    const { stdout } = await run(`${options} --allow main/anytime_look`, scripts);
+    expect(stdout).toMatch(/^VALID[^]*failed, but allowed +command +main\/anytime_look/);
+  });
+
+  test('without the signal gets one line, and runs no command', async () => {
+    const { status, stdout, stderr } = await run(quick, { 'programs/signal.sh': 'true' });
+    expect(stderr.trimEnd().split('\n').at(-1)).toMatch(/^no service wrote "antithesis_setup" within 300 s\./);
+    expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
+  });
+});
