@@ -26,7 +26,9 @@ const root = join(import.meta.dirname, '..');
  * arguments are those of commander's actions.
  */
 const plans: Readonly<Record<string, (args: readonly string[], options: never) => unknown>> = {
+  // An Antithesis set-up has to start before it can be planned.
   run: ([scenario], { system, ...options }: RunCommandOptions) =>
+    options.antithesis ??
     planRuns(scenario, { ...options, ...(system !== undefined && { system: exampleOf(system) }) }),
   check: (_, options: HistoryCommandOptions) => fileCheckOptions(options),
   hunt: (_, options: ScenarioOptions) => drawOptions(options),

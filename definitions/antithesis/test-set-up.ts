@@ -63,8 +63,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
 export function startSetUp(run: StoredRun, execution: RunExecution, services: SetUpServices): Promise<Cluster> {
   const isReady = async ({ node }: Readonly<{ node: string }>): Promise<boolean> =>
     services.all.find(({ name }) => name === node)?.life()?.isPaused === false;
-  const { prepare: _ofFirstNode, ...system } = execution.system;
-  return startCluster(run, { ...execution, system: { ...system, services, isReady } }, execution.stop);
+  return startCluster(run, { ...execution, system: { ...execution.system, services, isReady } }, execution.stop);
 }
 
 type FaultParts = Readonly<{ cluster: Cluster; recorder: Recorder; writes: NodeListeners; services: SetUpServices }>;

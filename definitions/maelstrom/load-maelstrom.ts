@@ -48,7 +48,7 @@ function definitionOf(source: string, nodes: MaelstromNodes | null): SystemDefin
   };
 }
 
-function adapted({ adapted: _, ...loaded }: LoadedDefinition): TestedDefinition {
+function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefinition {
   const plain = testedDefinition(loaded);
   return {
     ...plain,

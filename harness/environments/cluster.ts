@@ -102,7 +102,8 @@ class NodeCluster implements Cluster {
     for (const group of this.#order.firstGroups) await Promise.all(group.map((node) => this.#startFirst(node, signal)));
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
-    await withNodeLog(this, async () => system.prepare?.(this.#named(this.nodes[0] ?? '').address), { system, signal });
+    const [prepared] = this.#members;
+    await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address), { system, signal });
   }
 
   connect(node: string): Endpoint {

@@ -84,6 +84,7 @@ const remedies = [
     /services? 'include' must be|Invalid top-level property "include"|'include' does not match/,
     '"include" needs Compose 2.20 or newer',
   ],
+  [/'name' does not match/, '"name" needs Compose 2 here'],
   [/requires BuildKit/, 'install a current version of the plugin "docker buildx"'],
 ] as const;
 

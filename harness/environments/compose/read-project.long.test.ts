@@ -49,6 +49,11 @@ describe.skipIf(isDockerAbsent)('Compose reads', () => {
     expect(await started(['compose.yaml'])).toEqual(['a', 'c']);
   });
 
+  test('the name of the project, and paths from its folder, in every version', async () => {
+    write({ 'c.yml': 'name: shop # ours\nservices: { a: { image: kv, env_file: [a.env] } }', 'a.env': 'A=b\n' });
+    expect((await read(['c.yml'])).file).toMatchObject({ name: 'shop', services: { a: { environment: { A: 'b' } } } });
+  });
+
   test('profiles from the definition, else from the environment, else from .env', async () => {
     const services = ['a', 'b', 'c'].map((name) => `${name}: { image: kv, profiles: [with-${name}] }`);
     write({ 'c.yml': `services: { ${services.join(', ')} }` });

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type Secrets, suggestion, UsageError } from '#foundation';
+import { fileTextOrNull, type Secrets, suggestion, UsageError } from '#foundation';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { type ComposeVariables, composePaths, composeVariableNames } from './compose-paths.ts';
@@ -45,13 +45,17 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   const variables = await variablesIn(folder, run).catch(complainAbout(join(folder, '.env')));
   const paths = source.compose.length > 1 || source.isList === true ? source.compose : composePaths(first, variables);
   const path = paths.join(', ');
+  const named = compose.version.startsWith('1.') ? withoutName(paths) : null;
   const config = (profiles: readonly string[], ...options: readonly string[]): Promise<string> =>
-    run([
-      ...paths.flatMap((file) => ['-f', file]),
-      ...profiles.flatMap((profile) => ['--profile', profile]),
-      'config',
-      ...options,
-    ]);
+    run(
+      [
+        ...(named === null ? paths : ['-']).flatMap((file) => ['-f', file]),
+        ...profiles.flatMap((profile) => ['--profile', profile]),
+        'config',
+        ...options,
+      ],
+      named?.text,
+    );
   const enabled = source.profiles ?? variables.COMPOSE_PROFILES.match(/[^,\s]+/g) ?? [];
   const file = fileIn(await config(enabled).catch(complainAbout(path)));
   // Compose 1 prints all services. Later versions print the enabled ones, and some profiles cannot be combined.
@@ -70,7 +74,7 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   }
   const starts = ([, { profiles = [] }]: readonly [string, ComposeService]): boolean =>
     profiles.length === 0 || enabled.some((profile) => profile === '*' || profiles.includes(profile));
-  const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || basename(folder));
+  const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || (named?.name ?? basename(folder)));
   return {
     compose,
     path,
@@ -83,6 +87,13 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
 /** Compose allows lowercase letters, digits, dashes and underscores. */
 export function projectName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9_-]/g, '');
+}
+
+/** Compose 1 refuses the key `name`. Returns the text of a single file without it; null: there is no such key. */
+function withoutName([path = '', ...others]: readonly string[]): Readonly<{ name: string; text: string }> | null {
+  const text = others.length === 0 ? (fileTextOrNull(path) ?? '') : '';
+  const [line, name] = /^name: *["']?([\w-]+)["']? *(?:#.*)?$/m.exec(text) ?? [];
+  return line === undefined || name === undefined ? null : { name, text: text.replace(/^name:.*/m, '') };
 }
 
 function fileIn(config: string): ComposeFile {
