@@ -7,12 +7,11 @@ import type { CommandValue } from './commands-workload.ts';
 import type { SdkOutput } from './sdk-output.ts';
 import type { TestCommand } from './test-commands.ts';
 
-/** `directory`: of the run. `onSuccess` is called for each command that exits with status 0. */
+/** `directory`: of the run. */
 export type CommandRunsParts = Readonly<{
   recorder: Recorder;
   output: SdkOutput;
   directory: string;
-  onSuccess: () => void;
 }>;
 
 type Run = Readonly<{ command: TestCommand; stop: AbortController; ended: Promise<OpType> }>;
@@ -62,7 +61,7 @@ export class CommandRuns {
   }
 
   async #perform({ service, template, name, path }: TestCommand, process: number, stop: AbortSignal): Promise<OpType> {
-    const { recorder, output: sdk, directory, onSuccess } = this.#parts;
+    const { recorder, output: sdk, directory } = this.#parts;
     const number = String(++this.#count);
     const value: CommandValue = { template, output: `${outputFolder}/${number}-${name}.log` };
     const op = { process, f: name, node: service.name };
@@ -78,7 +77,6 @@ export class CommandRuns {
         : outcomeOf(exit, output);
     recorder.record({ ...op, ...outcome, value: { ...value, ...(exit !== null && statusOf(exit)) } });
     this.#runs.delete(process);
-    if (outcome.type === 'ok') onSuccess();
     if (outcome.type === 'info') {
       this.#retired.add(process);
       this.isWhole = false;

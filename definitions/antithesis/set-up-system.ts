@@ -97,6 +97,7 @@ function setUpSystem(setUp: SetUp & Readonly<{ hasVolumes?: boolean }>): SetUpSy
         ...planned,
         own: { system: { ...planned.own.system, isSetUp: true } },
         defaults: { ...planned.defaults, nemesis: 'partition,pause' },
+        testsClients: true,
         noClientAdvice: () => 'Its test commands are the workload, so name no other.',
       };
     },

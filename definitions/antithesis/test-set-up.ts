@@ -1,5 +1,5 @@
 import { seededRng } from '#foundation';
-import { exitText, NodeListeners } from '#harness/environments';
+import { exitText } from '#harness/environments';
 import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, startCluster } from '#harness/runner';
 import type { Cluster, FaultInjector, Recorder, RunningService, UnexpectedExit } from '#interfaces';
@@ -22,16 +22,12 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true);
 
   observe({ kind: 'phase', phase: 'workload' });
-  // Dense faults wait for acknowledged writes. Here the success of a command counts as one.
-  const writes = new NodeListeners();
-  const rng = seededRng(plan.seed);
-  const writers = rng.fork('writers');
-  const onSuccess = (): void => writes.emit({ kind: 'write', node: writers.pick(plan.nodes) });
-  const runs = new CommandRuns({ recorder, output: services.output, directory, onSuccess });
-  const performFaults = (): Promise<void> => perform(execution, { cluster, recorder, writes, services });
+  const rng = seededRng(plan.seed).fork('commands');
+  const runs = new CommandRuns({ recorder, output: services.output, directory });
+  const performFaults = (): Promise<void> => perform(execution, { cluster, recorder, services });
   const over = new AbortController();
   const serving = services.stopFaults.serve(clock, over.signal);
-  await runTemplate(services.commands, { plan, runs, performFaults, clock, rng: rng.fork('commands'), signal });
+  await runTemplate(services.commands, { plan, runs, performFaults, clock, rng, signal });
   over.abort();
   await serving;
 
@@ -66,13 +62,14 @@ export function startSetUp(run: StoredRun, execution: RunExecution, services: Se
   return startCluster(run, { ...execution, system: { ...execution.system, services, isReady } }, execution.stop);
 }
 
-type FaultParts = Readonly<{ cluster: Cluster; recorder: Recorder; writes: NodeListeners; services: SetUpServices }>;
+type FaultParts = Readonly<{ cluster: Cluster; recorder: Recorder; services: SetUpServices }>;
 
-function perform({ plan, stop: signal }: RunExecution, { writes, services, ...parts }: FaultParts): Promise<void> {
+function perform({ plan, stop: signal }: RunExecution, { services, ...parts }: FaultParts): Promise<void> {
   const { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs } = plan;
   const performance = { ...parts, schedule, signal, calm: services.stopFaults.calm };
   if (when === undefined) return performSchedule(performance);
-  const dense = { writes: writes.listen, intervalMs, timeLimitMs, probeMs: 1, readyTimeoutMs };
+  const writes = (): Disposable => ({ [Symbol.dispose]: () => undefined }); // we cannot see them
+  const dense = { writes, intervalMs, timeLimitMs, probeMs: 1, readyTimeoutMs };
   return performDense({ ...performance, ...dense, givesUpOnRenames: when === 'any' });
 }
 

@@ -52,6 +52,7 @@ export function planFaults(
       rollingTarget: system.rollingTarget ?? null,
       traits: { ...(!can.has('rounds') && { hidesRounds: true }), ...(!can.has('persistence') && { losesData: true }) },
       ...(system.partitions !== undefined && { partitions: system.partitions }),
+      testsClients: system.testsClients === true,
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,
@@ -70,11 +71,12 @@ export function planFaults(
 }
 
 /** @throws UsageError */
-function askedEvents(text: string, { can }: SystemPlan<unknown>, environment: string): When {
+function askedEvents(text: string, { can, testsClients }: SystemPlan<unknown>, environment: string): When {
   const unseen = 'can be seen only in the simulator; use --environment sim';
   try {
     return parseWhen(text, {
       ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
+      ...(testsClients === true && { write: 'cannot be seen in test commands' }),
       ...(!can.has('leader') && { 'leader-change': 'needs "leader" in the definition' }),
     });
   } catch (error) {

@@ -76,6 +76,8 @@ export type SystemPlan<Own> = Readonly<{
   triesClients?: boolean;
   /** The variants that `partition` stands for (default: all). */
   partitions?: readonly string[];
+  /** Whether its clients are its own test commands. They are under test too, and we do not see their writes (default: false). */
+  testsClients?: boolean;
   /** Changes the finished plan in ways for which there are no options (default: it stays). */
   revised?(plan: RunPlan): RunPlan;
   /** The workloads for which there are clients. */

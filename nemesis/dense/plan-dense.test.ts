@@ -6,7 +6,11 @@ import { parseFaultSpecs } from '../fault-spec.ts';
 import { type FaultStep, planSchedule } from '../schedule.ts';
 import { parseWhen } from './cue.ts';
 
-function planned(nemesis: string, when: string, { count = 3, seed = 1, classic = 0 } = {}): readonly FaultStep[] {
+function planned(
+  nemesis: string,
+  when: string,
+  { count = 3, seed = 1, classic = 0, testsClients = false } = {},
+): readonly FaultStep[] {
   const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const specs = parseFaultSpecs(nemesis, nodes);
   const quorums =
@@ -16,6 +20,7 @@ function planned(nemesis: string, when: string, { count = 3, seed = 1, classic =
     specs,
     nodes,
     quorums,
+    testsClients,
     when: parseWhen(when, {}),
     clockMode: 'wall',
     ...timing,
@@ -33,6 +38,14 @@ test('a seed repeats a dense schedule, which has dozens of the named faults and 
   const all = [1, 2, 3].flatMap((seed) => planned('partition:isolate,pause,clock:back', 'any', { seed }));
   const words = new Set(all.flatMap(({ plan }) => plannedWords(plan)));
   expect(words).toEqual(new Set(['partition:isolate', 'pause', 'clock:back']));
+});
+
+test('episodes cut the links of clients that are under test', () => {
+  const cuts = (testsClients: boolean): number =>
+    planned('partition', 'any', { testsClients }).filter(({ plan }) => plannedWords(plan).includes('partition:clients'))
+      .length;
+  expect(cuts(true)).toBeGreaterThan(10);
+  expect(cuts(false)).toBeLessThan(5);
 });
 
 test('without "any", each fault waits for a named event, and keeps its target', () => {

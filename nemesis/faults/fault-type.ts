@@ -71,6 +71,8 @@ export type ClusterShape = Readonly<{
   isolatesFirst: boolean;
   /** The variants that `partition` stands for (default: all). */
   partitions?: readonly string[] | undefined;
+  /** Whether the clients are under test too, so that episodes cut their links as well (default: false). */
+  testsClients?: boolean | undefined;
 }>;
 
 export type FaultDeck<Plan> = Readonly<{ deal: () => FaultCard<Plan> }>;
