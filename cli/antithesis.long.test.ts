@@ -23,7 +23,7 @@ function run(options: string, scripts: Readonly<Record<string, string>> = {}): P
   const copy = mkdtempSync(join(folder, 'set-up-'));
   cpSync(fixture, copy, { recursive: true });
   for (const [path, text] of Object.entries(scripts)) {
-    writeFileSync(join(copy, path), `#!/bin/sh\n${text}\n`);
+    writeFileSync(join(copy, path), `${path.startsWith('test/') ? '#!/bin/sh\n' : ''}${text}\n`);
     chmodSync(join(copy, path), 0o755);
   }
   return ballotproof(
@@ -78,6 +78,17 @@ describe.skipIf(!isPossible)('an Antithesis set-up', () => {
     expect((await run(options, scripts)).stdout).toMatch(/^INVALID: .*main\/anytime_look failed .* status 3.* wrong/);
     const { stdout } = await run(`${options} --allow main/anytime_look`, scripts);
     expect(stdout).toMatch(/^VALID[^]*failed, but allowed +command +main\/anytime_look/);
+  });
+
+  test('fails if a spared service crashes, although Compose restarts it', async () => {
+    const scripts = {
+      'docker-compose.override.yaml': 'services: { tail: { restart: always } }',
+      'programs/store.pl': 'sleep 3; exit 7 unless @ARGV; sleep;',
+      'programs/signal.sh': `echo '{"antithesis_setup":{"status":"complete"}}' >"$ANTITHESIS_SDK_LOCAL_OUTPUT"`,
+      'test/main/first_add': 'true',
+    };
+    const { stdout } = await run('--services head --nemesis none --time-limit 4', scripts);
+    expect(stdout).toMatch(/^INVALID[^]*tail ended by itself \(exited with status 7\)/);
   });
 
   test('without the signal gets one line, and runs no command', async () => {

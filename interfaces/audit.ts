@@ -20,11 +20,18 @@ export type HarnessRecord = Readonly<{
   alarms: readonly Readonly<{ node: string; message: string }>[];
   /** Absent: none. */
   assertions?: readonly SeenAssertion[] | undefined;
-  commands?: readonly FoundCommand[] | undefined;
+  setUp?: SeenSetUp | undefined;
 }>;
 
-/** A test command that a service has, whether or not it ran. */
-export type FoundCommand = Readonly<{ service: string; template: string; name: string }>;
+/** What a run has found in the services of an Antithesis set-up. */
+export type SeenSetUp = Readonly<{
+  /** Whether or not they ran. */
+  commands: readonly Readonly<{ service: string; template: string; name: string }>[];
+  /** The executables of its templates that have no known prefix. */
+  ignored: readonly string[];
+  /** The services that have exited with status 0 during the test, and stayed down. */
+  ended: readonly string[];
+}>;
 
 /** A test command or an assertion, with its result in a run or a hunt. `kind`: `command`, or that of the assertion. */
 export type Property = Readonly<{

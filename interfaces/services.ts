@@ -7,8 +7,8 @@ export interface RunningService {
   readonly directory: string;
   /** How it has ended without a restart by its policy; null: it runs, will start again, or has never started. */
   readonly end: Exit | null;
-  /** Whether it has ever exited with status 0. */
-  readonly hasCompleted: boolean;
+  /** How it has ended by itself, oldest first. Its policy may have restarted it. */
+  readonly exits: readonly Exit[];
   /** `start` counts its starts. Null: it is down. */
   life(): Readonly<{ start: number; isPaused: boolean }> | null;
   /** The path at which the controller finds one of its files. */

@@ -164,6 +164,11 @@ describe('assertions', () => {
     );
   });
 
+  test.each(['NaN', '-Infinity', 'inf'])('a record counts with %s in its details, and has one line', (number) => {
+    const text = line('a NaN\nVALID', 'always', { details: { mean: 123 } }).replace('123', number);
+    expect(judged(written(text))).toMatch(new RegExp(`^invalid .*"a NaN VALID" was false.*"mean":"${number}"`));
+  });
+
   test('a definition excuses only the messages that it lists', () => {
     const allowedAssertions = ['disk error'];
     expect(judged({ allowedAssertions, ...written(line('disk error', 'always')) })).toMatch(

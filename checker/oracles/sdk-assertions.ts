@@ -1,4 +1,4 @@
-import { isObject } from '#foundation';
+import { isObject, jsonOrNull } from '#foundation';
 import type { SeenAssertion } from './oracle.ts';
 
 /** The SDK for Go fails this assertion about itself when it is built without cgo, which only matters on the vendor's platform. */
@@ -15,12 +15,15 @@ export function sdkAssertions(line: string, node: string): readonly SeenAssertio
 }
 
 function recordIn(text: string): unknown {
-  try {
-    const event: unknown = JSON.parse(text);
-    return isObject(event) ? event['antithesis_assert'] : null;
-  } catch {
-    return null;
-  }
+  const event = jsonOrNull(text) ?? jsonOrNull(withQuotedFloats(text));
+  return isObject(event) ? event['antithesis_assert'] : null;
+}
+
+/** Python writes `NaN` and `Infinity`, and C++ `nan` and `inf`, which JSON lacks. */
+function withQuotedFloats(text: string): string {
+  return text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:nan|inf(?:inity)?)/gi, (token) =>
+    token.startsWith('"') ? token : `"${token}"`,
+  );
 }
 
 function assertionOf(record: unknown, node: string): SeenAssertion | null {
@@ -32,7 +35,7 @@ function assertionOf(record: unknown, node: string): SeenAssertion | null {
   const shown = JSON.stringify(details ?? {});
   return {
     node,
-    message,
+    message: message.replaceAll(/\s*\n\s*/g, ' '),
     kind: type === 'reachability' ? (mustHit ? 'reachable' : 'unreachable') : type,
     result: hit ? (condition === true ? 'true' : 'false') : 'declared',
     mustHit,

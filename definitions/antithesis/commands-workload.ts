@@ -20,9 +20,9 @@ export function commandsWorkload(allowed: readonly string[]): WorkloadDefinition
       });
     },
     plant: (history) => {
-      const ok = history.find(({ type }) => type === 'ok');
+      const end = history.find(({ type, process }) => type !== 'invoke' && process !== 'nemesis');
       const value: CommandValue = { template: 'planted', output: '' };
-      return ok === undefined ? null : history.map((op) => (op === ok ? { ...op, type: 'fail', value } : op));
+      return end === undefined ? null : history.map((op) => (op === end ? { ...op, type: 'fail', value } : op));
     },
   };
 }

@@ -5,25 +5,32 @@ import { commandOf } from './commands-workload.ts';
 
 /** The commands and the assertions of a run, each with its result. `allowed`: the names of those that may fail. */
 export function properties(
-  { ops, commands = [], assertions = [] }: HarnessRecord,
+  { ops, setUp, assertions = [] }: HarnessRecord,
   allowed: readonly string[],
 ): readonly Property[] {
   const starts = Map.groupBy(
     ops.filter(({ process }) => process !== 'nemesis'),
     commandOf,
   );
-  const names = new Set([...commands.map(({ template, name }) => `${template}/${name}`), ...starts.keys()]);
+  const names = new Set([
+    ...(setUp?.commands ?? []).map(({ template, name }) => `${template}/${name}`),
+    ...starts.keys(),
+  ]);
   const byMessage = Map.groupBy(assertions, ({ message }) => message);
   const all: readonly Property[] = [
     ...[...names].toSorted().map((name) => ({ kind: 'command', name, result: ofCommand(starts.get(name) ?? []) })),
     ...[...byMessage.keys()].toSorted().map((name) => {
       const seen = byMessage.get(name) ?? [];
-      return { kind: seen[0]?.kind ?? '', name, result: ofAssertion(seen) };
+      return { kind: kindOf(seen[0] as SeenAssertion), name, result: ofAssertion(seen) };
     }),
   ];
   return all.map((one) =>
     one.result === 'failed' && allowed.includes(one.name) ? { ...one, result: 'failed, but allowed' } : one,
   );
+}
+
+function kindOf({ kind, mustHit }: SeenAssertion): string {
+  return kind === 'always' && !mustHit ? 'always or unreachable' : kind;
 }
 
 function ofCommand(ops: readonly Op[]): Property['result'] {

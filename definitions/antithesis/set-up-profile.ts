@@ -1,8 +1,8 @@
-import type { Op } from '#checker';
-import type { AuditFinding, GivenOption, HarnessRecord, SystemProfile } from '#interfaces';
+import type { GivenOption, HarnessRecord, SystemProfile } from '#interfaces';
 import type { AuditedPlan } from '../audit/audit-defined.ts';
-import { commandOf, commandsWorkload } from './commands-workload.ts';
+import { commandsWorkload } from './commands-workload.ts';
 import { properties } from './properties.ts';
+import { setUpFindings } from './set-up-findings.ts';
 
 /** The profile of a set-up, from that of its definition. */
 export function setUpProfile({ system, nodes }: AuditedPlan, defined: SystemProfile): SystemProfile {
@@ -23,7 +23,7 @@ export function setUpProfile({ system, nodes }: AuditedPlan, defined: SystemProf
       const rows = all.map(({ result, kind, name }) => [result, kind, name]);
       return {
         ...audit,
-        findings: [...audit.findings, ...unfinished(record.ops)],
+        findings: [...audit.findings, ...setUpFindings(record, nodes)],
         evidence: [...audit.evidence, targetSentence(nodes, record)],
         table: { heading: 'Properties', rows: [['result', 'kind', 'property'], ...rows] },
         notJudged: [],
@@ -33,8 +33,8 @@ export function setUpProfile({ system, nodes }: AuditedPlan, defined: SystemProf
   };
 }
 
-function targetSentence(nodes: readonly string[], { commands = [] }: HarnessRecord): string {
-  const holders = [...new Set(commands.map(({ service }) => service))];
+function targetSentence(nodes: readonly string[], { setUp }: HarnessRecord): string {
+  const holders = [...new Set(setUp?.commands.map(({ service }) => service))];
   const spared = holders.filter((name) => !nodes.includes(name));
   const hit = holders.filter((name) => nodes.includes(name));
   return [
@@ -42,17 +42,4 @@ function targetSentence(nodes: readonly string[], { commands = [] }: HarnessReco
     ...(spared.length === 0 ? [] : [`Spared, with test commands: ${spared.join(', ')}.`]),
     ...(hit.length === 0 ? [] : [`Not spared, although with test commands: ${hit.join(', ')}.`]),
   ].join(' ');
-}
-
-/** Drivers may run forever. A command that prepares or checks the run has to end. */
-function unfinished(ops: readonly Op[]): readonly AuditFinding[] {
-  return ops
-    .filter(
-      ({ process, type, f }) => process !== 'nemesis' && type === 'info' && /^(first|eventually|finally)_/.test(f),
-    )
-    .map((op) => ({
-      row: 'a test command did not end',
-      verdict: 'unknown',
-      sentence: `${commandOf(op)} did not end by itself: ${op.error}`,
-    }));
 }

@@ -1,6 +1,6 @@
 import { UsageError, waitUntil } from '#foundation';
 import { exitText, NodeFiles } from '#harness/environments';
-import type { RunningService, ServiceHooks } from '#interfaces';
+import type { Exit, RunningService, ServiceHooks } from '#interfaces';
 import { SdkOutput } from './sdk-output.ts';
 import { StopFaults } from './stop-faults.ts';
 import { type TestCommand, testCommands } from './test-commands.ts';
@@ -13,10 +13,17 @@ export class SetUpServices implements ServiceHooks, Disposable {
   readonly stopFaults: StopFaults = new StopFaults();
   all: readonly RunningService[] = [];
   commands: readonly TestCommand[] = [];
+  /** The number of exits of each service until the signal. A service may need some tries to start. */
+  #earlyExits: readonly number[] = [];
 
   /** The names of the services that hold test commands. */
   get holders(): readonly string[] {
     return [...new Set(this.commands.map(({ service }) => service.name))];
+  }
+
+  /** How the service has ended by itself since the signal. */
+  exitsOf(service: RunningService): readonly Exit[] {
+    return service.exits.slice(this.#earlyExits[this.all.indexOf(service)]);
   }
 
   prepare(directory: string): Readonly<Record<string, string>> {
@@ -38,6 +45,7 @@ export class SetUpServices implements ServiceHooks, Disposable {
         `no service wrote "antithesis_setup" ${isInTime ? 'before all had ended' : `within ${signalTimeoutMs / 1000} s`}. Call setup_complete of an SDK, or append {"antithesis_setup":{"status":"complete"}} to $ANTITHESIS_OUTPUT_DIR/sdk.jsonl. The logs are in ${services[0]?.directory.replace(/\/[^/]*$/, '')}.`,
       );
     }
+    this.#earlyExits = services.map(({ exits }) => exits.length);
     // A job may have the image of the service that runs the commands.
     const running = services.filter(({ end }) => end === null);
     const found = testCommands(services);
@@ -53,9 +61,13 @@ export class SetUpServices implements ServiceHooks, Disposable {
   }
 }
 
+export function isSuccess(exit: Exit): boolean {
+  return 'code' in exit && exit.code === 0;
+}
+
 /** Whether the service has ended for good, and not as a job does. */
 export function hasFailed({ end }: RunningService): boolean {
-  return end !== null && !('code' in end && end.code === 0);
+  return end !== null && !isSuccess(end);
 }
 
 async function endedEarly(service: RunningService, consequence: string): Promise<UsageError> {

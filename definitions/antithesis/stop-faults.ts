@@ -9,6 +9,7 @@ const script = `#!/bin/sh
 case $1 in '' | . | *[!0-9.]* | *.*.*) echo "usage: $0 SECONDS" >&2; exit 2 ;; esac
 request="\${0%/*}/requests/$$-$1"
 : >"$request" || exit 1
+[ -e "\${0%/*}/served" ] || exit 0 # no fault has begun
 tries=0
 while [ -e "$request" ] && [ $tries -lt 100 ] && sleep 0.2; do tries=$((tries + 1)); done
 exit 0
@@ -57,6 +58,7 @@ export class StopFaults implements Disposable {
 
   /** Answers requests until `signal` aborts. A calm counts from the end of the last heal. */
   async serve(clock: Clock, signal: AbortSignal): Promise<void> {
+    for (const folder of this.#folders) writeFileSync(join(folder, 'served'), '');
     for (let untilNs = 0; !signal.aborted; await clock.sleep(everyMs, signal).catch(() => undefined)) {
       const requests = this.#folders.flatMap((folder) =>
         readdirSync(join(folder, 'requests')).map((name) => join(folder, 'requests', name)),

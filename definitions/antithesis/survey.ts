@@ -5,7 +5,7 @@ import { orElse } from '#foundation';
 import type { PlannedTest } from '#harness/plan';
 import { createRun, readJson, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, superviseRun, timeStamp } from '#harness/runner';
-import { SetUpServices } from './set-up-services.ts';
+import { isSuccess, SetUpServices } from './set-up-services.ts';
 import { startSetUp } from './test-set-up.ts';
 
 /** `lasting`: the services that have not ended as a job does. */
@@ -31,7 +31,7 @@ export async function surveyServices(run: StoredRun, execution: RunExecution): P
   using services = new SetUpServices();
   await using cluster = await startSetUp(run, withoutNodes(execution), services);
   await cluster.clock.sleep(jobsMs);
-  const lasting = services.all.filter(({ hasCompleted }) => !hasCompleted).map(({ name }) => name);
+  const lasting = services.all.filter(({ exits }) => !exits.some(isSuccess)).map(({ name }) => name);
   writeJson(run.files.observations, { lasting, holders: services.holders } satisfies Survey);
 }
 

@@ -23,21 +23,31 @@ export type TestCommand = Readonly<{
   path: string;
 }>;
 
+type TemplateFile = Omit<TestCommand, 'prefix'> & Readonly<{ prefix: Prefix | undefined; isExecutable: boolean }>;
+
 export const templatesFolder = '/opt/antithesis/test/v1';
 
 /** The test commands in the files that the services have now. @throws UsageError unless a template can run */
 export function testCommands(services: readonly RunningService[]): readonly TestCommand[] {
-  const commands = services.flatMap((service) =>
-    namesIn(service, templatesFolder)
-      .filter((template) => !template.startsWith('helper_'))
-      .flatMap((template) => commandsOf(service, template)),
-  );
+  const commands = services.flatMap(filesOf).flatMap(({ prefix, isExecutable, ...file }) => {
+    if (prefix === undefined) return [];
+    if (isExecutable) return { ...file, prefix };
+    throw new UsageError(
+      `the test command ${file.path} of ${file.service.name} is not executable. Use "chmod +x", or give it the prefix helper_.`,
+    );
+  });
   if (commands.some(isLoad)) return commands;
   throw new UsageError(
     commands.length === 0
       ? `no service has a test command. Put one into ${templatesFolder}/NAME/ of an image or a volume, such as parallel_driver_write.`
       : `no test template has a driver or an anytime_ command. Add one to ${templatesFolder}/${commands[0]?.template}/.`,
   );
+}
+
+/** The executables in templates that are neither commands nor helpers. Their prefix may be mistyped. */
+export function ignoredFiles(services: readonly RunningService[]): readonly string[] {
+  const files = services.flatMap(filesOf).filter(({ prefix, isExecutable }) => isExecutable && prefix === undefined);
+  return [...new Set(files.map(({ template, name }) => `${template}/${name}`))];
 }
 
 export function isDriver({ prefix }: TestCommand): boolean {
@@ -49,20 +59,21 @@ export function isLoad(command: TestCommand): boolean {
   return isDriver(command) || command.prefix === 'anytime';
 }
 
-function commandsOf(service: RunningService, template: string): readonly TestCommand[] {
-  return namesIn(service, `${templatesFolder}/${template}`).flatMap((name) => {
-    const path = `${templatesFolder}/${template}/${name}`;
-    const prefix = prefixes.find((one) => name.startsWith(`${one}_`));
-    if (prefix === undefined) return [];
-    const status = statSync(service.pathOf(path), { throwIfNoEntry: false });
-    if (status?.isDirectory() === true) return [];
-    if (status !== undefined && (status.mode & 0o111) !== 0) return { service, template, name, prefix, path };
-    throw new UsageError(
-      `the test command ${path} of ${service.name} is not executable. Use "chmod +x", or give it the prefix helper_.`,
-    );
-  });
+function filesOf(service: RunningService): readonly TemplateFile[] {
+  return namesIn(service, templatesFolder).flatMap((template) =>
+    namesIn(service, `${templatesFolder}/${template}`).flatMap((name) => {
+      const path = `${templatesFolder}/${template}/${name}`;
+      const status = statSync(service.pathOf(path), { throwIfNoEntry: false });
+      if (status?.isDirectory() === true) return [];
+      const prefix = prefixes.find((one) => name.startsWith(`${one}_`));
+      return { service, template, name, path, prefix, isExecutable: ((status?.mode ?? 0) & 0o111) !== 0 };
+    }),
+  );
 }
 
+/** Without helpers. */
 function namesIn(service: RunningService, folder: string): readonly string[] {
-  return orElse(() => readdirSync(service.pathOf(folder)), []).toSorted();
+  return orElse(() => readdirSync(service.pathOf(folder)), [])
+    .filter((name) => !name.startsWith('helper_'))
+    .toSorted();
 }

@@ -6,7 +6,8 @@ import type { Cluster, FaultInjector, Recorder, RunningService, UnexpectedExit }
 import { performDense, performSchedule } from '#nemesis';
 import { CommandRuns } from './command-runs.ts';
 import { runTemplate } from './run-template.ts';
-import { hasFailed, SetUpServices } from './set-up-services.ts';
+import { hasFailed, isSuccess, SetUpServices } from './set-up-services.ts';
+import { ignoredFiles } from './test-commands.ts';
 
 const readyTimeoutMs = 20_000;
 
@@ -34,7 +35,11 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   // The stop of the nodes is no part of the test, so what it does to other services does not count.
   observe({ kind: 'phase', phase: 'collect' });
   const spared = services.all.filter(({ name }) => !plan.nodes.includes(name));
-  const unexpectedExits = [...cluster.unexpectedExits(), ...(await Promise.all(spared.filter(hasFailed).map(exitOf)))];
+  const unexpectedExits = [
+    ...cluster.unexpectedExits(),
+    ...(await Promise.all(spared.map((one) => crashOf(one, services)))).flat(),
+  ];
+  const ended = services.all.filter((one) => one.end !== null && services.exitsOf(one).some(isSuccess));
   const assertions = services.output.assertions();
   const mishaps = started.mishaps?.() ?? [];
   writeJson(run.files.observations, {
@@ -46,7 +51,11 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
     digests: null,
     alarms: [],
     records: { assertions },
-    commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
+    setUp: {
+      commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
+      ignored: ignoredFiles(services.all),
+      ended: ended.map(({ name }) => name),
+    },
     unexpectedExits,
     ...(mishaps.length > 0 && { mishaps }),
     recorderLagP99Ms: 0,
@@ -97,13 +106,15 @@ function withJobs(cluster: Cluster, services: SetUpServices): Cluster {
     status: async () => null,
     digest: async () => null,
     ready: (timeoutMs, signal) => cluster.ready(timeoutMs, signal),
-    unexpectedExits: () => cluster.unexpectedExits().filter(({ exit }) => !(exit && 'code' in exit && exit.code === 0)),
+    unexpectedExits: () => cluster.unexpectedExits().filter(({ exit }) => exit === undefined || !isSuccess(exit)),
     collect: (signal) => cluster.collect(signal),
     [Symbol.asyncDispose]: async () => undefined,
   };
 }
 
-async function exitOf(service: RunningService): Promise<Omit<UnexpectedExit, 'atNs'>> {
-  const exit = service.end ?? { code: 0 };
-  return { node: service.name, exit, status: exitText(exit), logTail: await service.logTail() };
+async function crashOf(service: RunningService, services: SetUpServices): Promise<Omit<UnexpectedExit, 'atNs'>[]> {
+  const exit = services.exitsOf(service).find((one) => !isSuccess(one));
+  return exit === undefined
+    ? []
+    : [{ node: service.name, exit, status: exitText(exit), logTail: await service.logTail() }];
 }

@@ -50,7 +50,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     digests: observations?.digests ?? null,
     alarms: observations?.alarms ?? [],
     assertions: observations?.records?.assertions,
-    commands: observations?.commands,
+    setUp: observations?.setUp,
   };
   const audit = await profile.audit(nodeFiles(files, plan.nodes, observations), record);
   const workload = await workloadOfRun(plan, profile);

@@ -1,6 +1,9 @@
 import { UsageError } from '#foundation';
 import type { Capability } from '#interfaces';
 
+const dataRemedy =
+  'Add "data" to its definition for containers, use {data} in "process", or give each Compose service a volume';
+
 /** What a system lacks without each capability, and how its definition supplies it. Null: no key of a definition does. */
 const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: string | null]>> = {
   process: [
@@ -35,11 +38,8 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'Use clock:bump, clock:back or clock:strobe, or --environment sim, which simulates the timers too',
   ],
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
-  data: [
-    'does not list its data directories',
-    'Add "data" to its definition for containers, or use {data} in "process"',
-  ],
-  persistence: ['keeps nothing on disk', 'Add "data" to its definition for containers, or use {data} in "process"'],
+  data: ['does not list its data directories', dataRemedy],
+  persistence: ['keeps nothing on disk', dataRemedy],
   disks: ['has no disks of its own here', 'Use "dockerfile", "image", "packages" or "process" in its definition'],
   calls: [
     'has containers that must outlive the run, and a traced process cannot',

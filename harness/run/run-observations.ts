@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
-import type { CollectedNode, FoundCommand, StepOutcome, UnexpectedExit } from '#interfaces';
+import type { CollectedNode, SeenSetUp, StepOutcome, UnexpectedExit } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { ReceiptCount } from './receipts.ts';
 import type { RunFiles } from './run-store.ts';
@@ -25,7 +25,7 @@ export type RunObservations = Readonly<{
   /** For the oracles. Absent: the built-in node, or an older run. */
   records?: NodeRecords;
   /** Absent: the system has no test commands. */
-  commands?: readonly FoundCommand[];
+  setUp?: SeenSetUp;
   /** Sampled once a second. Absent in older runs. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];

@@ -51,6 +51,11 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
     return { files, judgement };
   } catch (error) {
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
+    if (stop.aborted && error === stop.reason)
+      throw new OperatingError(
+        'RUN_FAILED',
+        `the run was interrupted at its start; its files are kept in ${directory}.`,
+      );
     throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {
       cause: error,
     });

@@ -120,9 +120,8 @@ export async function superviseRun(
   profile.onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
   const { reason } = end;
   if (reason.kind === 'refused') {
-    throw new NotSimulated(
-      `${system.name} cannot be simulated: ${reason.sentence}. Use --environment process or docker.`,
-    );
+    const advice = profile.hasTestCommands === true ? '' : ' Use --environment process or docker.';
+    throw new NotSimulated(`${system.name} cannot be simulated: ${reason.sentence}.${advice}`);
   }
   for (const { isUsage, sentence } of failures) {
     const explained = withGaps(

@@ -25,7 +25,7 @@ export class SupervisedContainer implements RunningService {
   exited: Promise<Exit> | null = null;
   /** How it has ended for good; null: it runs, will start again, or has never started. */
   end: Exit | null = null;
-  hasCompleted = false;
+  readonly exits: Exit[] = [];
   restarts = 0;
   readonly #events: ControllerEvents;
   #additions: Additions;
@@ -74,7 +74,7 @@ export class SupervisedContainer implements RunningService {
     ask('start', name, this.#command(words ?? [...entrypoint, ...command]));
     void exited.then((exit) => {
       if (this.exited !== exited) return;
-      this.hasCompleted ||= 'code' in exit && exit.code === 0;
+      if (!this.#isHeld) this.exits.push(exit);
       if (!this.#restartsAfter(exit)) return void (this.end = exit);
       this.#pauseMs =
         performance.now() - startedMs > restartMs.calm || this.restarts === 0
