@@ -75,6 +75,7 @@ test.each([
   ],
   ['set-full', '1 ok add 1; 1 final read [1]; 2 final read []', /^Stale read on n2: x lacked 1/],
   ['set-full', '1 ok add 1; 2 final read [1,1]', 'Duplicate on n2: x contained 1 more than once.'],
+  ['set-full', '1 ok add 1; 2 ok read []; 2 final read [1,7]', /^Value from nowhere on n2: x contained 7/],
   ['set-linearizable', '1 ok add 1; 2 ok read []; 2 final read [1]', /^Stale read on n2: x lacked 1/],
   ['set-linearizable', '1 fail add 1; 2 ok read [1]; 2 final read []', /^Read of a failed write on n2/],
   [

@@ -22,9 +22,10 @@ export function setAnomaly({ key, operations, details }: NamedHistory): string |
   const [element] = [
     ...lost,
     ...itemsOf(details['lost']),
-    ...itemsOf(details['stale']),
-    ...itemsOf(details['duplicated']),
     ...itemsOf(details['unexpected']),
+    ...itemsOf(details['duplicated']),
+    // Only some models forbid these.
+    ...itemsOf(details['stale']),
   ];
   if (element === undefined) return null;
   const text = valueText(element);
