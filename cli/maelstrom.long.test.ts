@@ -46,6 +46,10 @@ describe.skipIf(isSupervisorAbsent)('a simulated node for Maelstrom', () => {
     expect((await maelstrom('-w echo')).stdout).toMatch(/^INVALID: echo: .* returned "PLEASE ECHO/);
   });
 
+  test('is told why its replies do not arrive', async () => {
+    expect((await maelstrom('-w echo careless')).stdout).toMatch(/^INVALID[^]*lacks the "msg_id" of the request/);
+  });
+
   test.each([
     ['chatty', /^node\.py: n\d printed a line to standard output that is not a JSON object: got a request\./],
     ['silent', /^node\.py: n\d did not answer "init" within 10 s\./],

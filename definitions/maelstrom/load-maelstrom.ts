@@ -81,14 +81,17 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
 
 /**
  * The run keeps no state from before its faults, and tries no clients first: nodes need not have either. Each fault moves to the middle of
- * its window, so that there is work before and after it.
+ * its window, so that there is work before and after it. As in Maelstrom, the last one may also last to the end, where no later
+ * operation repairs what it has dropped.
  */
 function revised({ readsBack: _reads, warmUpMs: _warmUp, ...plan }: RunPlan): RunPlan {
   const { schedule, when, nemesisIntervalMs, register, concurrency, nodes } = plan;
-  const shiftMs = when === undefined ? Math.floor(nemesisIntervalMs / 4) : 0;
+  const quarterMs = when === undefined ? Math.floor(nemesisIntervalMs / 4) : 0;
+  const isLate = eventual.includes(plan.workload) && seededRng(plan.seed).fork('last fault').fraction() < 0.5;
+  const shiftMs = (place: number): number => (isLate && place === schedule.length - 1 ? 2 : 1) * quarterMs;
   return {
     ...plan,
-    schedule: schedule.map((step) => ({ ...step, atMs: step.atMs + shiftMs })),
+    schedule: schedule.map((step, place) => ({ ...step, atMs: step.atMs + shiftMs(place) })),
     register: { ...register, keysInUse: Math.max(1, Math.floor(concurrency / (2 * nodes.length))) },
   };
 }

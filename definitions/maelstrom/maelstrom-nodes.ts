@@ -74,8 +74,11 @@ export class MaelstromNodes {
     const end = said === '' ? 'Its log is empty.' : `Its log ends with: ${said}`;
     const advice =
       this.#starts.get(node)?.refusal ?? this.#router.hint(node) ?? 'Reply with "init_ok", and flush standard output.';
+    const when = this.#starts.get(node)?.isReady === true ? 'just after' : 'before';
     const what =
-      exit === null ? `did not answer "init" within ${initSeconds} s. ${advice}` : `${exit} before it answered "init".`;
+      exit === null
+        ? `did not answer "init" within ${initSeconds} s. ${advice}`
+        : `${exit} ${when} it answered "init".`;
     return new UsageError(`${this.#parts.name}: ${node} ${what} ${end}`);
   }
 

@@ -4,7 +4,7 @@ import type { AuditFinding, NamedVerdict, SystemAudit, SystemProfile } from '#in
 import type { DefinedRunPlan } from '../tested-definition.ts';
 import { maelstromSettings } from './maelstrom-settings.ts';
 import { nodeCommand, programOf } from './node-program.ts';
-import { type MessageCounts, storedCounts } from './traffic.ts';
+import { type MessageCounts, storedTraffic } from './traffic.ts';
 
 const quantiles = [0, 0.5, 0.95, 0.99, 1];
 /** With fewer attempts, each `cas` of a correct node may have met another value. */
@@ -38,13 +38,13 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
         record,
       );
       const operations = pairOps(record.ops);
-      const counts = record.directory === undefined ? null : storedCounts(record.directory);
+      const counts = record.directory === undefined ? null : storedTraffic(record.directory);
       const latencies = ['broadcast', 'g-set'].includes(plan.workload) ? stableLatencies(operations) : [];
       return {
         ...audit,
         ...figures(counts, operations.length, { latencies, isVirtual }),
         verdicts: availability === 0 ? [] : [availabilityVerdict(operations, availability)],
-        findings: unservedRequests(operations),
+        findings: [...unservedRequests(operations), ...hintFor(operations, counts?.hint ?? null)],
         isLenient: true,
         notJudged: [],
       };
@@ -87,6 +87,11 @@ function unservedRequests(operations: readonly Operation[]): readonly AuditFindi
       },
     ];
   });
+}
+
+function hintFor(operations: readonly Operation[], hint: string | null): readonly AuditFinding[] {
+  const hasTimeout = operations.some(({ error }) => error === 'timeout');
+  return hasTimeout && hint !== null ? [{ row: 'a reason for timeouts', verdict: 'valid', sentence: hint }] : [];
 }
 
 /** `latencies`: ascending. */

@@ -29,6 +29,13 @@ export function requireExecutable(program: string): void {
   }
   if (!orElse(() => accessSync(program, constants.X_OK) === undefined, false))
     throw new UsageError(`--bin ${program}: the file is not executable. Run "chmod +x" on it.`);
+  const [line = ''] = textOf(program).split('\n', 1);
+  if (line.startsWith('#!') && line.endsWith('\r'))
+    throw new UsageError(`--bin ${program}: its lines end as on Windows. Save it with LF instead of CRLF.`);
+  if (/\.(?:py|rb|[cm]?js)$/.test(program) && !line.startsWith('#!'))
+    throw new UsageError(
+      `--bin ${program}: its first line has to name its interpreter, as "#!/usr/bin/env python3" does.`,
+    );
 }
 
 /**
@@ -36,11 +43,17 @@ export function requireExecutable(program: string): void {
  * the files of a wrapper script, and the variables whose names are in the program.
  */
 export function nodeCommand(program: string, args: readonly string[], folder: string): string {
-  const text = orElse(() => readFileSync(program, 'latin1'), '');
+  const text = textOf(program);
   const files = text.startsWith('#!') ? (text.match(/(?:\/var)?\/tmp\/[\w.-]+/g) ?? []) : [];
   const variables = Object.keys(process.env).filter(
     (name) => /^\w{3,}$/.test(name) && !ofSessions.test(name) && text.includes(name),
   );
   const named = [...new Set(files), ...variables.toSorted().map((name) => `$${name}`)];
-  return `cd ${scriptQuoted(folder)} && exec ${[program, ...args].map(scriptQuoted).join(' ')} # ${named.join(' ')}`;
+  // With the one processor of a simulation, Go would run no handler until its read of the input has blocked for 10 ms.
+  const variable = 'export GOMAXPROCS="${GOMAXPROCS:-2}"';
+  return `${variable} && cd ${scriptQuoted(folder)} && exec ${[program, ...args].map(scriptQuoted).join(' ')} # ${named.join(' ')}`;
+}
+
+function textOf(program: string): string {
+  return orElse(() => readFileSync(program, 'latin1'), '');
 }

@@ -44,6 +44,7 @@ export class Router implements LineRouter {
   /** By link, since it was last cut. */
   readonly #dropped = new Map<string, number>();
   readonly #timers = new Set<NodeJS.Timeout>();
+  #firstHint: string | null = null;
   #messages = 0;
   #hasEnded = false;
 
@@ -70,6 +71,7 @@ export class Router implements LineRouter {
       take: (output) => this.#take(node, life, output),
       end: () => {
         if (this.#lives.get(node) !== life) return;
+        this.#noteHint(node);
         this.#lives.delete(node);
         for (const request of this.#clients.values())
           if (request?.node === node) request.reply.reject(new Error(`${node} is down`));
@@ -128,7 +130,13 @@ export class Router implements LineRouter {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     for (const timer of this.#timers) clearTimeout(timer);
-    this.#traffic.store();
+    for (const node of this.#lives.keys()) this.#noteHint(node);
+    this.#traffic.store(this.#firstHint);
+  }
+
+  #noteHint(node: string): void {
+    const hint = this.hint(node);
+    if (hint !== null) this.#firstHint ??= `${node} may have caused the timeouts. ${hint}`;
   }
 
   #take(node: string, life: Life, output: string): void {
@@ -169,6 +177,7 @@ export class Router implements LineRouter {
       if (fate === 'delivered') this.#deliver(sender, message, numbered);
     };
     this.#traffic.note('sent', group, numbered);
+    if (this.#traffic.beginsStorm()) process.stderr.write(`warning: ${stormText(sender, message)}\n`);
     const delayMs = group === 'clients' ? 0 : this.#latencyMs();
     if (delayMs === 0) return arrive();
     const timer = setTimeout(() => {
@@ -197,7 +206,8 @@ export class Router implements LineRouter {
       request.reply.resolve(body);
     } else {
       const life = this.#lives.get(sender);
-      if (life !== undefined) life.stray = line;
+      const isLate = typeof body['in_reply_to'] === 'number' && body['in_reply_to'] <= (request?.id ?? Infinity);
+      if (life !== undefined && !isLate) life.stray = line;
     }
   }
 
@@ -227,6 +237,10 @@ export class Router implements LineRouter {
     for (const links of this.#cuts.values()) if (links.has(link)) return true;
     return false;
   }
+}
+
+function stormText(sender: string, { line }: Message): string {
+  return `the nodes send thousands of messages for each request, so this test will be slow. Do they pass one on for ever? ${sender} sent ${quoted(line)}`;
 }
 
 function linkName({ from, to }: Link): string {

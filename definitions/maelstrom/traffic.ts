@@ -6,10 +6,14 @@ import type { MaelstromSettings } from './maelstrom-settings.ts';
 /** `servers`: the messages that have no client at either end. `dropped`: by partitions. */
 export type MessageCounts = Record<'clients' | 'servers', Record<'sent' | 'received' | 'dropped', number>>;
 
+/** `hint`: why a node may not have answered. */
+export type StoredTraffic = MessageCounts & Readonly<{ hint: string | null }>;
+
 /** The file of a run for `--log-net-send` and `--log-net-recv`. */
 export const networkLogName = 'network.log';
 const countsName = 'network.json';
 const blockLength = 2 ** 20;
+const storm = { messages: 20_000, perRequest: 2000 } as const;
 
 /** Counts the messages of a run, and logs them if that was asked for. */
 export class Traffic {
@@ -20,6 +24,7 @@ export class Traffic {
   readonly #directory: string;
   readonly #logs: MaelstromSettings['logs'];
   #lines = '';
+  #isStormy = false;
 
   constructor(directory: string, logs: MaelstromSettings['logs']) {
     this.#directory = directory;
@@ -33,9 +38,16 @@ export class Traffic {
     if (this.#lines.length > blockLength) this.#flush();
   }
 
-  store(): void {
+  /** True once, when the messages between servers have got out of proportion. */
+  beginsStorm(): boolean {
+    const { clients, servers } = this.#counts;
+    if (this.#isStormy || servers.sent < Math.max(storm.messages, (storm.perRequest * clients.sent) / 2)) return false;
+    return (this.#isStormy = true);
+  }
+
+  store(hint: string | null): void {
     if (this.#lines !== '') this.#flush();
-    writeJson(join(this.#directory, countsName), this.#counts);
+    writeJson(join(this.#directory, countsName), { ...this.#counts, hint });
   }
 
   #flush(): void {
@@ -45,6 +57,6 @@ export class Traffic {
 }
 
 /** Null: the controller of the run was killed. @throws OperatingError RUN_UNREADABLE */
-export function storedCounts(directory: string): MessageCounts | null {
-  return (readJson(join(directory, countsName)) ?? null) as MessageCounts | null;
+export function storedTraffic(directory: string): StoredTraffic | null {
+  return (readJson(join(directory, countsName)) ?? null) as StoredTraffic | null;
 }

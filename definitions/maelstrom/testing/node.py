@@ -72,6 +72,8 @@ def handle(src, body):
             reply()
     elif 'chatty' in flaws:
         print('got a request', flush=True)
+    elif 'careless' in flaws:
+        send(src, {'type': kind + '_ok'})
     elif 'dying' in flaws:
         sys.exit('out of luck')
     elif kind == 'gossip':
