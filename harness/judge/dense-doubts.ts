@@ -9,7 +9,7 @@ const faultsOfEpisodes = 7;
  * Why a dense run proves too little. Single faults may miss, because others have already stopped their nodes. But many have to take effect,
  * and there have to be writes for them to lose. The final writes and reads show that the cluster has recovered.
  */
-export function denseDoubts({ dense, windows, properties }: RunFacts): readonly string[] {
+export function denseDoubts({ dense, windows, properties, isLenient }: RunFacts): readonly string[] {
   if (dense === undefined) return [];
   const effective = windows.filter(({ outcome }) => outcome === 'effective').length;
   // A system may refuse an action while other faults disturb it.
@@ -18,8 +18,8 @@ export function denseDoubts({ dense, windows, properties }: RunFacts): readonly 
   const failures = windows
     .filter(({ outcome }) => outcome === 'failed')
     .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`);
-  // A test command may outlast all faults, and the services of a set-up need not talk to each other.
-  if (properties !== undefined) return failures;
+  // A test command may outlast all faults. The nodes of a set-up or a lenient system need not talk to each other.
+  if (properties !== undefined || isLenient === true) return failures;
   return [
     ...failures,
     ...(effective * 3 < expected.length

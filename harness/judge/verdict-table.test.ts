@@ -24,6 +24,17 @@ const noProof = 'Despite "promisesRecovery", this is no proof, because';
 /** One case per row, and a second one where a row has two sentences. */
 const cases: readonly Case[] = [
   [
+    'a dense run that proves too little',
+    {
+      isLenient: true,
+      dense: { writes: 0 },
+      windows: [goodWindow(), goodWindow({ number: 2, text: 'kill', outcome: 'failed', evidence: 'no pid' })],
+    },
+    'unknown',
+    2,
+    'window 2 (kill) failed: no pid',
+  ],
+  [
     'only partitions that the nodes did not notice',
     { isLenient: true, windows: [goodWindow({ outcome: 'idle' })] },
     'valid',
