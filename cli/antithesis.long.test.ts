@@ -18,11 +18,13 @@ function ballotproof(...words: readonly string[]): Promise<Ended> {
   return startBallotproof(...words, '--store', store).ended;
 }
 
-/** Runs a copy of the fixture, in which `scripts` replace or add files. */
-function run(options: string, scripts: Readonly<Record<string, string>> = {}): Promise<Ended> {
+/** Runs a copy of the fixture, in which `scripts` replace or add files. Null removes one. */
+function run(options: string, scripts: Readonly<Record<string, string | null>> = {}): Promise<Ended> {
   const copy = mkdtempSync(join(folder, 'set-up-'));
   cpSync(fixture, copy, { recursive: true });
   for (const [path, text] of Object.entries(scripts)) {
+    rmSync(join(copy, path), { force: true });
+    if (text === null) continue;
     writeFileSync(join(copy, path), `${path.startsWith('test/') ? '#!/bin/sh\n' : ''}${text}\n`);
     chmodSync(join(copy, path), 0o755);
   }
@@ -78,6 +80,17 @@ describe.skipIf(!isPossible)('an Antithesis set-up', () => {
     expect((await run(options, scripts)).stdout).toMatch(/^INVALID: .*main\/anytime_look failed .* status 3.* wrong/);
     const { stdout } = await run(`${options} --allow main/anytime_look`, scripts);
     expect(stdout).toMatch(/^VALID[^]*failed, but allowed +command +main\/anytime_look/);
+  });
+
+  test('runs a singleton driver once, and finally_ after its end', async () => {
+    const scripts = { 'test/main/singleton_driver_all': 'sleep 6', 'test/main/finally_check': 'true' };
+    const without = ['eventually_read', 'parallel_driver_add', 'serial_driver_calm'];
+    const { stdout } = await run(`${quick} --nemesis none --time-limit 4`, {
+      ...scripts,
+      ...Object.fromEntries(without.map((name) => [`test/main/${name}`, null])),
+    });
+    expect(stdout).toMatch(/^VALID/);
+    expect(starts()).toEqual([['first_add'], ['singleton_driver_all'], ['finally_check']]);
   });
 
   test('fails if a spared service crashes, although Compose restarts it', async () => {

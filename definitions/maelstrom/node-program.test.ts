@@ -1,0 +1,28 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { nodeCommand, requireExecutable } from './node-program.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'ballotproof-node-program-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function program(name: string, text: string): string {
+  writeFileSync(join(folder, name), text, { mode: 0o755 });
+  return join(folder, name);
+}
+
+test('a node gets its arguments as text, and two processors for Go unless the user has chosen', () => {
+  const command = nodeCommand(program('my node', '#!/bin/sh\necho "$GOMAXPROCS $1"\n'), ['$(id) #'], folder);
+  const printed = (env: NodeJS.ProcessEnv): string =>
+    execFileSync('/bin/sh', ['-c', command], { env, encoding: 'utf8' });
+  expect([printed({}), printed({ GOMAXPROCS: '8' })]).toEqual(['2 $(id) #\n', '8 $(id) #\n']);
+});
+
+test.each([
+  ['windows.py', '#!/usr/bin/env python3\r\n', 'LF instead of CRLF'],
+  ['bare.py', 'import sys\n', 'has to name its interpreter'],
+])('%s is refused before it starts', (name, text, words) => {
+  expect(() => requireExecutable(program(name, text))).toThrow(words);
+});
