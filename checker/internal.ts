@@ -38,6 +38,7 @@ export { ednLines, ednOfMinimal, jsonLines } from './history/write-table.ts';
 export { historyModels } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
+export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
 export { anomalySentence } from './naming/anomaly-sentence.ts';
 export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';

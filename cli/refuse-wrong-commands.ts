@@ -13,7 +13,7 @@ import { planRuns, type RunCommandOptions } from './run.ts';
 import { fixedOf, isSystemHunt, planSystemHunt, type SystemHuntOptions } from './simulation/hunt-system.ts';
 
 /**
- * Parses and plans every command of a suite. Starts nothing. `ownTests`: the tests of this shard. `trials`: if workers run
+ * Parses and plans every command of a suite, as `planRuns` does. `ownTests`: the tests of this shard. `trials`: if workers run
  * the night, it gets those of each command.
  * @throws UsageError with the line of the first wrong command
  */

@@ -38,7 +38,7 @@ export async function runTests(
   return exitStatus[strongestOutcome(outcomes)];
 }
 
-/** The runs of a command line. Starts nothing. @throws UsageError */
+/** The runs of a command line. Starts nothing but the survey of a set-up. @throws UsageError */
 export async function planRuns(
   preset: string | undefined,
   options: RunCommandOptions,

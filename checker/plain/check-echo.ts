@@ -18,7 +18,7 @@ export function checkEcho(operations: readonly Operation[], isExcused: (operatio
   return {
     kind: 'invalid',
     evidence: [
-      `The echo of ${nameOf(input)} at ${invokeIndex}${node === null ? '' : ` on ${node}`} ${outcome}. ${wrong.length} of ${operations.length} echoes are wrong.`,
+      `The echo of ${nameOf(input)}${node === null ? '' : ` on ${node}`} (op ${invokeIndex}) ${outcome}. ${wrong.length} of ${operations.length} echoes are wrong.`,
     ],
   };
 }

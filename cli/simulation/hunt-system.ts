@@ -114,7 +114,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   return exitStatus[verdict];
 }
 
-/** Checks the options and the definition. Starts nothing. @throws UsageError */
+/** Checks the options and the definition. Starts nothing but the survey of a set-up. @throws UsageError */
 export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
   limitsOf(options);
   likelyCombinations(await chosenSystem(options), fixedOf(options));

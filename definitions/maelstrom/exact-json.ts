@@ -1,5 +1,6 @@
 /** JSON that keeps numbers of 64 bits, such as identifiers and nanoseconds. In between, they are strings with a mark. */
-import { isObject, jsonOrNull } from '#foundation';
+import { canonicalJson } from '#checker';
+import { jsonOrNull } from '#foundation';
 
 const mark = String.raw`\u0000#`;
 
@@ -12,18 +13,14 @@ export function parseExactly(text: string): unknown {
 }
 
 export function printExactly(value: unknown): string {
-  return JSON.stringify(value ?? null).replaceAll(/"\\u0000#(-?\d+)"/g, '$1');
+  return withoutMarks(JSON.stringify(value ?? null));
 }
 
 /** Equal values have equal texts, whatever the order of their fields. */
 export function canonicalText(value: unknown): string {
-  const sorted = (part: unknown): unknown => {
-    if (!isObject(part)) return Array.isArray(part) ? part.map(sorted) : part;
-    return Object.fromEntries(
-      Object.keys(part)
-        .toSorted()
-        .map((key) => [key, sorted(part[key])]),
-    );
-  };
-  return printExactly(sorted(value));
+  return withoutMarks(canonicalJson(value ?? null));
+}
+
+function withoutMarks(text: string): string {
+  return text.replaceAll(/"\\u0000#(-?\d+)"/g, '$1');
 }

@@ -2,6 +2,7 @@ import { anomaliesForbiddenBy, consistencyModel, ModelError } from '#checker';
 import { durationMs, oneOf, UsageError, wholeNumber } from '#foundation';
 import type { RunRequest } from '#harness/plan';
 import type { GivenOption } from '#interfaces';
+import { nodeSetNodesMax } from '#quorums';
 import { maelstromSettings, settingDefaults } from './maelstrom-settings.ts';
 import { requireExecutable, sourceOf } from './node-program.ts';
 import { protocols } from './requests.ts';
@@ -16,8 +17,6 @@ export type MaelstromRun = Readonly<{
   typed: readonly GivenOption[];
   notes: readonly string[];
 }>;
-
-const nodesMax = 31;
 
 /** Turns a command line of Maelstrom into the options of `run`. `args`: those of the program. Starts nothing. @throws UsageError */
 export function maelstromRun(options: MaelstromOptions, args: readonly string[]): MaelstromRun {
@@ -37,7 +36,7 @@ export function maelstromRun(options: MaelstromOptions, args: readonly string[])
     '--node-count',
     nodeCount ?? String(maelstromSettings(set).nodes?.length ?? 5),
     1,
-    nodesMax,
+    nodeSetNodesMax,
   );
   const asked = ['', 'none'].includes(nemesis)
     ? []

@@ -1,4 +1,3 @@
-export type { CuttableLinks, LinkObservation } from '#interfaces';
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, assertionFileNames, assertionVariables } from './assertion-files.ts';
 export { missingTracing, TracedCalls, tryTracing } from './calls/index.ts';

@@ -1,6 +1,7 @@
 import { places } from '../places.ts';
 
-const sdkOutput = new RegExp(`^${places.run}/nodes/[^/]+/assertions/[^/]+/\\w+\\.jsonl$`);
+/** The path of a descriptor begins with the root of its node. */
+const sdkOutput = new RegExp(`${places.run}/nodes/[^/]+/assertions/[^/]+/\\w+\\.jsonl$`);
 
 /**
  * Whether the file is one to which the programs of an Antithesis set-up write their assertions. Most SDKs empty it when they start, which

@@ -26,8 +26,7 @@ export const fileWriteCalls: Handlers = handlers({
     if (file?.isFile !== true || size < 0) return;
     const disk = diskOf(thread, file);
     if (disk) disk.truncate(file, size, () => thread.execute());
-    else if (isAppendOnly(readlinkSync(`/proc/self/fd/${file.copy}`).replace(/^.*(?=\/run\/ballotproof\/run\/)/, '')))
-      thread.answer(0);
+    else if (isAppendOnly(readlinkSync(`/proc/self/fd/${file.copy}`))) thread.answer(0);
   },
   truncate: (thread, { nameAt, size }) => {
     const path = thread.host.root.outside(pathAt(thread.tid, AT_FDCWD, nameAt), true);

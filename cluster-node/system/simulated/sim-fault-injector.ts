@@ -4,7 +4,6 @@ import {
   type ClockedNode,
   ClockFault,
   type ClockSetting,
-  type CuttableLinks,
   combineObservations,
   type Injectors,
   LinkFault,
@@ -18,7 +17,7 @@ import {
   readClocks,
   StarveFault,
 } from '#harness/environments';
-import type { Clock, Fault, ProbeResult, QuorumNode } from '#interfaces';
+import type { Clock, CuttableLinks, Fault, ProbeResult, QuorumNode } from '#interfaces';
 import { type BadLinks, injectedKinds } from '#nemesis';
 import { SimFaultyNode } from './sim-faulty-node.ts';
 

@@ -1,7 +1,6 @@
 import type { SimNetwork } from '#cluster-node/simulator';
 import { invariant } from '#foundation';
-import type { CuttableLinks, LinkObservation } from '#harness/environments';
-import type { Clock } from '#interfaces';
+import type { Clock, CuttableLinks, LinkObservation } from '#interfaces';
 import { Cuts, clientsSender, type Link } from '#nemesis';
 
 const observeMs = 50;

@@ -54,7 +54,7 @@ def use_key(body, reply):
     if 'local-reads' in flaws and body['type'] == 'read':
         reply(value=local.get(body['key']))
     else:
-        send('seq-kv' if 'sequential' in flaws else 'lin-kv', body, pass_on)
+        send('lin-kv', body, pass_on)
 
 
 def handle(src, body):

@@ -92,8 +92,8 @@ export function projectName(name: string): string {
 /** Compose 1 refuses the key `name`. Returns the text of a single file without it; null: there is no such key. */
 function withoutName([path = '', ...others]: readonly string[]): Readonly<{ name: string; text: string }> | null {
   const text = others.length === 0 ? (fileTextOrNull(path) ?? '') : '';
-  const [line, name] = /^name: *["']?([\w-]+)["']? *(?:#.*)?$/m.exec(text) ?? [];
-  return line === undefined || name === undefined ? null : { name, text: text.replace(/^name:.*/m, '') };
+  const [, name] = /^name: *["']?([\w-]+)["']? *(?:#.*)?$/m.exec(text) ?? [];
+  return name === undefined ? null : { name, text: text.replace(/^name:.*/m, '') };
 }
 
 function fileIn(config: string): ComposeFile {
