@@ -1,11 +1,24 @@
 /**
  * The result of a checker. `invalid` outranks `unknown`, which outranks `valid`; a weaker verdict never hides a
- * stronger one. `evidence` and `reasons` are human-readable sentences; `details` is for programs and must be JSON.
+ * stronger one. `evidence` and `reasons` are sentences for people; `details` is for programs and must be JSON.
  */
-export type Verdict =
-  | Readonly<{ kind: 'valid'; evidence: readonly string[]; details?: unknown }>
-  | Readonly<{ kind: 'invalid'; evidence: readonly string[]; details?: unknown }>
-  | Readonly<{ kind: 'unknown'; reasons: readonly string[]; details?: unknown }>;
+export type Verdict = VerdictFields &
+  (
+    | Readonly<{ kind: 'valid'; evidence: readonly string[] }>
+    | Readonly<{ kind: 'invalid'; evidence: readonly string[] }>
+    | Readonly<{ kind: 'unknown'; reasons: readonly string[] }>
+  );
+
+/** What a verdict says to programs. They decide by these fields, and never by its sentences. */
+type VerdictFields = Readonly<{
+  /** Why the checker gave this verdict. `saw-nothing`: it is `unknown`, because the check could not have failed on what it saw. */
+  code?: string;
+  /** The node that it is about. */
+  node?: string;
+  /** The instance of the protocol that it is about. */
+  instance?: number;
+  details?: unknown;
+}>;
 
 export type VerdictKind = Verdict['kind'];
 

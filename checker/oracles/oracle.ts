@@ -60,5 +60,5 @@ export function held(checker: string, sentence: string): OracleVerdict {
 
 /** The verdict for a check that the definition asks for, but that had nothing to compare. */
 export function untested(checker: string, reason: string): OracleVerdict {
-  return { checker, verdict: { kind: 'unknown', reasons: [reason] } };
+  return { checker, verdict: { kind: 'unknown', code: 'saw-nothing', reasons: [reason] } };
 }
