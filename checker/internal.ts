@@ -16,7 +16,7 @@ export type {
   VoteClaim,
 } from './claims/claim-events.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
-export { Findings, listed } from './claims/findings.ts';
+export { claimViolations, Findings, listed } from './claims/findings.ts';
 export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tight-events.ts';
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';
@@ -40,7 +40,7 @@ export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { canonicalJson } from './models/json.ts';
 export { ModelError } from './models/model.ts';
-export { anomalySentence } from './naming/anomaly-sentence.ts';
+export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
 export type { LocalRead, NodeRecords, SeenAssertion, SeenDigest, SeenLeader } from './oracles/oracle.ts';

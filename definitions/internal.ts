@@ -4,7 +4,7 @@ export { checkClaims } from './claims/check-claims.ts';
 export type { ClaimFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';
 export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from './claims/contested-picks.ts';
-export { instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
+export { firstViolation, instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
 export { tightEvidence } from './claims/tight-evidence.ts';
 export { loadDriver } from './clients/driver.ts';
 export { elementsIn, type Micro, sqlTransactions } from './clients/sql-transactions.ts';

@@ -1,4 +1,4 @@
-import { anomalySentence, checkInWorker, type HistoryVerdict, type Op, pairOps, plantLostElement } from '#checker';
+import { checkInWorker, type HistoryVerdict, type Op, pairOps, plantLostElement, withAnomaly } from '#checker';
 import { itemsOf } from '#foundation';
 import { drawn } from './generator/drawn.ts';
 import { read, update } from './operation-rules.ts';
@@ -29,8 +29,7 @@ export function eventualSet(name: string): Workload {
 async function check(all: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {
   const ops = withWorstReadLast(all.map(withoutRepeats));
   const verdict = await checkInWorker(ops, { model: 'set-full', nilReads: 'value', ignoreResults: true, ...limits });
-  const anomaly = verdict.kind === 'invalid' && limits.explain === true ? anomalySentence(pairOps(ops), verdict) : null;
-  return anomaly === null ? verdict : { ...verdict, anomaly };
+  return verdict.kind === 'invalid' && limits.explain === true ? withAnomaly(pairOps(ops), verdict) : verdict;
 }
 
 /** Maelstrom accepts a read that has an element twice. */

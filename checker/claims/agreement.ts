@@ -33,7 +33,7 @@ export function checkAgreement(run: ClaimedRun): Verdict {
     if (values.size > 0) chosenCount++;
     if (values.size > 1) {
       const sentence = `Instance ${instance}: two values are chosen: ${chosen.map((ballot) => describe(ballot, votes, run)).join('; ')}.`;
-      findings.violation({ sentence, instance });
+      findings.violation({ sentence, code: 'two-chosen', instance });
     }
     for (const [one, other] of dividedRounds(ballots)) {
       const sentence = `Instance ${instance}: two values in one classic round: ${describe(one, votes, run)}; ${describe(other, votes, run)}.`;

@@ -35,6 +35,7 @@ export function checkAppliedValues(run: ClaimedRun): Verdict {
       else {
         findings.violation({
           sentence: `Instance ${instance}: ${first.node} executed ${first.value}, ${node} executed ${value}.`,
+          code: 'conflict',
           instance,
           node,
         });

@@ -127,6 +127,7 @@ function compare(
   else if (first.value !== value) {
     findings.violation({
       sentence: `Instance ${instance}: ${first.node} knows ${first.value} to be chosen, ${node} knows ${value}.`,
+      code: 'conflict',
       instance,
       node,
     });

@@ -1,10 +1,20 @@
+import { isObject } from '#foundation';
 import type { Verdict } from '../verdict.ts';
 
 /** Further violations are only counted, because they repeat the first few. */
 const spelledOutMax = 20;
 
-/** One violation: a message, and its details as JSON. */
-export type ClaimViolation = Readonly<{ sentence: string; instance?: number; node?: string; record?: number }>;
+/**
+ * One violation: a message, and its details as JSON. The `code` `two-chosen`: two values have the votes of a quorum. `conflict`: nodes have
+ * learned or executed different values.
+ */
+export type ClaimViolation = Readonly<{
+  sentence: string;
+  code?: 'two-chosen' | 'conflict';
+  instance?: number;
+  node?: string;
+  record?: number;
+}>;
 
 /** Collects the findings of one check and derives the verdict. A violation takes priority over a gap. */
 export class Findings {
@@ -35,6 +45,12 @@ export class Findings {
     }
     return this.#gaps.length > 0 ? { kind: 'unknown', reasons: this.#gaps } : { kind: 'valid', evidence };
   }
+}
+
+/** The violations that a verdict of `Findings` spells out; none for any other verdict. */
+export function claimViolations({ kind, details }: Verdict): readonly ClaimViolation[] {
+  const violations = kind === 'invalid' && isObject(details) ? details['violations'] : null;
+  return Array.isArray(violations) ? violations : [];
 }
 
 /** Lists the first few items and counts the rest: `4, 9 and 11 and 30 more`. */

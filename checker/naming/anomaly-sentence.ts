@@ -8,7 +8,7 @@ import { fifoAnomaly, totalQueueAnomaly } from './queue-anomaly.ts';
 import { registerAnomaly } from './register-anomaly.ts';
 import { setAnomaly } from './set-anomaly.ts';
 import { transactionAnomaly } from './transaction-anomaly.ts';
-import { type NamedHistory, objectName, type Suspect } from './words.ts';
+import { type Anomaly, type NamedHistory, named, objectName, type Suspect } from './words.ts';
 
 /** A verdict of `checkHistory`, `checkLinearizability` or `checkTransactions`. */
 export type VerdictToName = Verdict &
@@ -19,7 +19,7 @@ export type VerdictToName = Verdict &
   }>;
 
 /** `functions`: the operations whose meaning `name` knows. It could be wrong about a history with others. */
-type Namer = Readonly<{ functions: readonly string[]; name: (history: NamedHistory) => string | null }>;
+type Namer = Readonly<{ functions: readonly string[]; name: (history: NamedHistory) => Anomaly | null }>;
 
 const set: Namer = { functions: ['add', 'read'], name: setAnomaly };
 
@@ -47,18 +47,31 @@ const namers: ReadonlyMap<string, Namer> = new Map<string, Namer>([
  * `operations`: the whole history that was checked, in invocation order. Pure.
  */
 export function anomalySentence(operations: readonly Operation[], verdict: VerdictToName): string | null {
+  return anomalyOf(operations, verdict)?.sentence ?? null;
+}
+
+/** `verdict` with the sentence of its anomaly, and the name as its `code`. */
+export function withAnomaly<Given extends VerdictToName>(operations: readonly Operation[], verdict: Given): Given {
+  const anomaly = anomalyOf(operations, verdict);
+  return anomaly === null ? verdict : { ...verdict, code: anomaly.name, anomaly: anomaly.sentence };
+}
+
+function anomalyOf(operations: readonly Operation[], verdict: VerdictToName): Anomaly | null {
   if (verdict.kind !== 'invalid') return null;
   const { model, violations: [violation] = [] } = verdict;
   if (model === 'list-append' || model === 'rw-register') return transactionAnomaly(operations, verdict.details, model);
   const { key, details } = violation === undefined ? firstFailure(verdict.details) : { ...violation, details: {} };
   const ofKey = operations.filter((operation) => String(operation.key) === String(key));
   const namer = namers.get(model);
-  const named =
+  const known =
     namer !== undefined && ofKey.every(({ f }) => namer.functions.includes(f))
       ? namer.name({ key, operations: ofKey, suspects: suspectsOf(verdict), details })
       : null;
-  if (named !== null || violation === undefined) return named;
-  return `Not linearizable: no order of the operations on ${objectName(key, 'object')} explains their results.`;
+  if (known !== null || violation === undefined) return known;
+  return named(
+    'Not linearizable',
+    `: no order of the operations on ${objectName(key, 'object')} explains their results.`,
+  );
 }
 
 /** The first key that a plain checker rejects, and its result. */

@@ -1,8 +1,19 @@
 import type { Operation } from '../history/operation.ts';
-import { earlier, endOf, firstNamed, type NamedHistory, objectName, onNode, precedes, succeeded } from './words.ts';
+import {
+  type Anomaly,
+  earlier,
+  endOf,
+  firstNamed,
+  type NamedHistory,
+  named,
+  objectName,
+  onNode,
+  precedes,
+  succeeded,
+} from './words.ts';
 
 /** Names the anomaly of a counter that only grows. */
-export function counterAnomaly(history: NamedHistory): string | null {
+export function counterAnomaly(history: NamedHistory): Anomaly | null {
   const { key, operations } = history;
   const adds = operations.filter(({ f }) => f === 'add');
   if (adds.some((add) => amountOf(add) < 0)) return null;
@@ -11,30 +22,32 @@ export function counterAnomaly(history: NamedHistory): string | null {
   const finals = reads.filter(({ final }) => final);
   const least = (read: Operation): number => sumOf(adds.filter((add) => precedes(add, read)));
 
-  const tooHigh = (read: Operation): string | null => {
+  const tooHigh = (read: Operation): Anomaly | null => {
     const sent = adds.filter(({ invokeIndex }) => invokeIndex < endOf(read));
     const most = sumOf(sent.filter(({ type }) => type !== 'fail'));
     if (countOf(read) <= most) return null;
     // Increments look alike, so one that failed and still counts cannot be told from one that counts twice.
     const anomaly = countOf(read) > sumOf(sent) ? 'Duplicate increment' : 'Duplicate or failed increment';
-    return `${anomaly}${onNode(read)}: ${name} was ${countOf(read)}, although clients had added at most ${most}.`;
+    return named(anomaly, `${onNode(read)}: ${name} was ${countOf(read)}, although clients had added at most ${most}.`);
   };
-  const lost = (): string | null => {
+  const lost = (): Anomaly | null => {
     const [highest] = finals.toSorted((one, other) => countOf(other) - countOf(one));
     if (highest === undefined || countOf(highest) >= least(highest)) return null;
-    return `Lost write: ${name} was at most ${countOf(highest)} in the final reads, although increments of ${least(highest)} in total had been acknowledged.`;
+    return named(
+      'Lost write',
+      `: ${name} was at most ${countOf(highest)} in the final reads, although increments of ${least(highest)} in total had been acknowledged.`,
+    );
   };
-  const tooLow = (read: Operation): string | null => {
-    const stale = `Stale read${onNode(read)}: ${name} was ${countOf(read)}, although`;
+  const tooLow = (read: Operation): Anomaly | null => {
+    const stale = (reason: string): Anomaly =>
+      named('Stale read', `${onNode(read)}: ${name} was ${countOf(read)}, although ${reason}.`);
     if (countOf(read) < 0)
-      return `Value from nowhere${onNode(read)}: ${name} was ${countOf(read)}, although it only grows.`;
+      return named('Value from nowhere', `${onNode(read)}: ${name} was ${countOf(read)}, although it only grows.`);
     if (countOf(read) < least(read))
-      return lost() ?? `${stale} increments of ${least(read)} in total had been acknowledged.`;
+      return lost() ?? stale(`increments of ${least(read)} in total had been acknowledged`);
     const higher = reads.find((other) => precedes(other, read) && countOf(other) > countOf(read));
     if (higher === undefined) return null;
-    return (
-      tooHigh(higher) ?? `${stale} a read${onNode(higher)} had returned ${countOf(higher)} ${earlier(higher, read)}.`
-    );
+    return tooHigh(higher) ?? stale(`a read${onNode(higher)} had returned ${countOf(higher)} ${earlier(higher, read)}`);
   };
   return firstNamed(history, reads, (read) => tooHigh(read) ?? tooLow(read));
 }

@@ -1,6 +1,6 @@
 import { isObject, itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
-import { earlier, identity, objectName, onNode, precedes, valueText } from './words.ts';
+import { type Anomaly, earlier, identity, named, objectName, onNode, precedes, valueText } from './words.ts';
 
 /** A step of a cycle: `from` comes before `to`. `value` is the version of `key` at `from`, and `nextValue` the one that `to` wrote. */
 type Step = Readonly<{
@@ -17,7 +17,7 @@ export function cycleAnomaly(
   operations: readonly Operation[],
   example: Readonly<Record<string, unknown>>,
   { type, isList }: Readonly<{ type: string; isList: boolean }>,
-): string | null {
+): Anomaly | null {
   const steps = stepsOf(operations, example);
   if (steps.length === 0) return null;
   const write = (key: unknown, value: unknown): string =>
@@ -30,47 +30,63 @@ export function cycleAnomaly(
 
   if (steps.some(isByTime)) {
     if (one === undefined || other !== undefined) return null;
-    const stale = `Stale read${onNode(one.from)}: a transaction missed ${missed(one)}, although`;
+    const stale = (reason: string): Anomaly =>
+      named('Stale read', `${onNode(one.from)}: a transaction missed ${missed(one)}, although ${reason}.`);
     if (precedes(one.to, one.from)) {
       return (
         (isList ? lostAppend(operations, one.key) : null) ??
-        `${stale} it had been acknowledged ${earlier(one.to, one.from)}.`
+        stale(`it had been acknowledged ${earlier(one.to, one.from)}`)
       );
     }
     const witness = before(one).from;
     if (!precedes(witness, one.from) || steps.filter(isByTime).length > 1 || !isByTime(before(one))) return null;
-    return `${stale} a transaction${onNode(witness)} that depends on it had ended ${earlier(witness, one.from)}.`;
+    return stale(`a transaction${onNode(witness)} that depends on it had ended ${earlier(witness, one.from)}`);
   }
   if (one === undefined) {
     return steps.every((step) => step.type === 'ww')
-      ? `Dirty write: ${size} overwrote each other in a cycle (${type}).`
-      : `Circular information flow: each of ${size} read or overwrote a write of the one before it (${type}).`;
+      ? named('Dirty write', `: ${size} overwrote each other in a cycle (${type}).`)
+      : named(
+          'Circular information flow',
+          `: each of ${size} read or overwrote a write of the one before it (${type}).`,
+        );
   }
   if (other === undefined) {
     const last = before(one);
     const missing = `${onNode(one.from)}: a transaction missed ${missed(one)}`;
     if (steps.length === 2 && last.type === 'ww' && last.key === one.key)
-      return `Lost update${missing}, and then wrote after it (${type}).`;
+      return named('Lost update', `${missing}, and then wrote after it (${type}).`);
     return steps.length === 2 && last.type === 'wr'
-      ? `Read skew${missing}, but saw ${write(last.key, last.value)} by the same transaction (${type}).`
-      : `Read skew${missing}, although it depends on the transaction that made it (${type}).`;
+      ? named('Read skew', `${missing}, but saw ${write(last.key, last.value)} by the same transaction (${type}).`)
+      : named('Read skew', `${missing}, although it depends on the transaction that made it (${type}).`);
   }
   if (misses.some((step) => before(step).type === 'rw')) {
     if (steps.length === 2) {
-      return `Write skew: two transactions each missed a write of the other: one${onNode(one.from)} missed ${missed(one)}, and one${onNode(other.from)} missed ${missed(other)} (${type}).`;
+      return named(
+        'Write skew',
+        `: two transactions each missed a write of the other: one${onNode(one.from)} missed ${missed(one)}, and one${onNode(other.from)} missed ${missed(other)} (${type}).`,
+      );
     }
     const second = misses.find((step) => before(step).type === 'rw') ?? other;
-    return `Write skew among ${size}: one${onNode(before(second).from)} missed ${missed(before(second))}, and the transaction that made it missed ${missed(second)} (${type}).`;
+    return named(
+      'Write skew',
+      ` among ${size}: one${onNode(before(second).from)} missed ${missed(before(second))}, and the transaction that made it missed ${missed(second)} (${type}).`,
+    );
   }
   if (misses.length > 2)
-    return `Long fork among ${size}: ${misses.length} of them each missed a write on which the next one depends (${type}).`;
+    return named(
+      'Long fork',
+      ` among ${size}: ${misses.length} of them each missed a write on which the next one depends (${type}).`,
+    );
   const isDirect = steps.length === 4 && misses.every((step) => before(step).type === 'wr');
   const saw = isDirect ? 'saw' : 'depends on';
-  return `Long fork: a transaction${onNode(one.from)} ${saw} ${missed(other)} but missed ${missed(one)}, and for one${onNode(other.from)} it was the reverse (${type}).`;
+  return named(
+    'Long fork',
+    `: a transaction${onNode(one.from)} ${saw} ${missed(other)} but missed ${missed(one)}, and for one${onNode(other.from)} it was the reverse (${type}).`,
+  );
 }
 
 /** The sentence about an acknowledged append to `key` that no final read shows. Null: there is none, or no final read. */
-export function lostAppend(operations: readonly Operation[], key: unknown): string | null {
+export function lostAppend(operations: readonly Operation[], key: unknown): Anomaly | null {
   const valuesOf = (micros: unknown, f: string): readonly unknown[] =>
     itemsOf(micros)
       .map(itemsOf)
@@ -83,7 +99,10 @@ export function lostAppend(operations: readonly Operation[], key: unknown): stri
   for (const writer of done) {
     const element = valuesOf(writer.input, 'append').find((each) => !kept.has(identity(each)));
     if (element === undefined || !precedes(writer, last)) continue;
-    return `Lost write: ${objectName(key, 'list')} lacked ${valueText(element)} in every final read, although its append had been acknowledged${onNode(writer)} ${earlier(writer, last)}.`;
+    return named(
+      'Lost write',
+      `: ${objectName(key, 'list')} lacked ${valueText(element)} in every final read, although its append had been acknowledged${onNode(writer)} ${earlier(writer, last)}.`,
+    );
   }
   return null;
 }

@@ -1,11 +1,13 @@
 import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import {
+  type Anomaly,
   earlier,
   endOf,
   firstNamed,
   identity,
   type NamedHistory,
+  named,
   objectName,
   onNode,
   precedes,
@@ -15,7 +17,7 @@ import {
 } from './words.ts';
 
 /** Names the anomaly of a queue that may deliver in any order, and more than once. */
-export function totalQueueAnomaly({ key, operations, details }: NamedHistory): string | null {
+export function totalQueueAnomaly({ key, operations, details }: NamedHistory): Anomaly | null {
   const name = objectName(key, 'queue');
   const lost = itemsOf(details['lost']);
   const enqueue = succeeded(operations, 'enqueue').find(
@@ -24,7 +26,7 @@ export function totalQueueAnomaly({ key, operations, details }: NamedHistory): s
   if (enqueue !== undefined) {
     // Without a drain, the element may still be in the queue.
     const isDrained = succeeded(operations, 'drain').some((drain) => precedes(enqueue, drain));
-    return isDrained ? lostText(enqueue, name, lost.length) : null;
+    return isDrained ? lostElement(enqueue, name, lost.length) : null;
   }
   const [element] = itemsOf(details['unexpected']);
   const taker = operations.find(
@@ -39,7 +41,7 @@ export function totalQueueAnomaly({ key, operations, details }: NamedHistory): s
 }
 
 /** Names the anomaly of a first-in-first-out queue. A dequeue with an unknown outcome may have taken any one element. */
-export function fifoAnomaly(history: NamedHistory): string | null {
+export function fifoAnomaly(history: NamedHistory): Anomaly | null {
   const { key, operations } = history;
   const name = objectName(key, 'queue');
   const dequeues = succeeded(operations, 'dequeue');
@@ -53,26 +55,29 @@ export function fifoAnomaly(history: NamedHistory): string | null {
   const unique = succeeded(operations, 'enqueue').filter(({ input }) => sourcesOf(input).length === 1);
   const deliveriesOf = new Map(unique.map((enqueue) => [enqueue, deliveries.get(identity(enqueue.input)) ?? []]));
 
-  const invented = (dequeue: Operation): string | null => {
+  const invented = (dequeue: Operation): Anomaly | null => {
     if (isEmpty(dequeue)) return null;
     const { output } = dequeue;
     const seen = `${name} delivered ${valueText(output)}`;
     const unwritten = unwrittenValue(dequeue, enqueues.get(identity(output)) ?? [], { seen, verb: 'enqueue' });
     const [times, sent] = [deliveries.get(identity(output))?.length ?? 0, sourcesOf(output).length];
     if (unwritten !== null || times <= sent) return unwritten;
-    return `Duplicate: ${seen} ${timesText(times)}, although it was enqueued only ${timesText(sent)}.`;
+    return named('Duplicate', `: ${seen} ${timesText(times)}, although it was enqueued only ${timesText(sent)}.`);
   };
-  const lost = (): string | null => {
+  const lost = (): Anomaly | null => {
     const end = dequeues.findLast((dequeue) => dequeue.final && isEmpty(dequeue));
     const missing = unique.filter(
       (enqueue) => end && precedes(enqueue, end) && deliveriesOf.get(enqueue)?.length === 0,
     );
     const unknown = operations.filter(({ f, type }) => f === 'dequeue' && type === 'info').length;
     if (missing[0] === undefined || missing.length <= unknown) return null;
-    if (unknown === 0) return lostText(missing[0], name, missing.length);
-    return `Lost write: ${missing.length} acknowledged elements never came out of ${name}, and dequeues with an unknown outcome explain at most ${unknown}.`;
+    if (unknown === 0) return lostElement(missing[0], name, missing.length);
+    return named(
+      'Lost write',
+      `: ${missing.length} acknowledged elements never came out of ${name}, and dequeues with an unknown outcome explain at most ${unknown}.`,
+    );
   };
-  const skipping = (dequeue: Operation): string | null => {
+  const skipping = (dequeue: Operation): Anomaly | null => {
     const [source, ...others] = isEmpty(dequeue) ? [dequeue] : sourcesOf(dequeue.output);
     if (source === undefined || others.length > 0) return null;
     const waiting = unique.find((enqueue) => {
@@ -82,15 +87,24 @@ export function fifoAnomaly(history: NamedHistory): string | null {
     if (waiting === undefined) return null;
     const element = valueText(waiting.input);
     return isEmpty(dequeue)
-      ? `Stale read${onNode(dequeue)}: ${name} was empty, although ${element} had been enqueued ${earlier(waiting, dequeue)} and came out later.`
-      : `Reordering${onNode(dequeue)}: ${name} delivered ${valueText(dequeue.output)} before ${element}, although ${element} had been enqueued ${earlier(waiting, source)}.`;
+      ? named(
+          'Stale read',
+          `${onNode(dequeue)}: ${name} was empty, although ${element} had been enqueued ${earlier(waiting, dequeue)} and came out later.`,
+        )
+      : named(
+          'Reordering',
+          `${onNode(dequeue)}: ${name} delivered ${valueText(dequeue.output)} before ${element}, although ${element} had been enqueued ${earlier(waiting, source)}.`,
+        );
   };
   return firstNamed(history, dequeues, invented) ?? lost() ?? firstNamed(history, dequeues, skipping);
 }
 
-function lostText(enqueue: Operation, name: string, count: number): string {
+function lostElement(enqueue: Operation, name: string, count: number): Anomaly {
   const all = count === 1 ? '' : ` (${count} elements are lost)`;
-  return `Lost write: ${valueText(enqueue.input)} never came out of ${name}, although its enqueue had been acknowledged${onNode(enqueue)}${all}.`;
+  return named(
+    'Lost write',
+    `: ${valueText(enqueue.input)} never came out of ${name}, although its enqueue had been acknowledged${onNode(enqueue)}${all}.`,
+  );
 }
 
 function isEmpty({ output }: Operation): boolean {

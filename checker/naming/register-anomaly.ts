@@ -1,11 +1,13 @@
 import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import {
+  type Anomaly,
   earlier,
   endOf,
   firstNamed,
   identity,
   type NamedHistory,
+  named,
   objectName,
   onNode,
   precedes,
@@ -28,7 +30,7 @@ type Register = NamedHistory &
   }>;
 
 /** Names the anomaly of a register. Values may repeat, and a write with an unknown outcome may take effect at any later time. */
-export function registerAnomaly(history: NamedHistory): string | null {
+export function registerAnomaly(history: NamedHistory): Anomaly | null {
   const { key, operations } = history;
   const observers = operations.filter(({ f, type }) => f !== 'write' && type === 'ok');
   const byWritten = Map.groupBy(
@@ -52,7 +54,7 @@ export function registerAnomaly(history: NamedHistory): string | null {
   );
 }
 
-function unwritten(observer: Operation, { name, writersOf }: Register): string | null {
+function unwritten(observer: Operation, { name, writersOf }: Register): Anomaly | null {
   const value = identity(seenBy(observer));
   if (value === initial) return null;
   const writers = writersOf(value).filter((writer) => writer !== observer);
@@ -60,7 +62,7 @@ function unwritten(observer: Operation, { name, writersOf }: Register): string |
 }
 
 /** Two compare-and-sets replaced a value that the register held only once. */
-function lostUpdate(observer: Operation, { name, writersOf, observersOf }: Register): string | null {
+function lostUpdate(observer: Operation, { name, writersOf, observersOf }: Register): Anomaly | null {
   const value = identity(seenBy(observer));
   const replaces = (each: Operation): boolean => each.f === 'cas' && identity(writtenBy(each)) !== value;
   const timesHeld = writersOf(value).filter(({ type }) => type !== 'fail').length + (value === initial ? 1 : 0);
@@ -68,11 +70,14 @@ function lostUpdate(observer: Operation, { name, writersOf, observersOf }: Regis
   const other = observersOf(value).find((each) => each !== observer && replaces(each));
   if (other === undefined) return null;
   const [one, two] = [other, observer].map((each) => `to ${valueText(writtenBy(each))}${onNode(each)}`);
-  return `Lost update: two compare-and-sets changed ${name} from the same ${valueText(seenBy(observer))}, ${one} and ${two}.`;
+  return named(
+    'Lost update',
+    `: two compare-and-sets changed ${name} from the same ${valueText(seenBy(observer))}, ${one} and ${two}.`,
+  );
 }
 
 /** A stale read, which is a lost write if the register never recovers from it. */
-function outdated(observer: Operation, register: Register): string | null {
+function outdated(observer: Operation, register: Register): Anomaly | null {
   const proof = newerThan(observer, register);
   if (proof === undefined) return null;
   const { name, observers } = register;
@@ -86,8 +91,8 @@ function outdated(observer: Operation, register: Register): string | null {
       ? `a read${onNode(proof)} had returned ${valueText(proof.output)}, a newer value, ${earlier(proof, reader)}`
       : `the write of ${valueText(writtenBy(proof))} had been acknowledged ${earlier(proof, reader)}`;
   return isLost
-    ? `Lost write: ${name} was ${valueText(last.output)} in every final read, although ${although(last)}.`
-    : `Stale read${onNode(observer)}: ${seenText(observer, name)}, although ${although(observer)}.`;
+    ? named('Lost write', `: ${name} was ${valueText(last.output)} in every final read, although ${although(last)}.`)
+    : named('Stale read', `${onNode(observer)}: ${seenText(observer, name)}, although ${although(observer)}.`);
 }
 
 /** An operation that ended before `observer` began, and proves that every write of the observed value was overwritten by then. */
@@ -111,7 +116,7 @@ function newerThan(observer: Operation, register: Register): Operation | undefin
 }
 
 /** Two reads disagree about the order of concurrent writes. One of them is stale in either order, but the history does not show which. */
-function oneOfTwoIsStale(register: Register): string | null {
+function oneOfTwoIsStale(register: Register): Anomaly | null {
   const { name, observers, suspects } = register;
   const paired = new Set(suspects.slice(0, pairedSuspectsMax));
   const reads = observers.filter(({ f, invokeIndex }) => f === 'read' && paired.has(invokeIndex));
@@ -121,7 +126,10 @@ function oneOfTwoIsStale(register: Register): string | null {
     const other = reads.find((each) => missed(one, each) && missed(each, one));
     if (other === undefined) continue;
     const nodes = [...new Set([one, other].map(onNode))].join(' or');
-    return `Stale read${nodes}: ${name} was ${valueText(one.output)} in one read and ${valueText(other.output)} in another, although each read began after the other value had been written.`;
+    return named(
+      'Stale read',
+      `${nodes}: ${name} was ${valueText(one.output)} in one read and ${valueText(other.output)} in another, although each read began after the other value had been written.`,
+    );
   }
   return null;
 }

@@ -1,9 +1,11 @@
 import { itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import {
+  type Anomaly,
   earlier,
   identity,
   type NamedHistory,
+  named,
   objectName,
   onNode,
   precedes,
@@ -13,7 +15,7 @@ import {
 } from './words.ts';
 
 /** Names the anomaly of a set to which elements are only added. An element is lost only if no final read has it. */
-export function setAnomaly({ key, operations, details }: NamedHistory): string | null {
+export function setAnomaly({ key, operations, details }: NamedHistory): Anomaly | null {
   const name = objectName(key, 'set');
   const reads = succeeded(operations, 'read');
   const finals = reads.filter(({ final }) => final);
@@ -43,12 +45,12 @@ export function setAnomaly({ key, operations, details }: NamedHistory): string |
   const proof = missing && proofs.find((each) => precedes(each, missing));
   if (missing === undefined || proof === undefined) {
     const repeating = having.find((read) => timesIn(read) > 1);
-    return repeating ? `Duplicate${onNode(repeating)}: ${name} contained ${text} more than once.` : null;
+    return repeating ? named('Duplicate', `${onNode(repeating)}: ${name} contained ${text} more than once.`) : null;
   }
   const known =
     proof.f === 'add' ? `adding it had been acknowledged${onNode(proof)}` : `a read${onNode(proof)} had returned it`;
   const although = `although ${known} ${earlier(proof, missing)}`;
-  if (lost.length === 0) return `Stale read${onNode(missing)}: ${name} lacked ${text}, ${although}.`;
+  if (lost.length === 0) return named('Stale read', `${onNode(missing)}: ${name} lacked ${text}, ${although}.`);
   const all = lost.length === 1 ? '' : ` (${lost.length} elements are lost)`;
-  return `Lost write: ${name} lacked ${text} in every final read, ${although}${all}.`;
+  return named('Lost write', `: ${name} lacked ${text} in every final read, ${although}${all}.`);
 }

@@ -2,7 +2,7 @@ import { isObject, itemsOf } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import { hindrances } from '../transactions/check-transactions.ts';
 import { cycleAnomaly, lostAppend } from './cycle-anomaly.ts';
-import { objectName, onNode, valueText } from './words.ts';
+import { type Anomaly, named, objectName, onNode, valueText } from './words.ts';
 
 type Example = Readonly<Record<string, unknown>>;
 
@@ -14,19 +14,19 @@ export function transactionAnomaly(
   operations: readonly Operation[],
   details: unknown,
   model: 'list-append' | 'rw-register',
-): string | null {
+): Anomaly | null {
   const found = examplesIn(details).toSorted((one, other) => rankOf(one.type) - rankOf(other.type));
   for (const { type, example } of found) {
-    const sentence =
+    const anomaly =
       'steps' in example && /^G[-012]/.test(type)
         ? cycleAnomaly(operations, example, { type, isList: model === 'list-append' })
         : withoutCycle(operations, type, example);
-    if (sentence !== null) return sentence;
+    if (anomaly !== null) return anomaly;
   }
   const first = found.find(({ type }) => !hindrances.has(type));
   return first === undefined
     ? null
-    : `Isolation anomaly (${first.type}): no allowed order of the transactions explains their results.`;
+    : named('Isolation anomaly', ` (${first.type}): no allowed order of the transactions explains their results.`);
 }
 
 function rankOf(type: string): number {
@@ -47,7 +47,7 @@ function examplesIn(details: unknown): readonly Readonly<{ type: string; example
   );
 }
 
-function withoutCycle(operations: readonly Operation[], type: string, example: Example): string | null {
+function withoutCycle(operations: readonly Operation[], type: string, example: Example): Anomaly | null {
   const onNodeOf = (shown: unknown): string => {
     const operation = isObject(shown) ? operations[Number(shown['row'])] : undefined;
     return operation === undefined ? '' : onNode(operation);
@@ -61,28 +61,34 @@ function withoutCycle(operations: readonly Operation[], type: string, example: E
       : `${name} was ${valueText(read ?? example['element'])}`;
   switch (type) {
     case 'garbage-read':
-      return `Value from nowhere${at}: ${seen}, although no transaction wrote it.`;
+      return named('Value from nowhere', `${at}: ${seen}, although no transaction wrote it.`);
     case 'G1a':
-      return `Read of a failed write${at}: ${seen}, although the transaction that wrote it failed (G1a).`;
+      return named('Read of a failed write', `${at}: ${seen}, although the transaction that wrote it failed (G1a).`);
     case 'G1b':
-      return `Intermediate read${at}: ${seen}, without the later write of the same transaction (G1b).`;
+      return named('Intermediate read', `${at}: ${seen}, without the later write of the same transaction (G1b).`);
     case 'duplicate-elements':
-      return `Duplicate${at}: ${name} contained an element more than once, although it was appended only once.`;
+      return named(
+        'Duplicate',
+        `${at}: ${name} contained an element more than once, although it was appended only once.`,
+      );
     case 'future-read':
-      return `Read from the future${at}: a transaction read a value of ${name} before it wrote that value.`;
+      return named('Read from the future', `${at}: a transaction read a value of ${name} before it wrote that value.`);
     case 'internal':
-      return `Internal inconsistency${at}: a transaction's read of ${name} contradicts its own earlier reads or writes.`;
+      return named(
+        'Internal inconsistency',
+        `${at}: a transaction's read of ${name} contradicts its own earlier reads or writes.`,
+      );
     case 'dirty-update':
-      return `Dirty update: a committed write to ${name} builds on the write of a failed transaction.`;
+      return named('Dirty update', `: a committed write to ${name} builds on the write of a failed transaction.`);
     case 'lost-update': {
       const [one = '', other = ''] = itemsOf(example['txns']).map(onNodeOf);
       const nodes = one === other ? one : `,${one} and${other},`;
-      return `Lost update: two transactions${nodes} read the same version of ${name}, and both wrote to it.`;
+      return named('Lost update', `: two transactions${nodes} read the same version of ${name}, and both wrote to it.`);
     }
     case 'incompatible-order':
       return (
         lostAppend(operations, key) ??
-        `Diverging reads: two reads of ${name} returned lists of which neither begins with the other.`
+        named('Diverging reads', `: two reads of ${name} returned lists of which neither begins with the other.`)
       );
     default:
       return null;

@@ -12,6 +12,9 @@ export type NamedHistory = Readonly<{
   details: Readonly<Record<string, unknown>>;
 }>;
 
+/** `name`: such as `Stale read`; programs tell anomalies apart by it. */
+export type Anomaly = Readonly<{ name: string; sentence: string }>;
+
 /** An operation in the evidence of a verdict. */
 export type Suspect = Readonly<{ invokeIndex: number; role?: string }>;
 
@@ -19,16 +22,21 @@ const valueLengthMax = 40;
 /** Limits the steps of a search that looks at the whole history for each candidate. */
 const stepsMax = 5_000_000;
 
+/** The anomaly whose sentence begins with its name, and goes on with `rest`. */
+export function named(name: string, rest: string): Anomaly {
+  return { name, sentence: `${name}${rest}` };
+}
+
 /** The first result of `find`, which takes linear time. The suspects are tried first, and a huge history only in part. */
 export function firstNamed(
   { operations, suspects }: NamedHistory,
   candidates: readonly Operation[],
-  find: (candidate: Operation) => string | null,
-): string | null {
+  find: (candidate: Operation) => Anomaly | null,
+): Anomaly | null {
   const byEnd = candidates.toSorted((one, other) => endOf(one) - endOf(other));
   for (const candidate of suspectsFirst(byEnd, suspects).slice(0, Math.ceil(stepsMax / operations.length))) {
-    const sentence = find(candidate);
-    if (sentence !== null) return sentence;
+    const anomaly = find(candidate);
+    if (anomaly !== null) return anomaly;
   }
   return null;
 }
@@ -88,13 +96,13 @@ export function unwrittenValue(
   reader: Operation,
   writers: readonly Operation[],
   { seen, verb }: Readonly<{ seen: string; verb: string }>,
-): string | null {
+): Anomaly | null {
   const begun = writers.filter(({ invokeIndex }) => invokeIndex < endOf(reader));
   if (begun.some(({ type }) => type !== 'fail')) return null;
   if (begun.length > 0) {
     const attempts = begun.length === 1 ? 'the only attempt' : 'every attempt';
-    return `Read of a failed write${onNode(reader)}: ${seen}, although ${attempts} to ${verb} it failed.`;
+    return named('Read of a failed write', `${onNode(reader)}: ${seen}, although ${attempts} to ${verb} it failed.`);
   }
   const when = writers.length === 0 ? 'ever tried' : 'had yet tried';
-  return `Value from nowhere${onNode(reader)}: ${seen}, although no client ${when} to ${verb} it.`;
+  return named('Value from nowhere', `${onNode(reader)}: ${seen}, although no client ${when} to ${verb} it.`);
 }

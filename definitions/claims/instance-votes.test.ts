@@ -32,9 +32,12 @@ test('the votes of an instance are shown by round, with the value that a quorum 
 });
 
 test('the offending instance is the first one that a violation names', () => {
-  const agreement = (evidence: readonly string[]) =>
-    ({ checker: 'agreement', verdict: { kind: 'invalid', evidence, details: {} } }) as const;
-  expect(instanceAtFault([agreement(['n1 lost its promise.', 'Instance 12: two values'])], [])).toEqual({
+  const violations = [
+    { sentence: 'n1 lost its promise of instance 3.' },
+    { sentence: 'Instance 12: two values', instance: 12 },
+  ];
+  const verdict = { kind: 'invalid', evidence: [], details: { violations } } as const;
+  expect(instanceAtFault([{ checker: 'agreement', verdict }], [])).toEqual({
     instance: 12,
     sentence: 'Instance 12: two values',
   });

@@ -1,4 +1,4 @@
-import type { ClaimedRun, VoteClaim } from '#checker';
+import { type ClaimedRun, claimViolations, type VoteClaim } from '#checker';
 import type { BrokenInstance, NamedVerdict, SystemTable } from '#interfaces';
 import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
 
@@ -10,13 +10,26 @@ export function instanceAtFault(
   verdicts: readonly NamedVerdict[],
   alarms: readonly Readonly<{ node: string; message: string }>[],
 ): Pick<BrokenInstance, 'instance' | 'sentence'> | null {
-  const sentences = [
-    ...verdicts.flatMap(({ verdict }) => (verdict.kind === 'invalid' ? verdict.evidence : [])),
-    ...alarms.map(({ node, message }) => `${node} raised an alarm: ${message}`),
+  const violations = [
+    ...verdicts.flatMap(({ verdict }) => claimViolations(verdict)),
+    // An alarm is a line that a node has written.
+    ...alarms.map(({ node, message }) => {
+      const named = /\binstance (\d+)/i.exec(message)?.[1];
+      return {
+        instance: named === undefined ? undefined : Number(named),
+        sentence: `${node} raised an alarm: ${message}`,
+      };
+    }),
   ];
-  for (const sentence of sentences) {
-    const named = /\binstance (\d+)/i.exec(sentence)?.[1];
-    if (named !== undefined) return { instance: Number(named), sentence };
+  for (const { instance, sentence } of violations) if (instance !== undefined) return { instance, sentence };
+  return null;
+}
+
+/** The sentence of the first violation with this code, after the name of its checker; null: there is none. */
+export function firstViolation(verdicts: readonly NamedVerdict[], code: 'two-chosen' | 'conflict'): string | null {
+  for (const { checker, verdict } of verdicts) {
+    const violation = claimViolations(verdict).find((one) => one.code === code);
+    if (violation !== undefined) return `${checker}: ${violation.sentence}`;
   }
   return null;
 }

@@ -27,8 +27,10 @@ export function lostState(
   const changes = faultWindows(ops).flatMap(changesIn);
   for (const part of checked) {
     const own = operations.filter(({ process }) => partOf(process) === part);
-    const anomaly = forgottenObject(own, part, { faultsNs, mayLag, changes });
-    if (anomaly !== null) return { kind: 'invalid', model: part.name, evidence: [anomaly], anomaly };
+    const found = forgottenObject(own, part, { faultsNs, mayLag, changes });
+    if (found === null) continue;
+    const anomaly = `${found.code} on ${found.node}: ${found.how}`;
+    return { kind: 'invalid', code: found.code, model: part.name, evidence: [anomaly], anomaly };
   }
   return null;
 }
@@ -47,7 +49,7 @@ function forgottenObject(
   operations: readonly Operation[],
   part: Workload,
   { faultsNs, mayLag, changes }: Conditions,
-): string | null {
+): Readonly<{ code: string; node: string | null; how: string }> | null {
   const { isBlank, lacks } = part.kept ?? {};
   if (isBlank === undefined || faultsNs.length === 0) return null;
   const writes = Map.groupBy(
@@ -74,7 +76,8 @@ function forgottenObject(
   for (const read of reads) {
     const lost = read.operation.final ? missing(read, faultsNs.at(-1) ?? 0) : null;
     if (lost === null) continue;
-    return `Lost write on ${nodeOf(read.operation)}: the final read of ${nameOf(read, part)} lacked ${lost}, which had been acknowledged before a fault.`;
+    const how = `the final read of ${nameOf(read, part)} lacked ${lost}, which had been acknowledged before a fault.`;
+    return { code: 'Lost write', node: nodeOf(read.operation), how };
   }
   // A replica may be behind the others, but not behind itself.
   const shownNs = new Map<string, number>();
@@ -92,7 +95,8 @@ function forgottenObject(
     const faultNs = faultsNs.findLast((each) => each <= operation.invokeNs) ?? -1;
     const lost = (shownNs.get(place) ?? Number.POSITIVE_INFINITY) <= faultNs ? missing(read, faultNs) : null;
     if (lost === null) continue;
-    return `Stale read on ${node}: ${nameOf(read, part)} looked as if it had never been written, although ${node} had returned its contents before a fault.`;
+    const how = `${nameOf(read, part)} looked as if it had never been written, although ${node} had returned its contents before a fault.`;
+    return { code: 'Stale read', node, how };
   }
   return null;
 }

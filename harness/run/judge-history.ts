@@ -1,7 +1,5 @@
-import { anomalySentence, checkInWorker, type HistoryVerdict, ModelError, type Op, pairOps } from '#checker';
+import { checkInWorker, type HistoryVerdict, ModelError, type Op, pairOps, withAnomaly } from '#checker';
 import type { HistoryLimits, Workload } from '#workloads';
-
-const misfit = 'The answers of the clients cannot be checked';
 
 /** The verdict on the clients' history, from a model checked in a thread or from a function of the definition. */
 export async function judgeHistory(
@@ -20,19 +18,18 @@ export async function judgeHistory(
   }).catch((error: unknown): HistoryVerdict => {
     // The run still gets its report, with the findings of the other checks.
     if (!(error instanceof ModelError)) throw error;
-    const reasons = [`${misfit}: ${error.message}`];
-    return { kind: 'unknown', model: check.model ?? 'inferred', reasons };
+    const reasons = [`The answers of the clients cannot be checked: ${error.message}`];
+    return { kind: 'unknown', code: 'refused', model: check.model ?? 'inferred', reasons };
   });
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
   // The checker does not know which reads are final, so its name is replaced.
   // The positions in a verdict count the given lines, which may be those of only one of several workloads.
-  const anomaly = anomalySentence(pairOps(ops.map((op, index) => ({ ...op, index }))), verdict);
-  return anomaly === null ? verdict : { ...verdict, anomaly };
+  return withAnomaly(pairOps(ops.map((op, index) => ({ ...op, index }))), verdict);
 }
 
 /** Why the model has refused the history of a verdict; null: it has not. */
 export function refusalIn(verdict: HistoryVerdict): string | null {
-  return verdict.kind === 'unknown' ? (verdict.reasons.find((reason) => reason.startsWith(misfit)) ?? null) : null;
+  return verdict.kind === 'unknown' && verdict.code === 'refused' ? (verdict.reasons[0] ?? null) : null;
 }
 
 /**

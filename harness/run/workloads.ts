@@ -162,7 +162,12 @@ function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: Hi
   );
   const model = verdicts.map(([, verdict]) => verdict.model).join(', ');
   const explanations = having.flatMap(([, verdict]) => verdict.explanations ?? []);
-  const anomaly = having[0]?.[1].anomaly;
-  const rest = { model, ...(anomaly !== undefined && { anomaly }), ...(explanations.length > 0 && { explanations }) };
+  const { anomaly, code } = having[0]?.[1] ?? {};
+  const rest = {
+    model,
+    ...(code !== undefined && { code }),
+    ...(anomaly !== undefined && { anomaly }),
+    ...(explanations.length > 0 && { explanations }),
+  };
   return kind === 'unknown' ? { kind, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
 }

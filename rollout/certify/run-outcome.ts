@@ -1,4 +1,4 @@
-import type { ContestedPicks } from '#definitions';
+import { type ContestedPicks, firstViolation } from '#definitions';
 import { type CommandResult, verdictOfResult } from '#harness/nightly';
 import type { NamedVerdict } from '#interfaces';
 import type { Trial } from './certificate.ts';
@@ -41,14 +41,11 @@ export function safetyViolations([history, ...ofVotes]: readonly NamedVerdict[])
   RunOutcome,
   'conflict' | 'twoChosen'
 > {
-  const votes = ofVotes.flatMap(violationsIn);
-  const [ofHistory] = history === undefined ? [] : violationsIn(history);
   return {
-    conflict: ofHistory ?? votes.find((sentence) => /to be chosen, \S+ knows |, \S+ executed /.test(sentence)) ?? null,
-    twoChosen: votes.find((sentence) => sentence.includes(': two values are chosen: ')) ?? null,
+    conflict:
+      history?.verdict.kind === 'invalid'
+        ? `${history.checker}: ${history.verdict.evidence[0]}`
+        : firstViolation(ofVotes, 'conflict'),
+    twoChosen: firstViolation(ofVotes, 'two-chosen'),
   };
-}
-
-function violationsIn({ checker, verdict }: NamedVerdict): readonly string[] {
-  return verdict.kind === 'invalid' ? verdict.evidence.map((sentence) => `${checker}: ${sentence}`) : [];
 }
