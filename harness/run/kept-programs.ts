@@ -27,7 +27,6 @@ export async function keepPrograms(
     try {
       const { size, atime, mtime } = await stat(path);
       if (size > bytesMax / 4) continue;
-      await chmod(folder, 0o700); // programs also read keys
       await copyFile(path, partial, constants.COPYFILE_FICLONE);
       await utimes(partial, atime, mtime);
       // It may have been rebuilt since the run.

@@ -1,13 +1,25 @@
-import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import {
+  cpSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
+import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ImageSource } from '#interfaces';
 import { contextDigest } from './context-digest.ts';
 import { exportedImage } from './exported-image.ts';
 import { noteSource, saveImage, type UnpackedImage } from './image-cache.ts';
-import { type Entry, ociArchive, tarOf } from './testing/archives.ts';
+import { type Entry, ociArchive, type Packing, tarOf } from './testing/archives.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -75,18 +87,82 @@ test('no entry reaches a file outside the root', async () => {
     { name: 'out/.wh.own' },
     { name: `${'../'.repeat(20)}${outside}/climbed`, text: 'x' },
     { name: '.wh...' },
+    { name: 'out/.wh..wh..opq' },
+    { name: 'chain', type: 'symlink', linkname: `${'../'.repeat(20)}out` },
+    { name: 'chain/own', type: 'symlink', linkname: join(outside, 'absent') },
+    { name: 'twin', type: 'link', linkname: 'chain/own' },
+    { name: 'twin', text: 'x' },
+    { name: 'chain/own', text: 'x' },
   ];
   const { root } = await fromArchive(ociArchive({}, [entries]));
-  expect([namesIn(outside), namesIn(root + outside)]).toEqual([['own'], ['climbed', 'written']]);
+  expect([namesIn(outside), namesIn(root + outside)]).toEqual([['own'], ['climbed', 'own', 'written']]);
+  await expect(
+    fromArchive(ociArchive({}, [[{ name: 'twin', type: 'link', linkname: join(outside, 'own') }]])),
+  ).rejects.toThrow('ENOENT');
+  expect(readFileSync(join(outside, 'own'), 'utf8')).toBe('mine');
 });
 
 test.each<[string, () => Promise<Buffer>, string]>([
   ['a text', async () => Buffer.from('no archive '.repeat(100)), 'is not the archive of one image'],
   ['the files of a container', () => tarOf([{ name: 'bin/sh' }]), 'it has no index.json'],
-  ['two images', () => tarOf([{ name: 'manifest.json', text: '[{},{}]' }]), 'it has 2 images'],
+  ['two images', () => tarOf([{ name: 'manifest.json', text: '[{"Config":"a"},{"Config":"b"}]' }]), 'it has 2 images'],
+  ['a layer without a digest', () => ociArchive({ rootfs: {} }, [[]]), 'it has 1 layers, and digests for 0'],
   ['another processor', () => ociArchive({ architecture: 'arm64' }, []), 'is for linux/arm64'],
 ])('an archive of %s is refused', async (_, archive, sentence) => {
   await expect(fromArchive(archive())).rejects.toThrow(sentence);
+});
+
+const mixed = Array.from({ length: 9000 }, (_, index) => hash('sha256', String(index))).join('') + 'x'.repeat(400_000);
+const twoFiles: readonly Entry[] = [
+  { name: 'first', text: 'a' },
+  { name: 'second', text: mixed },
+];
+const skippable = Buffer.from('5e2a4d1803000000616263', 'hex');
+const inTwo = (layer: Buffer, compress: (part: Buffer) => Buffer): readonly Buffer[] =>
+  [layer.subarray(0, 1024), layer.subarray(1024)].map((part) => compress(part));
+const bare = { params: { [constants.ZSTD_c_checksumFlag]: 1, [constants.ZSTD_c_contentSizeFlag]: 0 } };
+
+test.each<[string, Packing]>([
+  ['several gzip members', { compress: (layer) => Buffer.concat(inTwo(layer, gzipSync)) }],
+  ['several zstd frames', { compress: (layer) => Buffer.concat(inTwo(layer, zstdCompressSync)) }],
+  [
+    'skippable frames and checksums',
+    {
+      compress: (layer) =>
+        Buffer.concat([...inTwo(layer, (part) => Buffer.concat([skippable, zstdCompressSync(part, bare)])), skippable]),
+    },
+  ],
+  ['two tags', { listed: [{}, {}] }],
+  [
+    'builds for other systems and processors',
+    {
+      listed: [
+        { digest: 'sha256:absent', platform: { architecture: 'amd64', os: 'windows' } },
+        { platform: { architecture: 'amd64', os: 'linux' } },
+        { digest: 'sha256:absent', platform: { architecture: 'amd64', os: 'linux', variant: 'v3' } },
+      ],
+    },
+  ],
+])('an archive with %s is read whole', async (_, packing) => {
+  const { root } = await fromArchive(ociArchive({}, [twoFiles], packing));
+  expect(readFileSync(join(root, 'second'), 'utf8') === mixed).toBe(true);
+});
+
+test.each<[string, (layer: Buffer) => Buffer]>([
+  ['ends after a file', (layer) => gzipSync(layer.subarray(0, 1024))],
+  ['ends within a file', (layer) => zstdCompressSync(layer).subarray(0, 200_000)],
+  ['has another byte', (layer) => Buffer.from(layer).fill('b', 512, 513)],
+  ['is empty', () => Buffer.alloc(0)],
+])('a layer that %s is refused, and is not cached', async (_, compress) => {
+  await expect(fromArchive(ociArchive({}, [twoFiles], { compress }))).rejects.toThrow('cannot be unpacked');
+  expect(namesIn((await fromArchive(ociArchive({}, [twoFiles]))).root)).toEqual(['first', 'second']);
+});
+
+test('a root of an earlier release is unpacked again', async () => {
+  const { id, root } = await fromArchive(ociArchive({}, [twoFiles]));
+  rmSync(join(root, 'second'));
+  renameSync(dirname(root), join(root, '../..', id.replace('sha256:', '')));
+  expect(namesIn((await fromArchive(ociArchive({}, [twoFiles]))).root)).toEqual(['first', 'second']);
 });
 
 test('without an engine, a copy of the cache serves a build context until that changes, and a stored run also then', async () => {

@@ -1,24 +1,20 @@
 /** Reads what `docker save` writes, and OCI archives. */
 import { hash } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { posix } from 'node:path';
-import { pipeline, Readable } from 'node:stream';
+import { pipeline } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import * as zlib from 'node:zlib';
 import { type Extract, extract } from 'tar-stream';
 import { errorMessage, UsageError } from '#foundation';
 import type { ImageConfig } from './image-settings.ts';
+import { layerEntries, type Part, streamOf } from './layer-entries.ts';
 
 /** `id`: the digest of its configuration, which names all its layers. `layers`: the entries of each, the lowest first. */
-export type ArchivedImage = Readonly<{ id: string; config: ImageConfig; layers: readonly (() => Promise<Extract>)[] }>;
+export type ArchivedImage = Readonly<{ id: string; config: ImageConfig; layers: readonly (() => Extract)[] }>;
 
-type Part = Readonly<{ start: number; size: number }>;
-type Descriptor = Readonly<{ digest: string; platform?: Readonly<{ architecture?: string }> }>;
+type Descriptor = Readonly<{ digest: string; platform?: Readonly<{ architecture?: string; os?: string }> }>;
 type Manifest = Readonly<{ manifests?: readonly Descriptor[]; config?: Descriptor; layers?: readonly Descriptor[] }>;
 type Paths = Readonly<{ Config: string; Layers: readonly string[] }>;
-
-const magic = { gzip: '1f8b', zstd: '28b52ffd' } as const;
 
 /** @throws UsageError */
 export async function readArchive(path: string): Promise<ArchivedImage> {
@@ -34,12 +30,16 @@ export async function readArchive(path: string): Promise<ArchivedImage> {
     const bytesOf = (name: string): Promise<Buffer> => buffer(streamOf(path, partOf(name)));
     const jsonOf = async <Value>(name: string): Promise<Value> => JSON.parse(String(await bytesOf(name))) as Value;
     const { Config, Layers } = parts.has('manifest.json')
-      ? onlyOne(await jsonOf<readonly Paths[]>('manifest.json'))
+      ? onlyOne(await jsonOf<readonly Paths[]>('manifest.json'), (image) => image.Config)
       : await pathsInIndex('index.json', jsonOf);
+    const config = await jsonOf<ImageConfig>(Config);
+    const diffIds = config.rootfs?.diff_ids ?? [];
+    if (diffIds.length !== Layers.length)
+      throw new Error(`it has ${Layers.length} layers, and digests for ${diffIds.length}`);
     return {
       id: `sha256:${hash('sha256', await bytesOf(Config))}`,
-      config: await jsonOf<ImageConfig>(Config),
-      layers: Layers.map(partOf).map((part) => () => entriesOf(path, part)),
+      config,
+      layers: Layers.map(partOf).map((part, index) => () => layerEntries(path, part, String(diffIds[index]))),
     };
   } catch (error) {
     throw new UsageError(
@@ -52,13 +52,20 @@ async function pathsInIndex(name: string, jsonOf: (name: string) => Promise<Mani
   const pathOf = ({ digest }: Descriptor): string => `blobs/${digest.replace(':', '/')}`;
   const { manifests = [], config, layers = [] } = await jsonOf(name);
   if (config !== undefined) return { Config: pathOf(config), Layers: layers.map(pathOf) };
-  const fitting = manifests.filter(({ platform }) => (platform?.architecture ?? 'amd64') === 'amd64');
-  return pathsInIndex(pathOf(onlyOne(fitting.length > 0 ? fitting : manifests.slice(0, 1))), jsonOf);
+  const fitting = manifests.filter(
+    ({ platform: { os = 'linux', architecture = 'amd64' } = {} }) => os === 'linux' && architecture === 'amd64',
+  );
+  // Entries with a platform are builds of one image, and the first that fits counts. Others may be different images.
+  const choices = fitting.every(({ platform }) => platform !== undefined)
+    ? [...fitting, ...manifests].slice(0, 1)
+    : fitting;
+  return pathsInIndex(pathOf(onlyOne(choices, pathOf)), jsonOf);
 }
 
-function onlyOne<Item>(images: readonly Item[]): Item {
-  const [first] = images;
-  if (first === undefined || images.length > 1) throw new Error(`it has ${images.length} images`);
+/** An image is listed once for each of its tags. */
+function onlyOne<Item>(images: readonly Item[], idOf: (image: Item) => string): Item {
+  const [[first], { size }] = [images, new Set(images.map(idOf))];
+  if (first === undefined || size > 1) throw new Error(`it has ${size} images`);
   return first;
 }
 
@@ -76,27 +83,4 @@ async function partsOf(path: string): Promise<ReadonlyMap<string, Part>> {
     if (part !== undefined) parts.set(name, part);
   }
   return parts;
-}
-
-function streamOf(path: string, { start, size }: Part): Readable {
-  return size === 0
-    ? Readable.from([])
-    : createReadStream(path, { start, end: start + size - 1, highWaterMark: 2 ** 20 });
-}
-
-async function entriesOf(path: string, part: Part): Promise<Extract> {
-  const file = await open(path);
-  const { buffer: first } = await file.read(Buffer.alloc(4), 0, 4, part.start);
-  await file.close();
-  const kind = first.toString('hex');
-  if (kind === magic.zstd && !('createZstdDecompress' in zlib))
-    throw new Error('a layer is compressed with zstd, which needs Node 22.15 or newer');
-  const unzip = kind.startsWith(magic.gzip)
-    ? [zlib.createGunzip()]
-    : kind === magic.zstd
-      ? [zlib.createZstdDecompress()]
-      : [];
-  const entries = extract();
-  pipeline([streamOf(path, part), ...unzip, entries], () => undefined); // an error ends `entries`
-  return entries;
 }

@@ -4,12 +4,12 @@
  */
 import { hash, randomUUID } from 'node:crypto';
 import { createWriteStream, existsSync, statSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { errorMessage, fileTextOrNull, pathInRoot, UsageError } from '#foundation';
-import { cachePath, madeFolder, removeOldest } from '../user-cache.ts';
+import { cachePath, holdEntry, madeFolder, trimCache } from '../user-cache.ts';
 import { readArchive } from './image-archive.ts';
 import { type ImageConfig, type ImageSettings, imageSettings } from './image-settings.ts';
 import { unpackLayers } from './unpack-layers.ts';
@@ -17,6 +17,8 @@ import { unpackLayers } from './unpack-layers.ts';
 export type UnpackedImage = Readonly<{ id: string; root: string; settings: ImageSettings; hasShell: boolean }>;
 
 const digits = (id: string): string => id.replace('sha256:', '');
+/** Earlier releases did not compare layers with their digests, and their roots have no suffix. */
+const rootName = (id: string): string => `${digits(id)}-checked`;
 export const archiveOf = (id: string): string => join(cachePath('images'), `${digits(id)}.tar`);
 const sourceFile = (source: string): string => join(cachePath('images'), '.sources', hash('sha256', source));
 
@@ -29,7 +31,7 @@ export async function imageOfSource(source: string): Promise<UnpackedImage | nul
 export async function noteSource(source: string, id: string): Promise<void> {
   const [path, partial] = [sourceFile(source), sourceFile(randomUUID())];
   if (fileTextOrNull(path) === id) return;
-  await mkdir(join(path, '..'), { recursive: true })
+  await madeFolder(join(path, '..'))
     .then(() => writeFile(partial, id))
     .then(() => rename(partial, path))
     .catch(() => undefined);
@@ -38,8 +40,7 @@ export async function noteSource(source: string, id: string): Promise<void> {
 /** Null: the cache does not have it. @throws UsageError */
 export async function cachedImage(id: string): Promise<UnpackedImage | null> {
   if (!/^sha256:[\da-f]{64}$/.test(id)) return null;
-  const now = new Date();
-  await utimes(archiveOf(id), now, now).catch(() => undefined);
+  await holdEntry(archiveOf(id));
   return (await unpacked(id)) ?? (existsSync(archiveOf(id)) ? imageInArchive(archiveOf(id)) : null);
 }
 
@@ -51,8 +52,9 @@ export async function saveImage(archive: NodeJS.ReadableStream, signal: AbortSig
     await madeFolder(folder);
     await pipeline(archive, createWriteStream(partial), { signal });
     const image = await imageInArchive(partial);
+    await holdEntry(archiveOf(image.id));
     await rename(partial, archiveOf(image.id));
-    await removeOldest(folder);
+    await trimCache(folder);
     return image;
   } catch (error) {
     if (signal.aborted || error instanceof UsageError) throw error;
@@ -75,7 +77,7 @@ export async function imageInArchive(path: string): Promise<UnpackedImage> {
   const known = await unpacked(id);
   if (known !== null) return known;
   const roots = await rootsFolder();
-  const [partial, folder] = [await mkdtemp(join(roots, '.unpacking-')), join(roots, digits(id))];
+  const [partial, folder] = [await mkdtemp(join(roots, '.unpacking-')), join(roots, rootName(id))];
   try {
     await mkdir(join(partial, 'root'));
     await unpackLayers(layers, join(partial, 'root'));
@@ -86,21 +88,23 @@ export async function imageInArchive(path: string): Promise<UnpackedImage> {
       if (!existsSync(folder)) throw error; // otherwise another command was faster
     });
   } catch (error) {
-    throw new UsageError(`the image in ${path} cannot be unpacked into ${roots}: ${errorMessage(error)}.`);
+    throw new UsageError(
+      `the image in ${path} cannot be unpacked into ${roots}: ${errorMessage(error)}. If the archive is damaged, remove it and save the image again.`,
+    );
   } finally {
     await rm(partial, { recursive: true, force: true });
   }
-  await removeOldest(roots);
+  await trimCache(roots);
   return (await unpacked(id)) as UnpackedImage;
 }
 
 /** Null also if the folder is a copy that has lost the times of its files, or belongs to somebody else. */
 async function unpacked(id: string): Promise<UnpackedImage | null> {
-  const folder = join(await rootsFolder(), digits(id));
+  const folder = join(await rootsFolder(), rootName(id));
+  await holdEntry(folder);
   const [root, configFile] = [join(folder, 'root'), join(folder, 'config.json')];
   const status = statSync(configFile, { throwIfNoEntry: false });
   if (status?.mtimeMs !== 0 || status.uid !== process.getuid?.()) return null;
-  await utimes(folder, new Date(), new Date());
   const settings = imageSettings(JSON.parse(await readFile(configFile, 'utf8')) as ImageConfig);
   return { id, root, settings, hasShell: existsSync(root + pathInRoot(root, '/bin/sh')) };
 }
@@ -110,9 +114,7 @@ async function rootsFolder(): Promise<string> {
   const choices = [cachePath('roots'), join(tmpdir(), `ballotproof-roots-${process.getuid?.()}`)];
   for (const choice of choices) {
     const folder = await madeFolder(choice).catch(() => null);
-    if (folder === null || statSync(folder).uid !== process.getuid?.()) continue;
-    await chmod(folder, 0o700);
-    return folder;
+    if (folder !== null && statSync(folder).uid === process.getuid?.()) return folder;
   }
   throw new UsageError(`images cannot be unpacked into ${choices[0]}. Set XDG_CACHE_HOME to a folder of your own.`);
 }

@@ -28,6 +28,7 @@ export type HealthSettings = Readonly<{
 export type ImageConfig = Readonly<{
   architecture?: string;
   os?: string;
+  rootfs?: Readonly<{ diff_ids?: readonly string[] | null }>;
   config?: Readonly<{
     Entrypoint?: readonly string[] | null;
     Cmd?: readonly string[] | null;

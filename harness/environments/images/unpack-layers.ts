@@ -22,7 +22,7 @@ const opaque = '.wh..wh..opq';
  * Unpacks the layers of an image into the empty folder `root`, which nothing can leave. All files belong to this user, who may read and
  * change them. Devices and pipes are left out. Modes and times do not depend on the machine.
  */
-export async function unpackLayers(layers: readonly (() => Promise<Extract>)[], root: string): Promise<void> {
+export async function unpackLayers(layers: readonly (() => Extract)[], root: string): Promise<void> {
   const folderTimes = new Map<string, Date>([[root, new Date(0)]]);
   const makeFolder = (path: string): void => {
     if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return;
@@ -35,7 +35,7 @@ export async function unpackLayers(layers: readonly (() => Promise<Extract>)[], 
   chmodSync(root, 0o755);
   for (const entriesOf of layers) {
     const written = new Set<string>();
-    for await (const entry of await entriesOf()) {
+    for await (const entry of entriesOf()) {
       const { name, type, mode, mtime, linkname } = entry.header;
       const outside = (inside: string): string => root + pathInRoot(root, posix.join('/', inside), false);
       const path = outside(name).replace(/\/$/, '');

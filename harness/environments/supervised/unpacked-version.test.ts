@@ -39,12 +39,16 @@ test('a version comes from the release of Debian that has it, with its parts, an
   expect([second, await unpack('3.5', announce)]).toEqual([first, first]);
   expect(first.programs.map((path) => readdirSync(path))).toEqual([['kv-server-trixie.deb', 'kv-tools-trixie.deb']]);
   expect(announce.mock.calls.slice(1)).toEqual([['unpacked kv-server 3.5.16 from Debian']]);
-  expect([readdirSync(dirname(first.folder)).length, existsSync(join(first.folder, 'apt'))]).toEqual([1, false]);
+  expect([visibleIn(dirname(first.folder)).length, existsSync(join(first.folder, 'apt'))]).toEqual([1, false]);
 });
 
 test('a version that nobody has is refused with the offers, and leaves nothing', async () => {
   await expect(unpack('3.5.1')).rejects.toThrow(
     'kv 3.5.1 is not available: the nearest on conda-forge: 1.0; Debian bookworm has 2.1, trixie has 3.5.16, sid cannot be used (E: no route).',
   );
-  expect(readdirSync(join(folder, 'ballotproof/versions'))).toEqual([]);
+  expect(visibleIn(join(folder, 'ballotproof/versions'))).toEqual([]);
 });
+
+function visibleIn(cache: string): readonly string[] {
+  return readdirSync(cache).filter((name) => name !== '.in-use');
+}

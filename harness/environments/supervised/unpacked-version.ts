@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdtemp, rename, rm, utimes } from 'node:fs/promises';
+import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { VersionUnavailable } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import { condaInstall } from '../docker/versions/conda-build.ts';
-import { cachePath, madeFolder, removeOldest } from '../user-cache.ts';
+import { cachePath, holdEntry, madeFolder, trimCache } from '../user-cache.ts';
 import { debianUnpack } from './debian-unpack.ts';
 
 /** `programs`: the folders in `folder` that have its programs. */
@@ -31,12 +31,12 @@ export async function unpackedVersion(request: UnpackRequest): Promise<UnpackedV
   const { version, conda = [], debian = [] } = source;
   const name = `${conda[0] ?? debian[0]}-${version}-${hash('sha256', JSON.stringify([conda, debian])).slice(0, 8)}`;
   const folder = join(cache, name);
+  await holdEntry(folder);
   if (!existsSync(folder)) {
     const unpacking = underWay.get(folder) ?? unpack(request, cache, folder).finally(() => underWay.delete(folder));
     underWay.set(folder, unpacking);
     await unpacking;
   }
-  await utimes(folder, new Date(), new Date());
   const programs = ['bin', 'sbin', 'usr/bin', 'usr/sbin'].map((path) => join(folder, path));
   return { folder, programs: programs.filter((path) => existsSync(path)) };
 }
@@ -68,7 +68,7 @@ async function unpack(
         if (!existsSync(folder)) throw error; // otherwise another command was faster
       });
       announce(`unpacked ${packages[0]} ${found.exact} from ${from}`);
-      return await removeOldest(cache);
+      return await trimCache(cache);
     }
   } finally {
     await rm(temporary, { recursive: true, force: true });

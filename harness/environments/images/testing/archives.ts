@@ -12,8 +12,15 @@ export function tarOf(entries: readonly Entry[]): Promise<Buffer> {
   return buffer(archive as AsyncIterable<Buffer>);
 }
 
-/** An image in the OCI format, with compressed layers and an index of two platforms. */
-export async function ociArchive(config: object, layers: readonly (readonly Entry[])[]): Promise<Buffer> {
+/** `listed`: the fields of each entry of the index for the image. */
+export type Packing = Readonly<{ compress?: (layer: Buffer) => Buffer; listed?: readonly object[] }>;
+
+/** An image in the OCI format, with compressed layers and an index that also has another platform. */
+export async function ociArchive(
+  config: object,
+  layers: readonly (readonly Entry[])[],
+  { compress = gzipSync, listed = [{ platform: { architecture: 'amd64' } }] }: Packing = {},
+): Promise<Buffer> {
   const blobs: Entry[] = [];
   const add = (content: Buffer | object): Readonly<{ digest: string }> => {
     const text = Buffer.isBuffer(content) ? content : JSON.stringify(content);
@@ -21,10 +28,11 @@ export async function ociArchive(config: object, layers: readonly (readonly Entr
     return { digest: `sha256:${hash('sha256', text)}` };
   };
   const packed = await Promise.all(layers.map(tarOf));
-  const manifest = add({ config: add(config), layers: packed.map((layer) => add(gzipSync(layer))) });
+  const rootfs = { diff_ids: packed.map((layer) => `sha256:${hash('sha256', layer)}`) };
+  const manifest = add({ config: add({ rootfs, ...config }), layers: packed.map((layer) => add(compress(layer))) });
   const platforms = [
     { digest: 'sha256:absent', platform: { architecture: 'arm64' } },
-    { ...manifest, platform: { architecture: 'amd64' } },
+    ...listed.map((fields) => ({ ...manifest, ...fields })),
   ];
   const index = JSON.stringify({ manifests: [add({ manifests: platforms })] });
   return tarOf([...blobs, { name: 'index.json', text: index }]);
