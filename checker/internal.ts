@@ -21,6 +21,7 @@ export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tigh
 export { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from './claims/universal-rule.ts';
 export { type Ballot, NodeBits, VoteIndex } from './claims/vote-index.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
+export { type ExactCount, exactCount } from './history/exact-count.ts';
 export { fieldMeanings, type Mapping } from './history/fields/mapping.ts';
 export { formats } from './history/formats/detect-format.ts';
 export { readLines } from './history/formats/read-lines.ts';
@@ -43,8 +44,18 @@ export { ModelError } from './models/model.ts';
 export { anomalySentence, withAnomaly } from './naming/anomaly-sentence.ts';
 export { assertionGoals, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader } from './oracles/crash-reports.ts';
-export type { LocalRead, NodeRecords, SeenAssertion, SeenDigest, SeenLeader } from './oracles/oracle.ts';
-export { oracleVerdicts } from './oracles/oracle-verdicts.ts';
+export type {
+  LocalRead,
+  NodeRecords,
+  ProbeKey,
+  Probes,
+  RunRecords,
+  SeenAssertion,
+  SeenDigest,
+  SeenLeader,
+  SeenRole,
+} from './oracles/oracle.ts';
+export { lacksAnswers, oracleVerdicts } from './oracles/oracle-verdicts.ts';
 export { sdkAssertions } from './oracles/sdk-assertions.ts';
 export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
 export { checkEcho } from './plain/check-echo.ts';

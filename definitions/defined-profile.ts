@@ -35,7 +35,11 @@ export function definedProfile(
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     promisesRecovery,
     ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
-    oracles: { hasLocalReads: system.hasLocalRead === true, allowedAssertions: system.allowedAssertions ?? [] },
+    oracles: {
+      hasLocalReads: system.hasLocalRead === true,
+      allowedAssertions: system.allowedAssertions ?? [],
+      leaderLog: system.leaderLog,
+    },
     audit: async (files, record) => {
       const audit = await auditDefined(plan, files, record.ops);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };

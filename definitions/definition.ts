@@ -29,13 +29,13 @@ export interface Session {
   perform(f: string, value: any, key?: string, request?: Readonly<{ id: number }>): Promise<unknown>;
   /** The node that answered the latest operation, if the client may go to others than its own: its name, `host` or `host:port`. */
   readonly answeredBy?: string | undefined;
-  /** The revision in the latest answer, if it has one. For one key, it must never go back. */
-  readonly revision?: number | undefined;
+  /** The revision in the latest answer, if it has one. For one key, it must never go back. From 2^53 on it cannot be a `number`. */
+  readonly revision?: number | bigint | string | undefined;
   close?(): unknown;
 }
 
 /** The hash of a node's state after `applied` entries of its log. */
-export type StateHash = Readonly<{ applied: number; hash: string | number }>;
+export type StateHash = Readonly<{ applied: number | bigint | string; hash: string | number | bigint }>;
 
 /** `concurrency` and `rate` are as on the command line, and `lists` are the options of the workload `append`. */
 export type Load = NonNullable<DefinitionData['load']>;
@@ -88,7 +88,7 @@ export type DefinitionFunctions = Readonly<{
   /** Called once when all nodes are ready, for example to create tables. */
   prepare?: (at: ClusterNode, s: Settings) => Promise<unknown>;
   /** Whether the node reports that it is the leader. Instead of `true` it may give its term, which no other node may lead. */
-  leader?: (at: ClusterNode, s: Settings) => Promise<boolean | Readonly<{ term: number }>>;
+  leader?: (at: ClusterNode, s: Settings) => Promise<boolean | Readonly<{ term: number | bigint | string }>>;
   /** The node's own state. Both parts have to be of the same moment. Equal indexes must have equal hashes. */
   digest?: (at: ClusterNode, s: Settings) => Promise<StateHash>;
   /** The value of a key in the node's own state. All nodes must have the same one after the final calm and `agreeSeconds`. */

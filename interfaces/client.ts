@@ -47,7 +47,7 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
  * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
  * client knows that it was another one than its own. `revision`: the one that the answer named.
  */
-export type Completion = Readonly<{ receipt?: Receipt; answeredBy?: string; revision?: number }> &
+export type Completion = Readonly<{ receipt?: Receipt; answeredBy?: string; revision?: number | string }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>
     | Readonly<{ kind: 'rejected'; error: string }>

@@ -1,4 +1,4 @@
-import type { SeenAssertion } from '#checker';
+import type { ExactCount, SeenAssertion } from '#checker';
 import type { Endpoint } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { FaultInjector } from './fault-injector.ts';
@@ -11,7 +11,7 @@ export type StatusReport = Readonly<{
   /** The leader's round. If several nodes claim to lead, the highest round wins. Absent: the system has no rounds. */
   round?: Readonly<{ number: number; kind: 'classic' | 'fast' }>;
   /** The term that only this node may lead. Null: it should have named one. Absent: the system promises no such thing. */
-  term?: number | null;
+  term?: ExactCount | null;
   /** The round as readable text, for example `fast round 3`. */
   roundText?: string;
   alarms: readonly string[];
@@ -21,8 +21,8 @@ export type StatusReport = Readonly<{
   receivedMessages?: number;
 }>;
 
-/** A digest of the state after `applied` instances. Nodes with the same `applied` have the same digest. */
-export type StateDigest = Readonly<{ applied: number; digest: string }>;
+/** A digest of the state after `applied` instances. Nodes with the same `applied` have the same digest. `exactApplied`: its digits, if it is rounded. */
+export type StateDigest = Readonly<{ applied: number; exactApplied?: string; digest: string }>;
 
 /** How a process ended. `signal` is a name, such as `SIGKILL`. */
 export type Exit = Readonly<{ code: number }> | Readonly<{ signal: string }>;

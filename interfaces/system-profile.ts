@@ -80,7 +80,7 @@ export type SystemProfile = Readonly<{
    * Present if oracles judge what its nodes report. `hasLocalReads`: its clients can read a node's own state. `allowedAssertions`: the
    * messages of those that may fail. Absent: `audit` does all of that.
    */
-  oracles?: Readonly<{ hasLocalReads: boolean; allowedAssertions: readonly string[] }>;
+  oracles?: Readonly<{ hasLocalReads: boolean; allowedAssertions: readonly string[]; leaderLog?: string | undefined }>;
   /** The system's own check of the nodes' files, which may also compare them with the record of the harness. */
   audit(files: readonly CollectedNode[], record: HarnessRecord): Promise<SystemAudit>;
   /** A diagram of a violation that `audit` found; absent or null: there is none. */

@@ -1,3 +1,4 @@
+import type { Probes } from '#checker';
 import type { QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
@@ -128,6 +129,8 @@ export interface System {
   status(at: NodeAddress, timeoutMs: number): Promise<StatusReport | null>;
   /** The digest of the node's state; null without an answer. Absent: the system has none. */
   digest?(at: NodeAddress, timeoutMs: number): Promise<StateDigest | null>;
+  /** The oracles that its definition declares, and the errors of their requests so far. Absent: it has none. */
+  probes?(): Pick<Probes, 'declared' | 'errors'>;
   /** Absent: a schedule of messages cannot be played to the system. */
   readonly steering?: SteeringSupport;
   /** Absent: the quorums of the system cannot be changed while it runs. */

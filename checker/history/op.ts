@@ -24,8 +24,8 @@ export type Op = Readonly<{
   node?: string;
   /** On a completion: the node that answered, if it was not the home node. */
   answeredBy?: string;
-  /** On a completion: the revision that the answer named. */
-  revision?: number;
+  /** On a completion: the revision that the answer named. From 2^53 on it is its digits. */
+  revision?: number | string;
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;
 }>;

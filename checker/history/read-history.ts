@@ -64,7 +64,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Place): Op {
     ...(error === undefined ? {} : { error }),
     ...(node === undefined ? {} : { node }),
     ...(answeredBy === undefined ? {} : { answeredBy }),
-    ...(typeof revision === 'number' && { revision }),
+    ...((typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) && { revision }),
     ...(final === undefined ? {} : { final }),
   };
 }

@@ -1,13 +1,22 @@
 import { counted } from '#foundation';
-import { held, type OracleVerdict, type RunRecords, type SeenLeader, untested, violated } from './oracle.ts';
+import type { ExactCount } from '../history/exact-count.ts';
+import {
+  held,
+  type OracleVerdict,
+  type Probes,
+  type RunRecords,
+  type SeenLeader,
+  untested,
+  violated,
+} from './oracle.ts';
 
 const checker = 'one leader a term';
 
 /** No two nodes lead the same term. Leaders of different terms may exist at the same time. */
-export function oneLeaderATerm({ leaders }: RunRecords): readonly OracleVerdict[] {
-  if (leaders === undefined) return [];
-  const first = new Map<number, SeenLeader>();
-  for (const seen of leaders) {
+export function oneLeaderATerm({ leaders, leaderLog, probes }: RunRecords): readonly OracleVerdict[] {
+  if (leaders === undefined && leaderLog === undefined) return [];
+  const first = new Map<ExactCount, SeenLeader>();
+  for (const seen of [...(leaders ?? []), ...(leaderLog?.lines ?? [])]) {
     if (seen.term === null) continue;
     const earlier = first.get(seen.term) ?? seen;
     first.set(seen.term, earlier);
@@ -15,7 +24,45 @@ export function oneLeaderATerm({ leaders }: RunRecords): readonly OracleVerdict[
     const sentence = `both ${earlier.node} (${earlier.source}) and ${seen.node} (${seen.source}) led the term ${seen.term}.`;
     return [violated(checker, 'Two leaders', sentence)];
   }
+  const gap = probes && ((leaders && termGap(probes)) ?? (leaderLog && logGap(leaderLog, probes)));
+  if (typeof gap === 'string') return [untested(checker, gap)];
   return first.size === 0
     ? [untested(checker, 'no leader gave a whole number as its term; correct "term" in the definition')]
     : [held(checker, `${counted(first.size, 'term')} had a known leader, and none had two.`)];
+}
+
+/** For the answers and for the logs, a copy of the records in which another node also leads their last term. */
+export function plantLeaders(records: RunRecords): readonly RunRecords[] {
+  const { leaders, leaderLog } = records;
+  const withRival = (seen: readonly SeenLeader[]): readonly SeenLeader[] => {
+    const last = seen.findLast(({ term }) => term !== null);
+    return last === undefined ? seen : [...seen, { ...last, node: `not ${last.node}` }];
+  };
+  return [
+    ...(leaders === undefined ? [] : [{ ...records, leaders: withRival(leaders) }]),
+    ...(leaderLog === undefined
+      ? []
+      : [{ ...records, leaderLog: { ...leaderLog, lines: withRival(leaderLog.lines) } }]),
+  ];
+}
+
+function termGap({ roles }: Probes): string | null {
+  const [node] = Object.entries(roles).find(([, { led }]) => led !== undefined && (led.term ?? null) === null) ?? [];
+  return node === undefined ? null : `${node} led without a whole number as its term; correct "term" in the definition`;
+}
+
+/** Why the logs may lack elections; null: nothing suggests it. */
+function logGap({ text, lines }: NonNullable<RunRecords['leaderLog']>, { roles }: Probes): string | null {
+  const advice = 'correct "leaderLog" in the definition';
+  if (lines.length === 0) return `no log has the text "${text}"; ${advice}`;
+  const unread = [...new Map(lines.map((line) => [line.node, line])).values()].find(({ term }) => term === null);
+  if (unread !== undefined)
+    return `${unread.node} has "${text}" ${unread.source}, but no whole number follows it; ${advice}`;
+  // An earlier leader may have been killed before it wrote its line.
+  const [last] = Object.entries(roles)
+    .flatMap(([node, { led }]) => (led === undefined ? [] : { node, ...led }))
+    .toSorted((one, other) => other.lastMs - one.lastMs);
+  if (last === undefined || lines.some(({ node, term }) => node === last.node && term === (last.term ?? term)))
+    return null;
+  return `${last.node} was the last leader, but its log does not have "${text}" with its term; ${advice}`;
 }

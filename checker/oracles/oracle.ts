@@ -1,17 +1,51 @@
+import type { ExactCount } from '../history/exact-count.ts';
 import type { Op } from '../history/op.ts';
 import type { Verdict } from '../verdict.ts';
 
-/** The hash that a node gave for its state after `applied` entries. */
-export type SeenDigest = Readonly<{ node: string; applied: number; digest: string; atMs: number }>;
+/** The hash that a node gave for its state after `applied` entries, first at `atMs`, and last not before `lastMs`. */
+export type SeenDigest = Readonly<{ node: string; applied: ExactCount; digest: string; atMs: number; lastMs?: number }>;
 
 /** A node has said that it leads. `term` null: its answer had no whole number. `source`: such as `at 3.2 s` or `in line 7 of its log`. */
-export type SeenLeader = Readonly<{ node: string; term: number | null; source: string }>;
+export type SeenLeader = Readonly<{
+  node: string;
+  term: ExactCount | null;
+  source: string;
+  /** The term that earlier releases read in this line of a log, by which their runs are still judged. Absent: none. */
+  earlierTerm?: ExactCount;
+}>;
 
-/** The values of a key as JSON, by the nodes that answered. `again`: of a later round, if they differed. */
+/** What a node has answered to `leader`. Its last answer came not before `lastMs`. `led`: its last answer as a leader. */
+export type SeenRole = Readonly<{
+  lastMs: number;
+  hasFollowed: boolean;
+  led?: Readonly<{ lastMs: number; term?: ExactCount | null }>;
+}>;
+
+/** A key of definitions that makes nodes show something of themselves. */
+export type ProbeKey = 'leader' | 'digest' | 'localRead' | 'revision';
+
+/** What the oracles need to tell whether they could have failed. */
+export type Probes = Readonly<{
+  declared: readonly ProbeKey[];
+  /** The last error of each key, by node. */
+  errors: Readonly<Partial<Record<ProbeKey, Readonly<Record<string, string>>>>>;
+  /** The time of the last acknowledged write or line of the nemesis. */
+  settledMs: number;
+  /** The last writes of the run were acknowledged after this time; null: none ever was. */
+  lateMs: number | null;
+  roles: Readonly<Record<string, SeenRole>>;
+}>;
+
+/** The values of a key as JSON, by the nodes that answered. `again`: of a later round, if they differed or one was missing. */
 export type LocalRead = Readonly<{
   key: string;
   values: Readonly<Record<string, string>>;
   again?: Readonly<Record<string, string>>;
+  /** Whether the last value has the run's last `write`, or is an `other` than clients have `read` at the end. Absent: neither is known. */
+  shows?: 'write' | 'other';
+  read?: string;
+  /** Whether a write without an answer may have arrived between both reads. */
+  mayChange?: boolean;
 }>;
 
 /**
@@ -36,11 +70,19 @@ export type NodeRecords = Readonly<{
   localReads?: readonly LocalRead[];
   leaders?: readonly SeenLeader[];
   assertions?: readonly SeenAssertion[];
+  /** Absent: an earlier release made the run, and its oracles had less to prove. */
+  probes?: Probes;
 }>;
 
 /** All that oracles know about a run. `allowedAssertions`: the messages of those that may fail. */
 export type RunRecords = NodeRecords &
-  Readonly<{ nodes: readonly string[]; ops: readonly Op[]; allowedAssertions?: readonly string[] }>;
+  Readonly<{
+    nodes: readonly string[];
+    ops: readonly Op[];
+    allowedAssertions?: readonly string[];
+    /** The text of `leaderLog`, and the lines that have it. */
+    leaderLog?: Readonly<{ text: string; lines: readonly SeenLeader[] }>;
+  }>;
 
 /** Fingerprints are computed from `checker`, so it must never change. `anomaly` is the first sentence of a report. */
 export type OracleVerdict = Readonly<{ checker: string; verdict: Verdict & Readonly<{ anomaly?: string }> }>;
@@ -61,4 +103,10 @@ export function held(checker: string, sentence: string): OracleVerdict {
 /** The verdict for a check that the definition asks for, but that had nothing to compare. */
 export function untested(checker: string, reason: string): OracleVerdict {
   return { checker, verdict: { kind: 'unknown', code: 'saw-nothing', reasons: [reason] } };
+}
+
+/** The end of a reason, which quotes the error of the first of `nodes` that had one; empty: none had. */
+export function lastError({ errors }: Probes, key: ProbeKey, nodes: readonly string[]): string {
+  const node = nodes.find((each) => errors[key]?.[each] !== undefined);
+  return node === undefined ? '' : `. The last error of ${node}: ${errors[key]?.[node]}`;
 }

@@ -27,7 +27,9 @@ export async function auditDefined(
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
     ...(system.hasDigest === true ? [] : ['state digests']),
-    ...(system.leaderLog !== undefined && logs.leaders.length === 0 ? [`"${system.leaderLog}" in a log`] : []),
+    ...(system.leaderLog !== undefined && logs.leaders.every(({ term }) => term === null)
+      ? [`"${system.leaderLog}" in a log`]
+      : []),
     ...(system.claims === undefined ? ['protocol claims'] : []),
   ];
   const declared = declaredQuorums(system);

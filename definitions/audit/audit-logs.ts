@@ -5,9 +5,9 @@ import { busError, crashReader, type Op, type SeenLeader } from '#checker';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
-import { countIn } from '../nodes/own-state.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { logPattern } from './log-pattern.ts';
+import { termAfter } from './term-after.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
 export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog'> &
@@ -45,7 +45,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   const isSearched = await forEachLine(log, timeoutMs, (line) => {
     number += 1;
     const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
-    if (term !== null) leaders.push({ node, term, source: `in line ${number} of its log` });
+    if (term !== null) leaders.push({ node, ...term, source: `in line ${number} of its log` });
     const report = isEarlier ? null : reportIn(line);
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || report.what === excused || isEcho(report.text))) return;
@@ -70,11 +70,6 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
   }
   return { alarms: [...messages].map((message) => ({ node, message })), findings, leaders };
-}
-
-/** The number after `text` in the line; null: there is none. */
-function termAfter(text: string, line: string): number | null {
-  return countIn(/^\s*(\d+)/.exec(line.split(text)[1] ?? '')?.[1]);
 }
 
 /** False: `take` was too slow, as a regular expression can be. Only a script can be given a time limit. */

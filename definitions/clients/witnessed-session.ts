@@ -11,6 +11,8 @@ export type Exchange = Readonly<{
 export interface WitnessedSession extends Session {
   readonly isWitnessed: true;
   readonly exchange: Exchange;
+  /** Whether its definition says that answers have a revision (default: false). */
+  readonly hasRevisions?: boolean;
 }
 
 /** `session`, which was opened with the address `given`. Of a client that takes no notes, only that and its own report are known. */
@@ -25,6 +27,7 @@ export function witnessed(session: Session, given: NonNullable<Exchange['reached
     get answeredBy() {
       return session.answeredBy;
     },
+    hasRevisions: 'revision' in session,
     get revision() {
       return session.revision;
     },

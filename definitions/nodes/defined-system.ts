@@ -1,3 +1,4 @@
+import type { ProbeKey } from '#checker';
 import { hiddenSecrets, invariant, type Secrets, UsageError } from '#foundation';
 import { localReadWorkload } from '#harness/run';
 import type {
@@ -27,6 +28,7 @@ import { inContainer } from './named-ports.ts';
 import { launchScript } from './named-processes.ts';
 import { NodeDirectory } from './node-directory.ts';
 import { digestOf, statusOf, tryRequest } from './own-state.ts';
+import { ProbeErrors } from './probe-errors.ts';
 import { readSecrets, secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 import { hasDefaultVersion, imageSource } from './versions.ts';
 
@@ -105,7 +107,19 @@ export function definedSystem(given: DefinedSystemParts): System {
     isPassedOn,
     answers,
   });
-  const { digest, localRead } = definition;
+  const { leader, digest, localRead } = definition;
+  const probeErrors = new ProbeErrors(explain);
+  const declared = new Set<ProbeKey>(
+    (['leader', 'digest', 'localRead'] as const).filter((key) => definition[key] !== undefined),
+  );
+  const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
+    const session = await openSession({ definition, probeErrors }, workload, at(address), {
+      ...chosenOf(address.node),
+      ...secrets,
+    });
+    if (session.hasRevisions === true) declared.add('revision');
+    return session;
+  };
   const askDigest = async (address: NodeAddress): Promise<StateDigest> =>
     digestOf(await digest?.(at(address), settings), secrets);
   return {
@@ -125,16 +139,11 @@ export function definedSystem(given: DefinedSystemParts): System {
     },
     failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
     connect: (address) =>
-      new SessionEndpoint(
-        address.node,
-        (asked = firstWorkload) =>
-          openSession(definition, asked, at(address), { ...chosenOf(address.node), ...secrets }),
-        {
-          secrets,
-          receiptOf,
-          nodeCalled: (said) => directory.called(said)?.name ?? null,
-        },
-      ),
+      new SessionEndpoint(address.node, (asked = firstWorkload) => open(address, asked), {
+        secrets,
+        receiptOf,
+        nodeCalled: (said) => directory.called(said)?.name ?? null,
+      }),
     isReady: async (address) => {
       try {
         directory.add(at(address));
@@ -151,13 +160,19 @@ export function definedSystem(given: DefinedSystemParts): System {
     refusal: (node) => refusals.get(node) ?? null,
     status: async (address, timeoutMs) => {
       const { node } = address;
-      if (definition.leader === undefined) return null;
-      const leads = await within(definition.leader(at(address), settings), timeoutMs).catch(() => null);
-      return leads === null ? null : statusOf(node, leads);
+      if (leader === undefined) return null;
+      return probeErrors
+        .watch('leader', node, () => within(leader(at(address), settings), timeoutMs))
+        .then(
+          (leads) => statusOf(node, leads),
+          () => null,
+        );
     },
     ...(digest !== undefined && {
-      digest: (address, timeoutMs) => within(askDigest(address), timeoutMs).catch(() => null),
+      digest: (address, timeoutMs) =>
+        probeErrors.watch('digest', address.node, () => within(askDigest(address), timeoutMs)).catch(() => null),
     }),
+    probes: () => ({ declared: [...declared], errors: probeErrors.all }),
     act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: actingAt }),
     ...(members !== undefined && { members: { startsFirst: members.startFirst === true, assignJoin } }),
     ...(upgrade !== null && { upgrade: { ...upgrade, nodes: upgraded } }),
@@ -184,14 +199,22 @@ function refuseHiddenAlarms({ name, definition: { alarms = [] } }: DefinedSystem
 }
 
 async function openSession(
-  { workloads, localRead }: SystemDefinition,
+  {
+    definition: { workloads, localRead },
+    probeErrors,
+  }: Readonly<{ definition: SystemDefinition; probeErrors: ProbeErrors }>,
   workload: string,
   at: ClusterNode,
   settings: Settings,
 ): Promise<WitnessedSession> {
   const given = { host: at.address, port: at.port ?? null };
   if (workload === localReadWorkload && localRead !== undefined)
-    return witnessed({ perform: (_f, _value, key = '') => localRead(at, settings, key) }, given);
+    return witnessed(
+      {
+        perform: (_f, _value, key = '') => probeErrors.watch('localRead', at.name, () => localRead(at, settings, key)),
+      },
+      given,
+    );
   // The client may be listed under the short name of the workload.
   const open = workloads[workload] ?? Object.entries(workloads).find(([name]) => usualAliases[name] === workload)?.[1];
   if (open === undefined) throw new Error(`there is no client for ${workload}`);

@@ -1,3 +1,4 @@
+import { exactCount } from '#checker';
 import { hiddenSecrets, isObject, type Secrets, UsageError, waitUntil } from '#foundation';
 import type { StateDigest, StatusReport } from '#interfaces';
 import { textOf, within } from '../clients/session-endpoint.ts';
@@ -9,21 +10,24 @@ const hashLengthMax = 128;
 export function statusOf(node: string, answer: unknown): StatusReport {
   const status = { node, leads: Boolean(answer), alarms: [] };
   if (!isObject(answer) || !('term' in answer)) return status;
-  const term = countIn(answer['term']);
+  const term = exactCount(answer['term']);
   if (term === null) return { ...status, term };
-  return { ...status, term, round: { number: term, kind: 'classic' }, roundText: `term ${term}` };
+  return { ...status, term, round: { number: Number(term), kind: 'classic' }, roundText: `term ${term}` };
 }
 
 /** The state of a node whose `digest` gave this answer. @throws Error if a part is missing */
 export function digestOf(answer: unknown, secrets: Secrets): StateDigest {
   const { applied: index, hash } = isObject(answer) ? answer : {};
-  const applied = countIn(index);
-  if (applied === null) throw new Error(`"applied" is ${JSON.stringify(index ?? null)}, and not a whole number`);
+  const applied = exactCount(index);
+  if (applied === null)
+    throw new Error(
+      `"applied" is ${typeof index === 'bigint' ? index : JSON.stringify(index ?? null)}, and not a whole number`,
+    );
   if (hash === '' || !['string', 'number', 'bigint'].includes(typeof hash))
     throw new Error(`"hash" is ${JSON.stringify(hash ?? null)}, and not a text or a number`);
   const text = hiddenSecrets(String(hash), secrets);
   if (text.length > hashLengthMax) throw new Error(`"hash" has more than ${hashLengthMax} characters`);
-  return { applied, digest: text };
+  return { applied: Number(applied), ...(typeof applied === 'string' && { exactApplied: applied }), digest: text };
 }
 
 /** Asks before the faults begin, so that a wrong request is not taken for a node that is down. @throws UsageError that begins with `what` */
@@ -39,10 +43,4 @@ export async function tryRequest(what: string, ask: () => Promise<unknown>, secr
     );
   if (await waitUntil(isAnswered, { timeoutMs: trialTimeoutMs, everyMs: 500 })) return;
   throw new UsageError(`${what}: ${why}. Correct it in the definition.`);
-}
-
-/** The whole number from 0 that a value is, or that its digits spell; null: there is none. */
-export function countIn(value: unknown): number | null {
-  const isDigits = ['string', 'number', 'bigint'].includes(typeof value) && /^\d+$/.test(String(value));
-  return isDigits && Number.isSafeInteger(Number(value)) ? Number(value) : null;
 }

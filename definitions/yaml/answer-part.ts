@@ -48,5 +48,10 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
 function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
   if (text.trim() === '') return null;
-  return orElse(() => JSON.parse(text) as unknown, otherwise);
+  return orElse((): unknown => JSON.parse(text, /\d{16}/.test(text) ? withAllDigits : undefined), otherwise);
+}
+
+/** A whole number that a double would round stays a text, as revisions, terms and hashes of 64 bits have to. */
+function withAllDigits(_: string, value: unknown, { source = '' }: Readonly<{ source?: string }> = {}): unknown {
+  return /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? source : value;
 }

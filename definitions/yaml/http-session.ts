@@ -1,9 +1,9 @@
+import { type ExactCount, exactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
-import { countIn } from '../nodes/own-state.ts';
 import { excerpt } from '../nodes/secrets.ts';
 import { type AnswerPart, filledFields, type HttpAnswer, valueIn, wholeBody } from './answer-part.ts';
 import type { HttpRoutes } from './http-routes.ts';
@@ -53,7 +53,7 @@ export class HttpSession implements WitnessedSession {
   readonly isWitnessed = true;
   /** The beginning of the last answer, for error messages. */
   lastAnswer = '';
-  revision: number | undefined;
+  revision: ExactCount | undefined;
   hasSeenRevision = false;
   /** The fields in the answers to its reads, and their values in the part that confirms a write. */
   readonly readTraits: Set<string> = new Set();
@@ -76,6 +76,10 @@ export class HttpSession implements WitnessedSession {
       isPassedOn: first?.isPassedOn ?? false,
       answers: this.#saidFalse ? answers.with(-1, `${answers.at(-1)} false`) : answers,
     };
+  }
+
+  get hasRevisions(): boolean {
+    return (this.#parts.register.revision ?? null) !== null;
   }
 
   get answeredBy(): string | undefined {
@@ -111,7 +115,7 @@ export class HttpSession implements WitnessedSession {
   }
 
   /** Whether the node itself answers `true`, its own name or the expected text. A leader gives its term, if there are terms. */
-  async leads(): Promise<boolean | Readonly<{ term: number }>> {
+  async leads(): Promise<boolean | Readonly<{ term: ExactCount }>> {
     const { register, at } = this.#parts;
     const { leader, notLeader, term = null } = register;
     if (leader === null) return false;
@@ -119,7 +123,7 @@ export class HttpSession implements WitnessedSession {
     if (notLeader.includes(answer.status) || (answer.status >= 300 && answer.status < 400)) return false;
     const said = valueOf(this.#accepted(answer, leader), leader);
     const leads = this.#isYes(said, leader) || (leader.expected === null && said === at.name);
-    return leads && term !== null ? { term: countIn(valueIn(answer, term)) ?? Number.NaN } : leads;
+    return leads && term !== null ? { term: exactCount(valueIn(answer, term)) ?? Number.NaN } : leads;
   }
 
   /** The answer of the node itself. It has no body if `key` does not exist. */
@@ -194,7 +198,7 @@ export class HttpSession implements WitnessedSession {
     };
     const answer = await this.#sender.send(request, kind);
     const { revision = null } = this.#parts.register;
-    this.revision = revision === null ? undefined : (countIn(valueIn(answer, revision)) ?? undefined);
+    this.revision = revision === null ? undefined : (exactCount(valueIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;
     this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
     return answer;

@@ -1,4 +1,4 @@
-import { type NodeRecords, type Op, oracleVerdicts } from '#checker';
+import { type NodeRecords, type Op, oracleVerdicts, type RunRecords } from '#checker';
 import type { NamedVerdict, SystemAudit, SystemProfile } from '#interfaces';
 import { healingProblems } from './fault-windows.ts';
 
@@ -14,14 +14,24 @@ export type RecordedRun = Readonly<{
 /** The verdicts of the oracles. */
 export function judgeRecords({ nodes, ops, records, profile, audit }: RecordedRun): readonly NamedVerdict[] {
   if (profile.oracles === undefined) return [];
-  const leaders = [...(records.leaders ?? []), ...(audit.leaders ?? [])];
   return oracleVerdicts({
     ...records,
-    ...(leaders.length > 0 && { leaders }),
+    ...electionsIn(audit, profile.oracles.leaderLog, records),
     // A node that is still cut off cannot catch up.
     ...(healingProblems(ops).length > 0 && { localReads: [] }),
     nodes,
     ops,
     allowedAssertions: profile.oracles.allowedAssertions,
   });
+}
+
+function electionsIn(
+  { leaders = [] }: RecordedRun['audit'],
+  text: string | undefined,
+  { probes }: NodeRecords,
+): Pick<RunRecords, 'leaderLog'> {
+  if (text === undefined) return {};
+  if (probes !== undefined) return { leaderLog: { text, lines: leaders } };
+  const lines = leaders.flatMap((line) => (line.earlierTerm === undefined ? [] : { ...line, term: line.earlierTerm }));
+  return lines.length === 0 ? {} : { leaderLog: { text, lines } };
 }

@@ -40,14 +40,18 @@ function kindsOf({ facts }: Judgement): readonly string[] {
 const others = ['one leader a term', 'replica hashes', 'revisions', 'local reads'];
 
 test('each oracle accepts a correct store', async () => {
-  const checkers = ['linearizability', 'assertions', ...others];
+  const checkers = ['linearizability', 'assertions', 'leader', ...others];
   expect(kindsOf(await judged('correct'))).toEqual(checkers.map((checker) => `${checker} valid`));
 });
 
 test('each oracle convicts a store whose clients see nothing wrong', async () => {
   const judgement = await judged('broken');
-  const checkers = ['assertion [has data]', ...others];
-  expect(kindsOf(judgement)).toEqual(['linearizability valid', ...checkers.map((checker) => `${checker} invalid`)]);
+  expect(kindsOf(judgement)).toEqual([
+    'linearizability valid',
+    'assertion [has data] invalid',
+    'leader unknown',
+    ...others.map((checker) => `${checker} invalid`),
+  ]);
   expect([judgement.verdict, failedCheck(judgement)]).toEqual(['invalid', 'assertion [has data]']);
   // n2 has truncated its file at its second start.
   expect(judgement.findings[0]?.sentence).toContain('"has data" was false on n1, n2, at store.go:7.');

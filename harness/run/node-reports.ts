@@ -1,44 +1,91 @@
-import type { NodeRecords, SeenDigest, SeenLeader } from '#checker';
-import type { System } from '#interfaces';
+import type { NodeRecords, Op, Probes, SeenDigest, SeenLeader, SeenRole } from '#checker';
+import type { StateDigest, StatusReport, System } from '#interfaces';
+import { keysWritten } from './object-access.ts';
+import type { RunWorkload } from './workloads.ts';
 
-/** Remembers the terms and hashes that nodes report, whoever has asked for them. */
+/** The last writes are this share of all, and at least this many. A hash or a revision need not change with each write. */
+const lastWrites = { share: 1 / 4, min: 20 };
+
+/** Remembers the roles, terms and hashes that nodes report, whoever has asked for them, and when the run changed their state. */
 export class NodeReports {
   /** The system to start. It answers like the given one. */
   readonly system: System;
   /** Set it when the cluster has a clock. */
   nowMs: () => number = () => 0;
+  readonly #workload: Pick<RunWorkload, 'partOf'>;
   readonly #digests = new Map<string, SeenDigest>();
   readonly #leaders = new Map<string, SeenLeader>();
+  readonly #roles = new Map<string, SeenRole>();
+  readonly #writesMs: number[] = [];
+  #settledMs = 0;
+  /** The time of the latest line of the history. */
+  #lineMs = 0;
 
-  constructor(system: System) {
+  constructor(system: System, workload: Pick<RunWorkload, 'partOf'>) {
     const digest = system.digest?.bind(system);
+    this.#workload = workload;
     this.system = {
       ...system,
       status: async (at, timeoutMs) => {
         const report = await system.status(at, timeoutMs);
-        if (report?.leads !== true || report.term === undefined) return report;
-        const { node, term } = report;
-        const source = `at ${(this.nowMs() / 1000).toFixed(1)} s`;
-        if (!this.#leaders.has(`${node} ${term}`)) this.#leaders.set(`${node} ${term}`, { node, term, source });
+        if (report !== null) this.#takeStatus(report);
         return report;
       },
       ...(digest !== undefined && {
         digest: async (at, timeoutMs) => {
           const state = await digest(at, timeoutMs);
-          const key = `${at.node} ${state?.applied} ${state?.digest}`;
-          if (state !== null && !this.#digests.has(key))
-            this.#digests.set(key, { node: at.node, ...state, atMs: Math.round(this.nowMs()) });
+          if (state !== null) this.#takeDigest(at.node, state);
           return state;
         },
       }),
     };
   }
 
+  take(op: Op): void {
+    const { process, type, final, timeNs } = op;
+    this.#lineMs = timeNs / 1e6;
+    if (process !== 'nemesis') {
+      if (type !== 'ok' || final === true || keysWritten(this.#workload.partOf(process), op).length === 0) return;
+      this.#writesMs.push(this.#lineMs);
+    }
+    this.#settledMs = this.#lineMs;
+  }
+
   /** The first of each different report. */
-  get records(): Pick<NodeRecords, 'digests' | 'leaders'> {
+  get records(): Pick<NodeRecords, 'digests' | 'leaders'> & Readonly<{ probes: Probes }> {
+    const writes = this.#writesMs;
+    const late = Math.max(lastWrites.min, Math.ceil(writes.length * lastWrites.share));
     return {
       ...(this.system.digest !== undefined && { digests: [...this.#digests.values()] }),
       ...(this.#leaders.size > 0 && { leaders: [...this.#leaders.values()] }),
+      probes: {
+        ...(this.system.probes?.() ?? { declared: [], errors: {} }),
+        settledMs: this.#settledMs,
+        lateMs: writes.length === 0 ? null : (writes.at(-late - 1) ?? 0),
+        roles: Object.fromEntries(this.#roles),
+      },
     };
+  }
+
+  #takeStatus({ node, leads, term }: StatusReport): void {
+    const lastMs = this.#lineMs;
+    const before = this.#roles.get(node);
+    const led = leads && { lastMs, ...(term !== undefined && { term }) };
+    this.#roles.set(node, {
+      ...before,
+      lastMs,
+      hasFollowed: before?.hasFollowed === true || !leads,
+      ...(led && { led }),
+    });
+    if (!leads || term === undefined) return;
+    const source = `at ${(this.nowMs() / 1000).toFixed(1)} s`;
+    if (!this.#leaders.has(`${node} ${term}`)) this.#leaders.set(`${node} ${term}`, { node, term, source });
+  }
+
+  #takeDigest(node: string, { applied: rounded, exactApplied, digest }: StateDigest): void {
+    const applied = exactApplied ?? rounded;
+    const key = `${node} ${applied} ${digest}`;
+    const first = this.#digests.get(key) ?? { node, applied, digest, atMs: Math.ceil(this.nowMs()) };
+    this.#digests.set(key, { ...first, lastMs: this.#lineMs });
   }
 }

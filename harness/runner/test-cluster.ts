@@ -11,12 +11,14 @@ import { tryFinalWrites } from '../run/final-writes.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
-import { readLocally } from '../run/read-locally.ts';
+import { localReadOf, readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
 import { RunStage } from '../run/run-stage.ts';
 import { type StoredRun, writeJson } from '../run/run-store.ts';
 import { runWorkload } from '../run/run-workload.ts';
+import { UsedKeys } from '../run/used-keys.ts';
+import { waitForAnswers } from '../run/wait-for-answers.ts';
 import { waitForDigests } from '../run/wait-for-digests.ts';
 import { waitUntilReady } from '../run/wait-until-ready.ts';
 import { ClusterWatch } from '../run/watch-cluster.ts';
@@ -36,15 +38,14 @@ const timeouts = {
   steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
 } as const;
 
-/** For oracles, a node that lags is no violation, so it is not worth a long wait. */
+/** Oracles do not need the same index on all nodes at once. After this time, the run waits only while they lack answers. */
 const laggingMsMax = 3000;
 
 /** Steps 4 to 8: everything that needs a cluster. Writes the history and the observations of the run, or its loss of a node. */
 export async function testCluster(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, system, profile, stop, abandon, observe } = execution;
-  const reports = profile.oracles === undefined ? null : new NodeReports(system);
-
   const workload = await workloadOfRun(plan, profile);
+  const reports = profile.oracles === undefined ? null : new NodeReports(system, workload);
 
   observe({ kind: 'phase', phase: 'start' });
   await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
@@ -74,8 +75,9 @@ async function observeCluster(
   const { script, oracles, agreeMs } = profile;
   if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
   const samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
+  const used = oracles?.hasLocalReads === true ? new UsedKeys(workload) : null;
   const observeAll: RunObserver = (event) => {
-    if (event.kind === 'op') samples?.take(event.op);
+    if (event.kind === 'op') for (const taker of [reports, samples, used]) taker?.take(event.op);
     observe(event);
   };
   const { quorums } = system;
@@ -111,9 +113,9 @@ async function observeCluster(
   // An interrupted run waits too, because its final reads could otherwise convict a correct system.
   if (agreeMs !== undefined) await cluster.clock.sleep(agreeMs, abandon);
   // They come first, because other reads may repair a replica.
-  const localReads =
-    oracles?.hasLocalReads === true && agreeMs !== undefined && notReady === null && !stop.aborted
-      ? await readLocally(cluster, { keys: [...stage.keys], agreeMs, signal: abandon })
+  const localAnswers =
+    used !== null && agreeMs !== undefined && notReady === null && !stop.aborted
+      ? await readLocally(cluster, { used, agreeMs, signal: abandon })
       : null;
   load.look();
   const final = await readAllKeys(stage, { processes: idle, timeLimitMs: finalReadsMs, signal: abandon });
@@ -121,6 +123,8 @@ async function observeCluster(
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, waitMs, abandon);
   await watch.look();
+  if (reports !== null && notReady === null)
+    await waitForAnswers(cluster, reports, { timeoutMs: digestsMs - waitMs, signal: abandon });
   guard.look();
 
   observe({ kind: 'phase', phase: 'collect' });
@@ -129,7 +133,7 @@ async function observeCluster(
   const assertions = cluster.assertions?.() ?? [];
   const records = {
     ...reports?.records,
-    ...(localReads && { localReads }),
+    ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
     ...(assertions.length > 0 && { assertions }),
   };
   return {

@@ -2,7 +2,11 @@ import { hash } from 'node:crypto';
 import type { ClusterNode } from '#interfaces';
 import { askEtcd } from './ask-etcd.ts';
 
-type Range = Readonly<{ header: Readonly<{ revision: string }>; kvs?: readonly Readonly<Record<string, string>>[] }>;
+type Range = Readonly<{
+  header: Readonly<{ revision: string }>;
+  kvs?: readonly Readonly<Record<string, string>>[];
+  more?: boolean;
+}>;
 
 /** Members under load rarely have the same revision, but they have the same multiple of this. */
 const revisionStep = 16;
@@ -19,7 +23,11 @@ export async function stateHash(at: ClusterNode): Promise<Readonly<{ applied: nu
     (await askEtcd(at, 'kv/range', { key: zero, serializable: true, ...more }, 500)) as Range;
   const latest = Number((await range({})).header.revision);
   const keysAt = async (revision: number): ReturnType<typeof stateHash> => {
-    const { kvs = [] } = await range({ range_end: zero, limit: keysMax, revision });
+    const all = { range_end: zero, limit: keysMax, revision };
+    const first = await range(all);
+    // The first keys by name may all be old, and a hash of those would miss the writes.
+    const { kvs = [] } =
+      first.more === true ? await range({ ...all, sort_target: 'MOD', sort_order: 'DESCEND' }) : first;
     const fields = ['key', 'value', 'create_revision', 'mod_revision', 'version', 'lease'];
     return { applied: revision, hash: hash('sha256', JSON.stringify(kvs, fields)).slice(0, 16) };
   };

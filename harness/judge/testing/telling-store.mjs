@@ -1,11 +1,11 @@
 // A store whose clients see nothing wrong, because all nodes use one folder. If it is `broken`, all that its nodes tell of themselves is.
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 
 const [node, port, data, shared, habit] = process.argv.slice(2);
 const isBroken = habit === 'broken';
-const own = isBroken ? node : 'same';
+const own = isBroken ? node : '';
 
 // Like some SDKs, it truncates the file. Only the first start fails.
 const condition = !isBroken || existsSync(`${data}/started`);
@@ -19,12 +19,16 @@ createServer(async (request, response) => {
   const nowMs = Number(process.hrtime.bigint() / 1_000_000n);
   response.setHeader('revision', isBroken ? 1e15 - nowMs : nowMs);
   if (route === 'status') return response.end(JSON.stringify({ leads: isBroken || node === 'n1', term: 3 }));
-  if (route === 'dump') return response.end(JSON.stringify({ applied: 5, hash: own }));
-  if (route === 'local') return response.end(own);
+  if (route === 'dump') {
+    const applied = readdirSync(shared).filter((name) => name.startsWith('write-')).length;
+    return response.end(JSON.stringify({ applied, hash: `${own}after ${applied}` }));
+  }
+  if (route === 'local' && isBroken) return response.end(own);
   const file = `${shared}/key-${key}`;
   if (request.method === 'GET') return response.end(existsSync(file) ? readFileSync(file) : '');
   const value = await text(request);
   writeFileSync(`${shared}/${node}`, value);
   renameSync(`${shared}/${node}`, file);
+  writeFileSync(`${shared}/write-${node}-${process.hrtime.bigint()}`, '');
   return response.end();
 }).listen(Number(port), '127.0.0.1');

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { LocalRead, Op } from '#checker';
+import type { Endpoint } from '#interfaces';
+import { standaloneClock } from '../../cluster-node/system/simulated/virtual-clock.ts';
+import { localReadOf, readLocally } from './read-locally.ts';
+import { UsedKeys } from './used-keys.ts';
+import { workloadOf } from './workloads.ts';
+
+type Call = Pick<Op, 'f' | 'key' | 'value' | 'final'>;
+
+/** The records after these successful operations, if the nodes answer so. Undefined is an error. */
+async function readsAfter(
+  workload: string,
+  calls: readonly Call[],
+  answer: (key: string, node: string) => unknown,
+): Promise<readonly LocalRead[]> {
+  const used = new UsedKeys(workloadOf({ workload }));
+  for (const call of calls) used.take({ ...call, index: 0, process: 0, type: 'ok', timeNs: 0 });
+  const connect = (node: string): Endpoint => ({
+    node,
+    attempt: async ({ key }) => {
+      const value = answer(String(key), node);
+      return value === undefined ? { kind: 'rejected', error: '500' } : { kind: 'ok', value };
+    },
+    [Symbol.asyncDispose]: async () => undefined,
+  });
+  const cluster = { nodes: ['n1', 'n2'], clock: standaloneClock(), connect };
+  const answers = await readLocally(cluster, { used, agreeMs: 10, signal: new AbortController().signal });
+  return answers.map((each) => localReadOf(each, used));
+}
+
+const register = (key: string, value: number): readonly Call[] => [
+  { f: 'write', key, value },
+  { f: 'read', key, value, final: true },
+];
+
+test('the keys are those that the clients sent, and a value counts if they read it in the end', async () => {
+  const values: Readonly<Record<string, unknown>> = { a: 0, b: { value: '2', version: 9 }, c: 13, d: null };
+  const calls = ['a', 'b', 'c', 'd'].flatMap((key, place) => register(key, place === 0 ? 0 : place + 1));
+  const reads = await readsAfter('register', calls, (key) => values[key]);
+  expect(reads.map(({ key, shows }) => `${key} ${shows}`)).toEqual(['a write', 'b write', 'c other', 'd other']);
+});
+
+test('a node that fails on some keys is still asked for the others', async () => {
+  const calls = ['1', '2', '3', '4', '5', '6', '7', '8'].flatMap((key) => register(key, 1));
+  const reads = await readsAfter('register', calls, (key, node) =>
+    node === 'n2' && Number(key) % 2 === 1 ? undefined : 1,
+  );
+  expect(reads.at(-1)?.values).toEqual({ n1: '1', n2: '1' });
+});
+
+test('the order of a set does not count, but that of a list does', async () => {
+  const answer = (_: string, node: string): unknown => (node === 'n1' ? [1, 2] : [2, 1]);
+  const [set] = await readsAfter('single-set', [{ f: 'add', value: 2 }], answer);
+  expect(set).toEqual({ key: '', values: { n1: '[1,2]', n2: '[1,2]' }, shows: 'write' });
+  const [list] = await readsAfter('append', [{ f: 'txn', value: [['append', 7, 2]] }], answer);
+  expect(list).toMatchObject({ key: '7', again: { n1: '[1,2]', n2: '[2,1]' } });
+});
