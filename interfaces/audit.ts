@@ -1,5 +1,6 @@
 import type { Explanation, Op, SeenAssertion, SeenLeader, Verdict, VerdictKind } from '#checker';
 import type { QuorumFamily } from '#quorums';
+import type { Demand } from './demand.ts';
 
 /** The verdict of one checker, under its name in the summary. Some checkers add an explanation, and a sentence that names the anomaly. */
 export type NamedVerdict = Readonly<{
@@ -7,8 +8,19 @@ export type NamedVerdict = Readonly<{
   verdict: Verdict & Readonly<{ explanations?: readonly Explanation[]; anomaly?: string }>;
 }>;
 
-/** A system rule that applied to a run, with its description. */
-export type AuditFinding = Readonly<{ row: string; verdict: VerdictKind; sentence: string }>;
+/** A rule that applied to a run. Programs decide by the fields, and never by `sentence`. */
+export type AuditFinding = Readonly<{
+  /** The code of the rule. Results and fingerprints store it, so it must never change. */
+  row: string;
+  verdict: VerdictKind;
+  sentence: string;
+  /** The demand that the run has missed; absent: the finding counts whatever is demanded. */
+  demand?: Demand;
+  /** The check or fault that was not seen at work, such as `check:terms`. Another run of the same hunt can make up for that. */
+  subject?: string;
+  /** The node that it is about. */
+  node?: string;
+}>;
 
 /** The harness's record of a run. `digests`: the state digests of the nodes at the end; null: not requested. */
 export type HarnessRecord = Readonly<{
@@ -89,8 +101,6 @@ export type SystemAudit = Readonly<{
   promisesRecovery: boolean;
   /** Whether the exit of a node is a violation. Otherwise the nodes report their bugs by alarms, and an exit has another cause. */
   isExitViolation: boolean;
-  /** Whether its nodes may have no state, no quorums and no traffic, so that `valid` needs no evidence of those (default: false). */
-  isLenient?: boolean;
   /** What link faults hit, for example `single messages`. */
   linkUnit: string;
   /** Whether nodes report a digest of their state, and how many reads they served on leases. */

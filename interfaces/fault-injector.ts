@@ -105,6 +105,8 @@ export type ProbeResult = Readonly<{
   evidence: string;
   /** The fault is in place, but has met nothing so far: no traffic of the nodes themselves, or no system call (default: false). */
   isIdle?: boolean;
+  /** It is not `healed` only because a node that runs again is not ready (default: false). */
+  isUnready?: boolean;
   /** For clock faults: one observation for each node that answered. */
   clocks?: readonly ClockObservation[];
 }>;

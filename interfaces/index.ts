@@ -9,6 +9,7 @@ export type * from './clock.ts';
 export type * from './cluster.ts';
 export type * from './custom-fault.ts';
 export type * from './cuttable-links.ts';
+export type * from './demand.ts';
 export type * from './environment.ts';
 export type * from './fault-injector.ts';
 export type * from './generator.ts';

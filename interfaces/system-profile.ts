@@ -1,6 +1,7 @@
 import type { Op } from '#checker';
 import type { BrokenInstance, HarnessRecord, SystemAudit, SystemDrawing } from './audit.ts';
 import type { Cluster, CollectedNode } from './cluster.ts';
+import type { Demand } from './demand.ts';
 import type { Environment } from './environment.ts';
 import type { Recorder } from './recorder.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -64,8 +65,12 @@ export type SystemProfile = Readonly<{
    * the commands that they get, and `audit` compares the history with that.
    */
   receipts?: Readonly<{ failStatuses: readonly number[] }>;
-  /** Whether its operations are the starts of its own test commands, which are neither reads nor writes (default: false). */
-  hasTestCommands?: boolean;
+  /** The demands that its runs need not meet (default: none). */
+  waives?: readonly Demand[];
+  /** Whether it runs nowhere but in the simulator (default: false). */
+  isOnlySimulated?: boolean;
+  /** False: a run keeps no copy of its scripts, because it also depends on some that it did not start (default: true). */
+  keepsScripts?: boolean;
   /** The workloads that short names such as `set` stand for. */
   workloadAliases: Readonly<Record<string, string>>;
   /** Loads the custom workloads of its definition; absent: the run uses none. */

@@ -1,4 +1,4 @@
-import { errorMessage, InvariantViolation } from '#foundation';
+import { errorMessage, InvariantViolation, OperatingError } from '#foundation';
 import type { ActiveFault, Cluster, Recorder, WindowFault } from '#interfaces';
 import type { NemesisEvent } from './nemesis-event.ts';
 
@@ -65,14 +65,15 @@ export class FaultActions {
       await this.#parts.cluster.faults.healAll(unaborted);
       this.record('heal-all', { phase: 'heal-all' });
     } catch (error) {
-      this.record('heal-all', { phase: 'heal-all', error: errorMessage(error) });
+      this.record('heal-all', { phase: 'heal-all', ...failureOf(error) });
     }
     if (settle !== undefined) await settle().catch(() => undefined);
     for (const { active, window } of this.#audited.values()) {
       const { fault } = active;
       const seen = await this.attempt(window, 'audit', fault, () => active.probe(unaborted));
       if (seen === null) continue;
-      this.record(fault.kind, { phase: 'audit', window, fault, healed: seen.healed, evidence: seen.evidence });
+      const { healed, evidence, isUnready = false } = seen;
+      this.record(fault.kind, { phase: 'audit', window, fault, healed, evidence, ...(!healed && { isUnready }) });
     }
   }
 
@@ -88,7 +89,7 @@ export class FaultActions {
     } catch (error) {
       if (error instanceof InvariantViolation) throw error;
       if (this.#parts.signal.aborted && step !== 'audit') throw error;
-      this.record(fault.kind, { phase: 'failed', window, step, fault, error: errorMessage(error) });
+      this.record(fault.kind, { phase: 'failed', window, step, fault, ...failureOf(error) });
       return null;
     }
   }
@@ -122,4 +123,8 @@ export class FaultActions {
   record(f: string, value: NemesisEvent): void {
     this.#parts.recorder.record({ process: 'nemesis', type: 'info', f, value });
   }
+}
+
+function failureOf(error: unknown): Readonly<{ error: string; isUnready: boolean }> {
+  return { error: errorMessage(error), isUnready: error instanceof OperatingError && error.code === 'NODE_NOT_READY' };
 }

@@ -49,6 +49,23 @@ export function plannedKind(plan: FaultPlan): FaultKind {
   return plan.on === 'overlap' ? 'overlap' : singleKind(plan);
 }
 
+/** The name of a fault in `--nemesis`, without variant and target: its kind, or the name that the definition has given it. */
+export function faultName(fault: Readonly<{ kind: FaultKind; name?: string }>): string {
+  const { kind, name = kind } = fault;
+  return kind === 'own' || kind === 'action' || kind === 'overlap' ? name : (faultSource(kind).word ?? kind);
+}
+
+/** Whether a kind of fault exists only if a definition declares it. */
+export function isDeclared(kind: FaultKind): boolean {
+  return ['action', 'own', 'remove-member', 'replace-member', 'upgrade'].includes(kind);
+}
+
+/** The names of all faults in `plan`. */
+export function namesIn(plan: FaultPlan): readonly string[] {
+  if (plan.on === 'overlap') return plan.parts.flatMap(namesIn);
+  return [plan.on === 'quorums' ? 'quorum' : faultName(plan.on === 'leader' ? plan : plan.fault)];
+}
+
 /** The kinds of all faults in `plan`. */
 export function kindsIn(plan: FaultPlan): readonly SingleKind[] {
   return plan.on === 'overlap' ? plan.parts.map(singleKind) : [singleKind(plan)];

@@ -10,11 +10,13 @@ export async function probeAll(faults: readonly ActiveFault[], signal: AbortSign
 /** Combines the probe results of several faults: effective if all are effective, and healed if all are healed. */
 export function together(seen: readonly ProbeResult[]): ProbeResult {
   const clocks = seen.flatMap((one) => one.clocks ?? []);
+  const open = seen.filter(({ healed }) => !healed);
   return {
     effective: seen.length > 0 && seen.every(({ effective }) => effective),
-    healed: seen.every(({ healed }) => healed),
+    healed: open.length === 0,
     evidence: seen.map(({ evidence }) => evidence).join('; '),
     ...(seen.some(({ isIdle }) => isIdle === true) && { isIdle: true }),
+    ...(open.length > 0 && open.every(({ isUnready }) => isUnready === true) && { isUnready: true }),
     ...(clocks.length > 0 && { clocks }),
   };
 }

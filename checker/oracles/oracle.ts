@@ -92,7 +92,7 @@ export type Oracle = (records: RunRecords) => readonly OracleVerdict[];
 
 /** The verdict for a violation, which `name` introduces. */
 export function violated(checker: string, name: string, sentence: string): OracleVerdict {
-  return { checker, verdict: { kind: 'invalid', evidence: [sentence], anomaly: `${name}: ${sentence}` } };
+  return { checker, verdict: { kind: 'invalid', code: name, evidence: [sentence], anomaly: `${name}: ${sentence}` } };
 }
 
 /** The verdict for a property that held. */

@@ -10,7 +10,10 @@ export function setUpProfile({ system, nodes }: AuditedPlan, defined: SystemProf
   const { receipts: _receipts, ...profile } = defined;
   return {
     ...profile,
-    hasTestCommands: true,
+    // Its test commands are neither reads nor writes. They may outlast all faults, or ask for a time without any.
+    waives: ['operations', 'whole-schedule', 'each-kind', 'traffic', 'progress'],
+    isOnlySimulated: true,
+    keepsScripts: false,
     options: [
       ['antithesis', source],
       ['services', nodes.join(',')],

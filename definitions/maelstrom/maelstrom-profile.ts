@@ -31,6 +31,8 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
         ],
       },
     }),
+    // Its nodes may have no state, no quorums and no traffic.
+    waives: ['each-kind', 'traffic', 'busy-links', 'progress', 'rich-history'],
     audit: async (files, record) => {
       // Maelstrom does not search logs, and many nodes print a stack for each refused request.
       const audit = await defined.audit(
@@ -45,7 +47,6 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
         ...figures(counts, operations.length, { latencies, isVirtual }),
         verdicts: availability === 0 ? [] : [availabilityVerdict(operations, availability)],
         findings: [...unservedRequests(operations), ...hintFor(operations, counts?.hint ?? null)],
-        isLenient: true,
         notJudged: [],
       };
     },

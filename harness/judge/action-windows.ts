@@ -1,14 +1,14 @@
 import type { WindowFault } from '#interfaces';
-import { changesMembers } from '#nemesis';
+import { faultName, isDeclared } from '#nemesis';
+import { partsOfWindow } from './fault-windows.ts';
+import { faultSubject, type Shortfall } from './proofs.ts';
 import type { RunFacts, WindowFacts } from './run-facts.ts';
 
 /** The operator actions, changes of members and upgrades in the fault of a window; nothing for other windows. */
 export function actionFacts(fault: WindowFault | null): Pick<WindowFacts, 'actions'> {
-  const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
-  const actions = parts.flatMap((part) => {
-    if (part.kind === 'action') return [part.name];
-    return changesMembers(part) || part.kind === 'upgrade' ? [part.kind] : [];
-  });
+  const actions = partsOfWindow({ fault })
+    .filter(({ kind }) => isDeclared(kind) && kind !== 'own')
+    .map(faultName);
   return actions.length === 0 ? {} : { actions };
 }
 
@@ -17,12 +17,21 @@ export function isRefusedAction({ outcome, actions }: WindowFacts): boolean {
   return outcome === 'idle' && actions !== undefined;
 }
 
-/** A sentence for each action that was tried and never succeeded, with the last reason. */
-export function failedActions({ windows }: Pick<RunFacts, 'windows'>): readonly string[] {
-  const done = new Set(windows.flatMap(({ outcome, actions = [] }) => (outcome === 'effective' ? actions : [])));
+/** Each declared fault of the plan that never took effect, with the last reason. */
+export function unprovedActions({
+  windows,
+  declaredFaults,
+}: Pick<RunFacts, 'windows' | 'declaredFaults'>): readonly Shortfall[] {
+  // Earlier releases asked only for the actions that were refused.
   const refused = windows.filter((window) => window.kind === 'action' && isRefusedAction(window));
-  const reasons = new Map(refused.flatMap(({ actions = [], evidence }) => actions.map((name) => [name, evidence])));
-  return [...reasons]
-    .filter(([name]) => !done.has(name))
-    .map(([name, evidence]) => `the action ${name} never succeeded, so it was not tested (${evidence})`);
+  return [...new Set(declaredFaults ?? refused.flatMap(({ names }) => names))].flatMap((name) => {
+    const tries = windows.filter(({ names }) => names.includes(name));
+    if (tries.some(({ outcome }) => outcome === 'effective')) return [];
+    const last = tries.at(-1);
+    const sentence =
+      last === undefined
+        ? `the run ended before it tried ${name}; raise --time-limit`
+        : `the ${last.actions === undefined ? 'fault' : 'action'} ${name} never succeeded, so it was not tested (${last.evidence})`;
+    return { sentence, subject: faultSubject(name) };
+  });
 }

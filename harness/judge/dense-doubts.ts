@@ -1,35 +1,70 @@
 import { counted } from '#foundation';
 import { isRefusedAction } from './action-windows.ts';
-import type { RunFacts } from './run-facts.ts';
+import { faultSubject, type Shortfall } from './proofs.ts';
+import type { RunFacts, WindowFacts } from './run-facts.ts';
 
-/** Fewer faults may be one episode, in which no write has to succeed. */
+/** Fewer faults may be one episode, in which no operation has to succeed. */
 const faultsOfEpisodes = 7;
+/** A kind of fault may miss less often than this by chance. */
+const missesMin = 3;
+/** If this many writes succeed, the cluster had time for a read. */
+const writesWithoutReadMax = 10;
 
 /**
  * Why a dense run proves too little. Single faults may miss, because others have already stopped their nodes. But many have to take effect,
- * and there have to be writes for them to lose. The final writes and reads show that the cluster has recovered.
+ * and there have to be writes for them to lose, and reads to show it. The final writes and reads show that the cluster has recovered.
  */
-export function denseDoubts({ dense, windows, properties, isLenient }: RunFacts): readonly string[] {
+export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
+  const { dense, windows, hasReads, declaredFaults } = facts;
   if (dense === undefined) return [];
-  const effective = windows.filter(({ outcome }) => outcome === 'effective').length;
+  const effective = windows.filter(isEffective).length;
   // A system may refuse an action while other faults disturb it.
   const expected = effective === 0 ? windows : windows.filter((window) => !isRefusedAction(window));
-  const cuts = windows.filter(({ kind }) => kind === 'partition');
-  const failures = windows
-    .filter(({ outcome }) => outcome === 'failed')
-    .map(({ number, text, evidence }) => `window ${number} (${text}) failed: ${evidence}`);
-  // A test command may outlast all faults. The nodes of a set-up or a lenient system need not talk to each other.
-  if (properties !== undefined || isLenient === true) return failures;
+  const isLong = windows.length >= faultsOfEpisodes;
+  // Earlier releases asked neither for reads nor for each kind of fault.
+  const lacksReads =
+    declaredFaults !== undefined && hasReads && dense.reads === 0 && (isLong || dense.writes > writesWithoutReadMax);
+  const lacking = [...(isLong && dense.writes === 0 ? ['write'] : []), ...(lacksReads ? ['read'] : [])];
   return [
-    ...failures,
+    ...windows
+      .filter(({ outcome }) => outcome === 'failed')
+      .map(({ number, text, evidence }) => ({ sentence: `window ${number} (${text}) failed: ${evidence}` })),
     ...(effective * 3 < expected.length
-      ? [`only ${effective} of ${counted(windows.length, 'fault')} took effect`]
+      ? [
+          {
+            demand: 'each-kind',
+            sentence: `only ${effective} of ${counted(windows.length, 'fault')} took effect`,
+          } as const,
+        ]
       : []),
-    ...(cuts.length >= 3 && cuts.every(({ outcome }) => outcome !== 'effective')
-      ? ['no partition stopped any traffic of the nodes. They may talk past the links that are cut']
-      : []),
-    ...(windows.length >= faultsOfEpisodes && dense.writes === 0
-      ? ['no write succeeded between the first fault and the last; raise --nemesis-interval']
-      : []),
+    ...missedKinds(facts),
+    ...(lacking.length === 0
+      ? []
+      : [
+          {
+            demand: 'progress',
+            sentence: `no ${lacking.join(' or ')} succeeded between the first fault and the last; raise --nemesis-interval`,
+          } as const,
+        ]),
   ];
+}
+
+function missedKinds({ windows, declaredFaults }: RunFacts): readonly Shortfall[] {
+  return [...Map.groupBy(windows, ({ names }) => names[0])].flatMap(([name, tries]): readonly Shortfall[] => {
+    if (name === undefined || tries.length < missesMin || tries.some(isEffective)) return [];
+    if (name === 'partition')
+      return [
+        {
+          demand: 'traffic',
+          sentence: 'no partition stopped any traffic of the nodes. They may talk past the links that are cut',
+        },
+      ];
+    if (declaredFaults === undefined || declaredFaults.includes(name)) return [];
+    const sentence = `${name} had no effect in ${tries.length} tries (${tries.at(-1)?.evidence})`;
+    return [{ demand: 'each-kind', subject: faultSubject(name), sentence }];
+  });
+}
+
+function isEffective({ outcome }: WindowFacts): boolean {
+  return outcome === 'effective';
 }

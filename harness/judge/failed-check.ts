@@ -1,6 +1,8 @@
 import type { RunFacts } from './run-facts.ts';
 import { isCrash, type RuleResult } from './verdict-table.ts';
 
+const stuckRows: readonly string[] = ['no write after all faults', 'silent node after all faults'];
+
 /**
  * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so
  * these words must not follow a change of the report.
@@ -16,11 +18,11 @@ export function failedCheck({
   const [alarm] = facts.alarms;
   if (alarm !== undefined) return `${alarm.node} raised an alarm and stopped ${alarm.message.split(': ')[0]}`;
   const crash = facts.unexpectedExits.find((exit) => isCrash(exit, facts));
-  if (crash !== undefined) return `${crash.node} ended by itself (${crash.status}); last log line`;
+  if (crash !== undefined) return `${crash.node} ended by itself (status); last log line`;
   const row = findings.find(({ verdict }) => verdict === 'invalid')?.row ?? '';
   // Earlier releases had only one finding for a cluster that serves nobody, whether or not its writes were tried.
   const isAllSilent = facts.final !== null && facts.final.wanted > 0 && facts.final.ok === 0;
-  return row === 'stall after the final heal' || (row.endsWith('after all faults') && isAllSilent)
+  return row === 'stall after the final heal' || (stuckRows.includes(row) && isAllSilent)
     ? 'no final read succeeded within 20 s although everything was healed and every node answered'
     : row;
 }

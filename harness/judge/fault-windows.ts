@@ -1,6 +1,7 @@
 import type { Op } from '#checker';
 import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
 import { cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
+import { wasUnready } from './earlier-releases.ts';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{
@@ -13,6 +14,8 @@ export type FaultWindow = Readonly<{
   cue?: string;
   outcome: 'effective' | 'not-effective' | 'idle' | 'no-target' | 'failed';
   evidence: string;
+  /** Whether it ended before its first probe (default: false). */
+  isUnprobed?: boolean;
   /** The start of the injection. The fault may have an effect from here on. */
   injectedNs: number;
   /** The time in which the fault was proved to be in force; without a proof, from injection to healing. */
@@ -31,20 +34,26 @@ export function faultWindows(ops: readonly Op[]): readonly FaultWindow[] {
   return [...byWindow.values()].flatMap((lines) => windowOf(lines, lastNs) ?? []);
 }
 
-/** The evidence of a window that ended before its first probe. */
-export const neverProbed = 'it was never probed';
+/** `isUnready`: nothing of the fault is left, but a node does not get ready. */
+export type HealingProblem = Readonly<{ sentence: string; isUnready: boolean }>;
 
-/** Faults that the final heal did not undo, in sentences. */
-export function healingProblems(ops: readonly Op[]): readonly string[] {
+/** Faults that the final heal did not undo. */
+export function healingProblems(ops: readonly Op[]): readonly HealingProblem[] {
+  const problem = (sentence: string, isUnready = wasUnready(sentence)): HealingProblem => ({ sentence, isUnready });
   return ops.flatMap((op) => {
     const event = nemesisEvent(op);
-    if (event?.phase === 'heal-all' && event.error !== undefined) return [event.error];
-    if (event?.phase === 'audit' && !event.healed) return [`${describeFault(event.fault).text}: ${event.evidence}`];
-    if (event?.phase === 'failed' && (event.step === 'audit' || event.step === 'heal')) {
-      return [`${describeFault(event.fault).text}: ${event.error}`];
-    }
+    if (event?.phase === 'heal-all' && event.error !== undefined) return problem(event.error, event.isUnready);
+    if (event?.phase === 'audit' && !event.healed)
+      return problem(`${describeFault(event.fault).text}: ${event.evidence}`, event.isUnready);
+    if (event?.phase === 'failed' && (event.step === 'audit' || event.step === 'heal'))
+      return problem(`${describeFault(event.fault).text}: ${event.error}`, event.isUnready);
     return [];
   });
+}
+
+/** The faults of a window: several if they overlap. */
+export function partsOfWindow({ fault }: Pick<FaultWindow, 'fault'>): readonly WindowFault[] {
+  return fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
 }
 
 /** The event of a nemesis line; null for other lines. The recorder wrote it, so it is not validated. */
@@ -100,6 +109,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     ...cueOf(first.event),
     outcome: proof.outcome,
     evidence: proof.evidence,
+    ...(proof.outcome === 'not-effective' && proof.sinceNs === null && { isUnprobed: true }),
     injectedNs: first.op.timeNs,
     startNs: proof.sinceNs ?? first.op.timeNs,
     endNs: timeOf('healing') ?? timeOf('heal') ?? lastNs,
@@ -125,7 +135,7 @@ function proofOf(lines: readonly Line[]): Proof {
   if (failure?.phase === 'failed') return { outcome: 'failed', evidence: failure.error, sinceNs: null };
   const probes = lines.flatMap(({ op, event }) => (event.phase === 'probe' ? [{ ...event, atNs: op.timeNs }] : []));
   const [first] = probes;
-  if (first === undefined) return { outcome: 'not-effective', evidence: neverProbed, sinceNs: null };
+  if (first === undefined) return { outcome: 'not-effective', evidence: 'it was never probed', sinceNs: null };
   const refuting = probes.find(({ effective }) => !effective);
   if (refuting !== undefined) return { outcome: 'not-effective', evidence: refuting.evidence, sinceNs: first.atNs };
   const idle = probes.every(({ isIdle }) => isIdle === true) ? probes.at(-1) : undefined;

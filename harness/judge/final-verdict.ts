@@ -1,7 +1,8 @@
 import type { VerdictKind } from '#checker';
 import { invariant } from '#foundation';
+import { combinedVerdict } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
-import { combinedVerdict, type RuleResult } from './verdict-table.ts';
+import type { RuleResult } from './verdict-table.ts';
 
 /**
  * The verdict on a run. It is derived again from the facts alone, so that an error in the table or in the order of verdicts cannot hide a

@@ -15,6 +15,7 @@ import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
+import { provedSubjects } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
@@ -25,6 +26,8 @@ export type Judgement = Readonly<{
   verdict: VerdictKind;
   exitStatus: number;
   findings: readonly RuleResult[];
+  /** The subjects that were seen at work. Results of earlier releases lack them. */
+  proved: readonly string[];
   evidence: readonly string[];
   plan: RunPlan;
   facts: RunFacts;
@@ -91,6 +94,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     verdict,
     exitStatus: exitStatus[verdict],
     findings: found,
+    proved: provedSubjects(facts, record.assertions),
     evidence: [...evidenceOf(facts, summary), ...kindsOfWorkloads(plan, workload), ...hostsOf(observations?.hosts)],
     plan,
     facts,

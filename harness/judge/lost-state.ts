@@ -3,7 +3,7 @@ import { changesMembers } from '#nemesis';
 import type { Workload } from '#workloads';
 import { keysWritten, onlyObject, valuesRead } from '../run/object-access.ts';
 import type { RunWorkload } from '../run/workloads.ts';
-import { type FaultWindow, faultWindows } from './fault-windows.ts';
+import { type FaultWindow, faultWindows, partsOfWindow } from './fault-windows.ts';
 
 /** `faultsNs`: the start of each fault. `mayLag`: the replicas need time to agree, so only final reads count. */
 type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean; changes: readonly Change[] }>;
@@ -36,9 +36,8 @@ export function lostState(
 }
 
 function changesIn({ fault, injectedNs: fromNs, healedNs }: FaultWindow): readonly Change[] {
-  const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
   const untilNs = healedNs ?? Number.POSITIVE_INFINITY;
-  return parts.flatMap((part) =>
+  return partsOfWindow({ fault }).flatMap((part) =>
     changesMembers(part) && 'nodes' in part ? { nodes: part.nodes, fromNs, untilNs } : [],
   );
 }

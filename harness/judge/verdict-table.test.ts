@@ -1,14 +1,23 @@
 import { describe, expect, test } from 'vitest';
+import { combinedVerdict } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from './testing/facts-of-a-good-run.ts';
-import { combinedVerdict, findings, verdictTable } from './verdict-table.ts';
+import { findings, verdictTable } from './verdict-table.ts';
 
 type Case = readonly [row: string, changes: Partial<RunFacts>, verdict: string, exitStatus: number, sentence: string];
 
 const digest = (node: string, applied: number, value: string) => ({ node, applied, digest: value });
 
 const action = (name: string, number: number, outcome: 'effective' | 'idle') =>
-  goodWindow({ number, kind: 'action', text: `${name} n1`, actions: [name], outcome, evidence: 'no leader' });
+  goodWindow({
+    number,
+    kind: 'action',
+    text: `${name} n1`,
+    names: [name],
+    actions: [name],
+    outcome,
+    evidence: 'no leader',
+  });
 
 const clocksThatLied = { greatestSkews: [], leaseReads: null };
 
@@ -26,8 +35,8 @@ const cases: readonly Case[] = [
   [
     'a dense run that proves too little',
     {
-      isLenient: true,
-      dense: { writes: 0 },
+      waives: ['each-kind', 'traffic', 'progress'],
+      dense: { reads: 9, writes: 0 },
       windows: [goodWindow(), goodWindow({ number: 2, text: 'kill', outcome: 'failed', evidence: 'no pid' })],
     },
     'unknown',
@@ -36,7 +45,7 @@ const cases: readonly Case[] = [
   ],
   [
     'only partitions that the nodes did not notice',
-    { isLenient: true, windows: [goodWindow({ outcome: 'idle' })] },
+    { waives: ['each-kind', 'traffic', 'busy-links'], windows: [goodWindow({ outcome: 'idle' })] },
     'valid',
     0,
     'the nodes sent no message over a link while it was cut',
@@ -44,7 +53,7 @@ const cases: readonly Case[] = [
   [
     'a fault that met nothing of a set-up',
     {
-      properties: [],
+      waives: ['operations', 'each-kind', 'traffic'],
       windows: [goodWindow(), goodWindow({ number: 2, text: 'pause', outcome: 'idle', evidence: 'gone' })],
     },
     'valid',
@@ -53,17 +62,59 @@ const cases: readonly Case[] = [
   ],
   [
     'a dense run that proves too little',
-    { dense: { writes: 0 }, windows: Array.from({ length: 7 }, () => goodWindow()) },
+    { dense: { reads: 9, writes: 0 }, windows: Array.from({ length: 7 }, () => goodWindow()) },
     'unknown',
     2,
     'no write succeeded between the first fault and the last; raise --nemesis-interval',
   ],
   [
     'a dense run that proves too little',
-    { dense: { writes: 9 }, windows: [goodWindow(), ...[1, 2, 3].map(() => goodWindow({ outcome: 'not-effective' }))] },
+    {
+      dense: { reads: 9, writes: 9 },
+      windows: [goodWindow(), ...[1, 2, 3].map(() => goodWindow({ outcome: 'not-effective' }))],
+    },
     'unknown',
     2,
     'only 1 of 4 faults took effect',
+  ],
+  [
+    'a dense run that proves too little',
+    { declaredFaults: [], dense: { reads: 0, writes: 11 } },
+    'unknown',
+    2,
+    'no read succeeded between the first fault and the last; raise --nemesis-interval',
+  ],
+  [
+    'a dense run that proves too little',
+    {
+      declaredFaults: [],
+      dense: { reads: 9, writes: 9 },
+      windows: [1, 2, 3].flatMap(() => [
+        goodWindow(),
+        goodWindow({ kind: 'crash', outcome: 'idle', evidence: 'no call' }),
+      ]),
+    },
+    'unknown',
+    2,
+    'crash had no effect in 3 tries (no call)',
+  ],
+  [
+    'an action that never succeeded',
+    {
+      declaredFaults: ['compact'],
+      dense: { reads: 9, writes: 9 },
+      windows: [goodWindow(), action('compact', 2, 'idle')],
+    },
+    'unknown',
+    2,
+    'the action compact never succeeded, so it was not tested (no leader)',
+  ],
+  [
+    'an action that never succeeded',
+    { declaredFaults: ['remove-member'] },
+    'unknown',
+    2,
+    'the run ended before it tried remove-member; raise --time-limit',
   ],
   ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
   [
@@ -89,7 +140,7 @@ const cases: readonly Case[] = [
   ],
   [
     'no write after all faults, which may be no violation',
-    { outages: noWrite, notHealed: ['a rule is left'] },
+    { outages: noWrite, notHealed: ['a rule is left'], isFaultLeft: true },
     'unknown',
     2,
     `${noWriteText}. ${noProof} a fault may still have been in force`,
@@ -208,7 +259,10 @@ const cases: readonly Case[] = [
   ],
   [
     'an action that was refused',
-    { dense: { writes: 9 }, windows: [goodWindow(), ...[2, 3, 4].map((number) => action('compact', number, 'idle'))] },
+    {
+      dense: { reads: 9, writes: 9 },
+      windows: [goodWindow(), ...[2, 3, 4].map((number) => action('compact', number, 'idle'))],
+    },
     'valid',
     0,
     'the action compact never succeeded, so it was not tested (no leader)',
@@ -461,7 +515,7 @@ describe('the verdict table', () => {
 
   test.each(cases)('%s', (row, changes, verdict, exitStatus, sentence) => {
     const found = findings(factsOfAGoodRun(changes));
-    expect(found).toContainEqual({ row, verdict, exitStatus, sentence });
+    expect(found).toContainEqual(expect.objectContaining({ row, verdict, exitStatus, sentence }));
     expect(combinedVerdict(found)).toBe(verdict);
   });
 

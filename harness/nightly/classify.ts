@@ -55,8 +55,14 @@ export function summarizeNight(results: NightResults): NightSummary {
   };
 }
 
+/** Each test that has run needs one conclusive run. */
 function quietVerdict(records: readonly NightRecord[]): NightSummary['verdict'] {
-  return records.some(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown') ? 'green' : 'unknown';
+  const proved = new Set(
+    records.filter(({ kind, verdict }) => kind !== 'control' && verdict !== 'unknown').map(({ command }) => command),
+  );
+  return proved.size > 0 && records.every(({ kind, command }) => kind !== 'test' || proved.has(command))
+    ? 'green'
+    : 'unknown';
 }
 
 function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state'] {

@@ -4,6 +4,8 @@ import {
   clockModeFor,
   type FaultNames,
   FaultPlanError,
+  faultName,
+  isDeclared,
   needsOf,
   parseFaultSpecs,
   parseWhen,
@@ -25,7 +27,7 @@ export function planFaults(
   text: string,
   system: SystemPlan<unknown>,
   { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, environment }: FaultRequest,
-): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule'> {
+): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule' | 'declaredFaults'> {
   const { nodes, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   const events = when === undefined ? null : askedEvents(when, system, environment);
   try {
@@ -63,7 +65,8 @@ export function planFaults(
       rng: seededRng(seed).fork('schedule'),
     });
     const kinds = events === null ? specs.map(({ kind }) => kind) : schedule.map(({ plan }) => plannedKind(plan));
-    return { clock, faultKinds: [...new Set(kinds)], schedule };
+    const declared = specs.flatMap(partsOf).filter(({ kind }) => isDeclared(kind));
+    return { clock, faultKinds: [...new Set(kinds)], declaredFaults: [...new Set(declared.map(faultName))], schedule };
   } catch (error) {
     if (error instanceof FaultPlanError) throw new UsageError(`--nemesis: ${error.message}`); // contains the cause
     throw error;

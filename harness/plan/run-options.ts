@@ -30,6 +30,8 @@ export type OptionFields = Readonly<{
     nemesis: string;
     clock: ClockMode | null;
     faultKinds: readonly FaultKind[];
+    /** The names of the actions, custom faults, changes of members and upgrades. Absent: a plan of an earlier release, which keeps its rules. */
+    declaredFaults?: readonly string[];
     schedule: readonly FaultStep[];
   };
   /** The events that the faults wait for, which makes the schedule dense. Absent: each fault has a window of its own. */

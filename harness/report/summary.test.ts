@@ -3,9 +3,10 @@ import type { OperationSummary } from '#checker';
 import { paxosTest } from '#cluster-node/system';
 import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { evidenceOf } from '../judge/evidence.ts';
+import { combinedVerdict } from '../judge/proofs.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from '../judge/testing/facts-of-a-good-run.ts';
-import { combinedVerdict, findings } from '../judge/verdict-table.ts';
+import { findings } from '../judge/verdict-table.ts';
 import { reproduceLine } from './reproduce-line.ts';
 import { summaryText } from './summary.ts';
 
@@ -21,6 +22,7 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
     verdict,
     exitStatus: 0,
     findings: found,
+    proved: [],
     evidence: evidenceOf(facts, summary),
     plan: preparePaxosRun('register', { seed: '7', nodes: '3', ...asked }),
     facts,

@@ -120,7 +120,7 @@ export async function superviseRun(
   profile.onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions] });
   const { reason } = end;
   if (reason.kind === 'refused') {
-    const advice = profile.hasTestCommands === true ? '' : ' Use --environment process or docker.';
+    const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';
     throw new NotSimulated(`${system.name} cannot be simulated: ${reason.sentence}.${advice}`);
   }
   for (const { isUsage, sentence } of failures) {
@@ -148,9 +148,7 @@ export async function superviseRun(
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
-  // A run also depends on the test commands that it did not start.
-  if (place !== null && profile.hasTestCommands !== true)
-    keepScripts(files, place, { system, seen: end.files, record });
+  if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
   return end;
 }
 

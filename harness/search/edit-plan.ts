@@ -6,6 +6,7 @@ import {
   kindsIn,
   type NemesisEvent,
   namedFaults,
+  namesIn,
   plannedKind,
   plannedWords,
 } from '#nemesis';
@@ -25,6 +26,9 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
     schedule,
     nemesis: entries.join(',') || 'none',
     faultKinds: [...new Set(schedule.map((step) => plannedKind(step.plan)))],
+    ...(plan.declaredFaults !== undefined && {
+      declaredFaults: plan.declaredFaults.filter((name) => schedule.some((step) => namesIn(step.plan).includes(name))),
+    }),
     clock: kinds.has('clock') ? plan.clock : null,
   };
 }

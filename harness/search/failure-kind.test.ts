@@ -1,15 +1,27 @@
 import { expect, test } from 'vitest';
+import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
 import { failureKind } from './failure-kind.ts';
 
-const kind = (sentence: string): string => failureKind({ fingerprint: 'same check', sentence });
-const crash = (node: string, line: string): string => `${node} ended by itself (status 2); first error line: ${line}`;
+function crash(node: string, logTail: string): string {
+  const unexpectedExits = [{ node, status: 'exited with status 2', exit: { code: 2 }, logTail }];
+  return failureKind({ facts: factsOfAGoodRun({ isExitViolation: true, unexpectedExits }) });
+}
 
-test.each([
-  ['Missed event on n1: subscriber 0 went from revision 3 to 5.', 'Missed event: subscriber 2 went from 13 to 15.'],
-  [crash('n1', '12:00:01 panic: tocommit(7) at 0xc0ffee'), crash('n2', '12:00:09 panic: tocommit(81) at 0x1f')],
-])('"%s" and "%s" are one kind', (one, other) => expect(kind(one)).toBe(kind(other)));
+function anomaly(code: string, sentence: string): string {
+  const verdict = { kind: 'invalid', code, evidence: [sentence], anomaly: sentence } as const;
+  return failureKind({ facts: factsOfAGoodRun({ verdicts: [{ checker: 'watch', verdict }] }) });
+}
 
-test.each([
-  ['Missed event on n1: subscriber 0 went on.', 'Watch went back in time on n1: subscriber 0 went on.'],
-  [crash('n1', '{"level":"panic","msg":"no snapshot"}'), crash('n1', '{"level":"panic","msg":"short log"}')],
-])('"%s" and "%s" are two kinds', (one, other) => expect(kind(one)).not.toBe(kind(other)));
+test('anomalies are told apart by their code', () => {
+  expect(anomaly('gap', 'Missed event on n1')).toBe(anomaly('gap', 'An event was skipped'));
+  expect(anomaly('gap', 'Missed event on n1')).not.toBe(anomaly('stalled', 'Missed event on n1'));
+});
+
+test('crashes are told apart by the words of their error line', () => {
+  expect(crash('n1', '12:00:01 panic: tocommit(7) at 0xc0ffee')).toBe(
+    crash('n2', '12:00:09 panic: tocommit(81) at 0x1f'),
+  );
+  expect(crash('n1', '{"level":"panic","msg":"no snapshot"}')).not.toBe(
+    crash('n1', '{"level":"panic","msg":"short log"}'),
+  );
+});

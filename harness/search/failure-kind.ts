@@ -1,14 +1,20 @@
-import { fingerprintOfSentence } from '../nightly/commands/fingerprint.ts';
-import type { Attempt } from './search.ts';
+import { firstErrorLine } from '../judge/first-error-line.ts';
+import type { Judgement } from '../judge/judge-run.ts';
+import { isCrash } from '../judge/verdict-table.ts';
 
 /**
- * What tells the findings of one hunt apart: the check that failed, and the anomaly or the error line of the node. One bug may have
- * several kinds, but a frequent bug must not hide a rare one.
+ * What tells the failures of one check apart: the name of the anomaly, or the words of the error line of a node that crashed. One bug may
+ * have several kinds, but a frequent bug must not hide a rare one.
  */
-export function failureKind({ fingerprint, sentence }: Pick<Attempt, 'fingerprint' | 'sentence'>): string {
-  const [, errorLine] = /; first error line: (.*)/s.exec(sentence) ?? [];
-  const [anomaly = ''] = sentence.replace(/ on [^\s:]+:/, ':').split(':');
+export function failureKind({ facts }: Pick<Judgement, 'facts'>): string {
+  if (facts.verdicts.some(({ verdict }) => verdict.kind === 'invalid')) return anomalyName({ facts }) ?? '';
+  const lines = facts.unexpectedExits.find((exit) => isCrash(exit, facts))?.logTail.split('\n') ?? [];
   // Lines of logs have times, ids and addresses, often between quotes or brackets.
-  const words = errorLine?.match(/\b[a-z]+\b/gi)?.filter((word) => !/^[a-f]+$/i.test(word));
-  return `${fingerprint} ${words?.join(' ') ?? fingerprintOfSentence(anomaly)}`;
+  const words = facts.alarms.length > 0 ? null : lines[firstErrorLine(lines)]?.match(/\b[a-z]+\b/gi);
+  return (words ?? []).filter((word) => !/^[a-f]+$/i.test(word)).join(' ');
+}
+
+/** The code of the first violation that a checker has found; null: there is none, or it has no code. */
+export function anomalyName({ facts }: Pick<Judgement, 'facts'>): string | null {
+  return facts.verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict.code ?? null;
 }

@@ -1,18 +1,17 @@
 import type { Combination } from './combinations.ts';
-import { failureKind } from './failure-kind.ts';
 import type { HuntedCases } from './hunt-cases.ts';
 import { type HuntedPlan, type HuntedSystem, huntedSystem } from './hunt-report.ts';
 import type { PlanAttempt } from './hunt-runs.ts';
 import type { Attempt } from './search.ts';
 import { nothingTried, triedTogether } from './tried.ts';
+import { type OfferedFaults, Unproved } from './unproved.ts';
 import { type FinishedRun, type Untried, untried } from './untried.ts';
 
-/** `kinds`: the entries of `--nemesis` that the hunt can draw. */
-type Offer = Readonly<{
-  combinations: Readonly<{ workloads: readonly string[] }>;
-  kinds: readonly string[];
-  isSimulated: boolean;
-}>;
+type Offer = OfferedFaults &
+  Readonly<{
+    combinations: Readonly<{ workloads: readonly string[] }>;
+    isSimulated: boolean;
+  }>;
 
 type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted'> &
   Readonly<{ store: string; runsMax: number | null }>;
@@ -30,6 +29,7 @@ export class HuntRecord {
   readonly #unknown: HuntedPlan[] = [];
   readonly #failures = new Map<string, { first: HuntedPlan; count: number }>();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
+  readonly #unproved: Unproved;
   #tried = nothingTried;
   #lastNewsRun = 0;
 
@@ -37,15 +37,23 @@ export class HuntRecord {
   constructor(name: string, offer: Offer) {
     this.#name = name;
     this.#offer = offer;
+    this.#unproved = new Unproved(offer);
   }
 
   get untried(): Untried {
     return untried({ faults: this.#offer.kinds, workloads: this.#offer.combinations.workloads }, this.#finished);
   }
 
+  /** The faults that the next runs should prefer. Those of the definition come first, because the hunt is not `valid` without them. */
+  get wantedFaults(): readonly string[] {
+    const { declared, idle } = this.#unproved;
+    const untriedOnes = declared.filter((name) => !idle.includes(name));
+    return untriedOnes.length > 0 ? untriedOnes : [...this.untried.faults, ...declared];
+  }
+
   isNewFailure(ended: Attempt): boolean {
     const failures = this.#failures;
-    return ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(failureKind(ended));
+    return ended.verdict === 'invalid' && failures.size < failuresKeptMax && !failures.has(keyOf(ended));
   }
 
   /** The directories that the report will name if this run is added next. */
@@ -60,6 +68,7 @@ export class HuntRecord {
     const { number, verdict, news, second, one, injected, tried = nothingTried } = ended;
     if (this.#isEarlyUnknown(ended)) this.#unknown.push(ended);
     this.#finished.push({ faults: one.faults, workload: one.workload, injected });
+    this.#unproved.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (news > 0) this.#lastNewsRun = number;
     if (second !== undefined) this.#repeats.twice += 1;
@@ -67,8 +76,8 @@ export class HuntRecord {
       this.#repeats.different += 1;
       this.#repeats.first ??= ended;
     }
-    if (this.isNewFailure(ended)) this.#failures.set(failureKind(ended), { first: ended, count: 0 });
-    const known = verdict === 'invalid' ? this.#failures.get(failureKind(ended)) : undefined;
+    if (this.isNewFailure(ended)) this.#failures.set(keyOf(ended), { first: ended, count: 0 });
+    const known = verdict === 'invalid' ? this.#failures.get(keyOf(ended)) : undefined;
     if (known !== undefined) known.count += 1;
   }
 
@@ -79,6 +88,12 @@ export class HuntRecord {
       tried: this.#tried,
       lastNewsRun: this.#lastNewsRun,
       untried: this.untried,
+      unproved: this.#unproved.owed,
+      idleFaults: this.#unproved.idle,
+      missedFaults:
+        this.#finished.length === runsMax
+          ? this.untried.faults.filter((name) => this.#unproved.declared.includes(name))
+          : this.untried.faults,
       hasAllRuns: this.#finished.length === runsMax,
       repeats: this.#offer.isSimulated ? { ...this.#repeats, name: this.#name } : null,
       ...ending,
@@ -88,4 +103,8 @@ export class HuntRecord {
   #isEarlyUnknown({ verdict }: Attempt): boolean {
     return verdict === 'unknown' && this.#unknown.length < unknownKeptMax;
   }
+}
+
+function keyOf({ fingerprint, kind = '' }: Attempt): string {
+  return `${fingerprint} ${kind}`;
 }

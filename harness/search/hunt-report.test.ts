@@ -1,30 +1,40 @@
 import { expect, test } from 'vitest';
-import { huntedSystem, huntedSystemText } from './hunt-report.ts';
+import { HuntRecord } from './hunt-record.ts';
+import { type HuntedPlan, huntedSystemText } from './hunt-report.ts';
 import { nothingTried } from './tried.ts';
 import { untried } from './untried.ts';
 
 const offered = { faults: ['partition', 'kill', 'disk:full', 'disk:slow'], workloads: ['register', 'set'] };
 
-/** The report of a hunt with one valid run. */
+/** The report of a hunt with these valid runs. `kinds`: its further faults. */
+function reportOfRuns(
+  runs: readonly (Partial<HuntedPlan> & Readonly<{ faults: readonly string[] }>)[],
+  { hasAllRuns = true, reached = [], kinds = [], named = [] }: Circumstances = {},
+): string {
+  const offer = { combinations: offered, kinds: [...offered.faults, ...kinds], named, isSimulated: false };
+  const record = new HuntRecord('store', offer);
+  for (const { faults, ...run } of runs) {
+    const one = { faults, workload: 'register', set: [], intervalS: 1, seed: 1 };
+    const ended = { verdict: 'valid', sentence: '', fingerprint: null, directory: null, tookMs: 1 } as const;
+    record.add({ number: 1, parent: null, news: 1, one, ...ended, ...run });
+  }
+  const counts = { valid: runs.length, unknown: 0, invalid: 0 };
+  const hunted = { verdict: 'valid', counts, failure: null, reached: new Set(reached) } as const;
+  const ending = { store: 'store', firstSeed: 1, durationMs: 1, isInterrupted: false };
+  return huntedSystemText(record.report(hunted, { ...ending, runsMax: hasAllRuns ? runs.length : null }));
+}
+
+type Circumstances = Partial<
+  Readonly<{ hasAllRuns: boolean } & Record<'reached' | 'kinds' | 'named', readonly string[]>>
+>;
+
 function reportOf(
   faults: readonly string[],
   hasAllRuns: boolean,
   reached: readonly string[] = [],
   tried = nothingTried,
 ): string {
-  const counts = { valid: 1, unknown: 0, invalid: 0 };
-  const hunted = { verdict: 'valid', counts, failure: null, reached: new Set(reached) } as const;
-  const place = {
-    failures: [],
-    unknown: [],
-    repeats: null,
-    store: 'store',
-    firstSeed: 1,
-    durationMs: 1,
-    isInterrupted: false,
-  };
-  const left = untried(offered, [{ faults, workload: 'register' }]);
-  return huntedSystemText(huntedSystem(hunted, { ...place, tried, lastNewsRun: 1, untried: left, hasAllRuns }));
+  return reportOfRuns([{ faults, tried }], { hasAllRuns, reached });
 }
 
 test('a hunt whose time ends before it has tried each kind of fault is unknown', () => {
@@ -54,4 +64,27 @@ test('a hunt that waited for a new leader and never saw one is unknown', () => {
     reportOf(['kill'], true, [], { ...nothingTried, events: { 'leader-change': count } });
   expect(withChanges(0)).toMatch(/^UNKNOWN: .* the leader never changed; [^]*no node ever became the leader/);
   expect(withChanges(3)).toMatch(/^VALID: [^]*after a node became the leader \(3\)/);
+});
+
+test('a check that saw nothing makes a hunt unknown, unless another run has seen it at work', () => {
+  const blind = { faults: ['kill'], owed: [{ subject: 'check:terms', why: 'no node answered' }] };
+  expect(reportOfRuns([blind])).toMatch(/^UNKNOWN: .* the check "terms" at work: no node answered/);
+  expect(reportOfRuns([{ faults: ['kill'], proved: ['check:terms'] }, blind])).toMatch(/^VALID: /);
+});
+
+test('an action has to succeed in some run', () => {
+  const kinds = ['compact'];
+  const owed = [{ subject: 'fault:compact', why: 'status 403' }];
+  const refused = { faults: kinds, injected: kinds, owed };
+  expect(reportOfRuns([refused], { kinds })).toMatch(/^UNKNOWN: .* "compact" at work: status 403/);
+  expect(reportOfRuns([{ faults: ['kill'] }], { kinds })).toMatch(
+    /^UNKNOWN: .* before it tried compact; raise --seeds/,
+  );
+  expect(reportOfRuns([refused, { ...refused, owed: [], proved: ['fault:compact'] }], { kinds })).toMatch(/^VALID: /);
+});
+
+test('a fault without effect is listed, and makes the hunt unknown if somebody has asked for it', () => {
+  const idle = { faults: ['disk'], injected: ['disk'] };
+  expect(reportOfRuns([idle])).toMatch(/^VALID: [^]*never had an effect: disk\./);
+  expect(reportOfRuns([idle], { named: ['disk:slow@leader'] })).toMatch(/^UNKNOWN: .* disk never took effect/);
 });

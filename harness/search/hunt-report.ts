@@ -1,6 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { counted, shellQuoted, visibleText } from '#foundation';
 import type { Property } from '#interfaces';
+import { subjectText } from '../judge/proofs.ts';
 import { differenceLines, type RunDifference } from '../run/run-difference.ts';
 import type { Combination } from './combinations.ts';
 import type { HuntedCases, HuntedRun } from './hunt-cases.ts';
@@ -8,6 +9,7 @@ import type { PlanAttempt } from './hunt-runs.ts';
 import { huntedProperties, propertyLines } from './hunted-properties.ts';
 import type { Attempt } from './search.ts';
 import { type Tried, triedLines } from './tried.ts';
+import type { Owed } from './unproved.ts';
 import type { Untried } from './untried.ts';
 
 export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
@@ -33,6 +35,10 @@ export type HuntedSystem = Readonly<{
   /** The number of the last run that reached a new situation. */
   lastNewsRun: number;
   untried: Untried;
+  /** The faults that were injected, and never had an effect. */
+  idleFaults: readonly string[];
+  /** The checks and faults that no run has seen at work, although the hunt owes them. */
+  unproved: readonly Owed[];
   /** The first run of each kind of failure, with the commands for it. `count`: the runs that failed in this way. */
   failures: readonly (ReportedRun & Readonly<{ count: number; reproduce?: string; replay: string; shrink: string }>)[];
   /** The first runs that ended `unknown`. */
@@ -55,11 +61,13 @@ type DifferentRuns = Readonly<{ run: number; seed: number; directories: readonly
 
 type Circumstances = Pick<
   HuntedSystem,
-  'firstSeed' | 'durationMs' | 'isInterrupted' | 'tried' | 'lastNewsRun' | 'untried'
+  'firstSeed' | 'durationMs' | 'isInterrupted' | 'tried' | 'lastNewsRun' | 'untried' | 'idleFaults' | 'unproved'
 > &
   Readonly<{
     /** Whether the number of runs was given, and all have ended. */
     hasAllRuns: boolean;
+    /** The untried faults without which the hunt is not `valid`. */
+    missedFaults: readonly string[];
     failures: readonly Readonly<{ first: HuntedPlan; count: number }>[];
     unknown: readonly HuntedPlan[];
     /** Null: the nodes were real. `name`: of the system. */
@@ -71,7 +79,7 @@ const lostShownMax = 10;
 
 export function huntedSystem(
   hunted: HuntedCases<Combination, PlanAttempt>,
-  { failures, unknown, repeats, store, hasAllRuns, ...rest }: Circumstances,
+  { failures, unknown, repeats, store, hasAllRuns, missedFaults, ...rest }: Circumstances,
 ): HuntedSystem {
   const { verdict, counts, failure, reached } = hunted;
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
@@ -83,12 +91,16 @@ export function huntedSystem(
   const command = (name: string, { directory }: HuntedPlan): string =>
     `npx ballotproof ${name} ${shellQuoted(directory ?? '')}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
   const differs = repeats !== null && repeats.different > 0;
-  const isTooShort = verdict === 'valid' && !hasAllRuns && rest.untried.faults.length > 0;
+  const isTooShort = verdict === 'valid' && missedFaults.length > 0;
+  const [owed] = rest.unproved;
   const isTooCalm = verdict === 'valid' && rest.tried.events['leader-change'] === 0 && count('leader') === 0;
   const none = `no violation in ${counted(counts.valid, 'valid run')}`;
   const doubt = [
     differs && `no violation was found, but ${repeats.name} does not repeat in the simulator.`,
-    isTooShort && `${none}, but the hunt ended before it tried ${rest.untried.faults.join(', ')}; raise --time-limit.`,
+    owed !== undefined &&
+      `no violation was found, but no run has seen ${subjectText(owed.subject)} at work: ${owed.why}`,
+    isTooShort &&
+      `${none}, but the hunt ended before it tried ${missedFaults.join(', ')}; raise ${hasAllRuns ? '--seeds' : '--time-limit'}.`,
     isTooCalm && `${none}, but the leader never changed; raise --time-limit, or remove "leader" if it never does.`,
   ].find((sentence) => sentence !== false);
   const open = doubt ?? openSentence(hunted, rest.isInterrupted);
@@ -125,7 +137,7 @@ export function huntedSystemText(hunted: HuntedSystem): string {
     `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
       `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`,
     ...(failures.length === 0
-      ? [...triedLines(hunted.tried), ...untriedLines(hunted.untried), ...assertionLines(hunted), ...newsLines(hunted)]
+      ? [...triedLines(hunted.tried), ...untriedLines(hunted), ...assertionLines(hunted), ...newsLines(hunted)]
       : []),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
     ...repeatLines(hunted),
@@ -156,8 +168,10 @@ export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): 
   ];
 }
 
-function untriedLines({ faults, workloads }: Untried): readonly string[] {
+function untriedLines({ untried: { faults, workloads }, idleFaults, unproved }: HuntedSystem): readonly string[] {
   return [
+    ...unproved.slice(1).map(({ subject, why }) => `No run has seen ${subjectText(subject)} at work: ${why}`),
+    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
     ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
     ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
   ];

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted, visibleText } from '#foundation';
+import { subjectText } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
@@ -14,6 +15,7 @@ import { HuntDraws } from './hunt-draws.ts';
 import { HuntRecord } from './hunt-record.ts';
 import type { HuntedPlan, HuntedSystem } from './hunt-report.ts';
 import { HuntRuns, type PlanAttempt } from './hunt-runs.ts';
+import type { OfferedFaults } from './unproved.ts';
 
 /** Null: no limit. The time limit aborts the current runs. `workers`: the number of simulations at the same time. */
 export type HuntPlace = Readonly<{
@@ -36,8 +38,7 @@ export type WholeHunt = Readonly<{
   tell(run: HuntedPlan, fresh: readonly string[]): void;
 }>;
 
-/** `kinds`: the entries of `--nemesis` that it can draw. */
-export type OpenedHunt = Readonly<{ combinations: Combinations; kinds: readonly string[]; isSimulated: boolean }>;
+export type OpenedHunt = OfferedFaults & Readonly<{ combinations: Combinations; isSimulated: boolean }>;
 
 /** Of this many simulations, the first runs twice. */
 const sampleEvery = 10;
@@ -57,7 +58,7 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
   const { combinations, isSimulated } = opened;
   const record = new HuntRecord(system.name, opened);
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
-  const circumstances = { fixed, sizes, untriedFaults: () => record.untried.faults, say };
+  const circumstances = { fixed, sizes, untriedFaults: () => record.wantedFaults, runsMax, say };
   const draws = isSimulated || fixed.when !== undefined ? new HuntDraws(combinations, circumstances) : null;
   using runs = new HuntRuns(system, { runner, store, deadline });
   const failing = new FailingSettings(combinations.settings);
@@ -99,7 +100,9 @@ export async function huntSystem(system: TestedSystem, fixed: FixedOptions, plac
         const { number, verdict, sentence, news, directory, second } = ended;
         const differs = second !== undefined && second.difference !== null;
         const again = second === undefined ? '' : `; a second run ${differs ? 'differed' : 'was the same'}`;
-        const outcome = `${verdict}${verdict === 'valid' ? '' : `: ${sentence}`}`;
+        const owed = (ended.owed ?? []).map(({ subject }) => subjectText(subject));
+        const lack = owed.length === 0 ? '' : `, but another run has to prove ${[...new Set(owed)].join(', ')}`;
+        const outcome = `${verdict}${verdict === 'valid' ? lack : `: ${sentence}`}`;
         say(`  ${isSimulated ? `run ${number}: ` : ''}${outcome} (${counted(news, 'new situation')}${again})`);
         failing.learn(ended.one, verdict);
         if (ended.one.dense !== undefined) draws?.dense.learn(ended.failoversMs ?? []);
@@ -133,7 +136,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, place:
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (kinds.join(', ') || 'none')}`);
   if (combinations.lacksPower(first)) say(withoutPower);
   if (combinations.settings.length > 0) say(`settings: ${combinations.settings.flat().join(', ')}`);
-  return { combinations, kinds, isSimulated };
+  return { combinations, kinds, named: fixed.nemesis?.split(',') ?? system.hunt?.faults ?? [], isSimulated };
 }
 
 /** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */

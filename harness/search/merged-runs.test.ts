@@ -41,7 +41,12 @@ test('a hunt without a run is unknown', () => {
 
 test('findings of several parts are merged by their kind, and only the first of each is copied', () => {
   const merged = new MergedRuns(1, null);
-  const record = new HuntRecord('kv', { combinations: { workloads: ['register'] }, kinds: [], isSimulated: true });
+  const record = new HuntRecord('kv', {
+    combinations: { workloads: ['register'] },
+    kinds: [],
+    named: [],
+    isSimulated: true,
+  });
   const copied = [run('valid', 1), run('invalid', 2, 'a'), run('invalid', 3, 'b'), run('invalid', 4, 'a')].flatMap(
     (ended) => {
       const kept = record.keptDirectories(ended);

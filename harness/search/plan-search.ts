@@ -3,6 +3,7 @@ import { errorLine, isObject, OperatingError, shellQuoted, UsageError } from '#f
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { failedCheck } from '../judge/failed-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
+import { verdictOfShortRun } from '../judge/proofs.ts';
 import { fingerprintOfSentence } from '../nightly/commands/fingerprint.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -48,7 +49,7 @@ export function planSearch(
       const { judgement, results, files } = await runner.run(await open(plan), place);
       hasRun = true;
       const { sentence } = results;
-      const verdict = plan.operations !== undefined && hasPassedChecks(judgement) ? 'valid' : results.verdict;
+      const verdict = plan.operations === undefined ? results.verdict : verdictOfShortRun(judgement.findings);
       return { verdict, sentence, fingerprint: fingerprintOf(judgement), directory: files.directory };
     } catch (error) {
       // A system may refuse a smaller plan. But if it refuses the first one, it cannot run here at all.
@@ -74,12 +75,6 @@ export function planSearch(
       return null;
     },
   };
-}
-
-/** A few listed operations are too little evidence for the verdict `valid`, but they can show that a failure is gone. */
-export function hasPassedChecks({ verdict, facts }: Judgement): boolean {
-  const isSound = facts.contradictions.length === 0 && facts.ops.ok > 0;
-  return verdict !== 'invalid' && isSound && facts.verdicts.every((one) => one.verdict.kind === 'valid');
 }
 
 /** The operations in the history of a judged run, with its warm-up and its final reads. */

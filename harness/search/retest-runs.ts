@@ -2,10 +2,11 @@ import { join } from 'node:path';
 import { readHistory } from '#checker';
 import { errorLine, OperatingError, UsageError } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { verdictOfShortRun } from '../judge/proofs.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
-import { fingerprintOf, hasPassedChecks, type SearchPlace } from './plan-search.ts';
+import { fingerprintOf, type SearchPlace } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
 import type { ServedAttempt } from './retest-verdict.ts';
 
@@ -47,11 +48,9 @@ export class RetestRuns implements Disposable {
       const served: Record<string, number> = {};
       for (const { type, f } of (await readHistory(files.history)).ops)
         if (type === 'ok') served[f] = (served[f] ?? 0) + 1;
-      // A short plan is too little evidence for `valid`, but it can show that a failure is gone.
-      const { final } = judgement.facts;
-      const hasPassed = hasPassedChecks(judgement) && (final === null || final.ok === final.wanted);
       return {
-        verdict: hasPassed ? 'valid' : results.verdict,
+        verdict: verdictOfShortRun(judgement.findings),
+        proved: judgement.proved,
         sentence: results.sentence,
         fingerprint: fingerprintOf(judgement),
         directory: files.directory,
@@ -69,6 +68,7 @@ export class RetestRuns implements Disposable {
         fingerprint: null,
         directory: null,
         tookMs,
+        proved: [],
         served: {},
         cost: callsOfStart,
       };

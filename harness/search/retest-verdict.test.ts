@@ -8,6 +8,7 @@ const passed: ServedAttempt = {
   directory: null,
   tookMs: 1,
   served: { read: 20, write: 20 },
+  proved: ['fault:compact', 'check:replica hashes'],
 };
 const runs = {
   passed,
@@ -15,6 +16,8 @@ const runs = {
   crashed: { ...passed, verdict: 'invalid', fingerprint: 'crash' },
   stuck: { ...passed, verdict: 'unknown' },
   unread: { ...passed, served: { write: 20 } },
+  refused: { ...passed, proved: ['check:replica hashes'] },
+  unchecked: { ...passed, proved: ['fault:compact'] },
 } as const;
 type Name = keyof typeof runs;
 
@@ -38,6 +41,9 @@ test.each([
     'serves-less',
   ],
   ['one that gets stuck instead of failing', [cured, pairs(93, 'failed', 'stuck')], 'unknown', 'serves-less'],
+  ['one that refuses the action', [pairs(7, 'failed', 'refused')], 'unknown', 'proves-less'],
+  ['one that escapes the check', [cured, pairs(13, 'failed', 'unchecked')], 'unknown', 'proves-less'],
+  ['one whose action misses now and then', [cured, pairs(2, 'failed', 'refused')], 'valid', 'fixed'],
   ['one that refuses all reads', [pairs(20, 'failed', 'unread')], 'unknown', 'serves-less'],
   [
     'unknown runs of both programs',

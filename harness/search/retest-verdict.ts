@@ -1,17 +1,18 @@
 import type { VerdictKind } from '#checker';
 import { counted } from '#foundation';
+import { subjectText } from '../judge/proofs.ts';
 import type { Attempt } from './search.ts';
 import { outcomeOf, type Tally, tallyOf } from './tally.ts';
 
-/** `served`: the operations that succeeded, by function. */
-export type ServedAttempt = Attempt & Readonly<{ served: Readonly<Record<string, number>> }>;
+/** `served`: the operations that succeeded, by function. `proved`: the subjects that were seen at work. */
+export type ServedAttempt = Attempt & Readonly<{ served: Readonly<Record<string, number>>; proved: readonly string[] }>;
 
 /** The runs of one seed on the old and the new program. */
 export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;
 
 export type RetestVerdict = Readonly<{
   verdict: VerdictKind;
-  outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'too-rare';
+  outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'proves-less' | 'too-rare';
   sentence: string;
   before: Tally;
   now: Tally;
@@ -60,9 +61,12 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
     );
   const loss = lostService(pairs, before, now);
   if (loss !== null) return ended('unknown', 'serves-less', `${counts}, but ${loss}`);
-  const cured = pairs.filter(
+  const passing = pairs.filter(
     (pair) => outcomeOf(pair.before, fingerprint) === 'same' && pair.now.verdict === 'valid',
-  ).length;
+  );
+  const lost = lostProof(passing);
+  if (lost !== null) return ended('unknown', 'proves-less', `${counts}, but ${lost}`);
+  const cured = passing.length;
   if (cured >= curedMin) return ended('valid', 'fixed', `the failure is gone: ${counts}`);
   const lack = pairs.length < fewSeeds ? 'too few seeds have run' : 'the old program fails too rarely';
   return ended(
@@ -72,11 +76,29 @@ export function retestVerdict(first: Attempt | null, pairs: readonly Pair[], fin
   );
 }
 
+/**
+ * A fix may only switch off the action that brought the failure, or the check that saw it. One run may miss a fault by chance, so the runs are
+ * summed. Null: the new program has proved about as much as the old one.
+ */
+function lostProof(pairs: readonly Pair[]): string | null {
+  for (const subject of new Set(pairs.flatMap(({ before }) => before.proved))) {
+    const count = (side: keyof Pair): number => pairs.filter((pair) => pair[side].proved.includes(subject)).length;
+    const [was, is] = [count('before'), count('now')];
+    if (is < was / 2 && (was === pairs.length || isMore(was, is)))
+      return `${counted(was, 'run')} of the old program saw ${subjectText(subject)} at work, and ${is === 0 ? 'none' : `only ${is}`} of the new one`;
+  }
+  return null;
+}
+
+/** Whether the difference is more than two standard deviations. */
+function isMore(many: number, few: number): boolean {
+  return many - few > 2 * Math.sqrt(many + few);
+}
+
 /** A program that serves nobody never gives a wrong answer. Null: the new one serves about as well as the old one. */
 function lostService(pairs: readonly Pair[], before: Tally, now: Tally): string | null {
-  // A run that failed before may have been `unknown` without its failure. The margins are two standard deviations.
+  // A run that failed before may have been `unknown` without its failure.
   const excused = before.unknown + before.same + before.other;
-  const isMore = (many: number, few: number): boolean => many - few > 2 * Math.sqrt(many + few);
   const isMostlyUnknown = now.unknown > now.tries / 2 && isMore(now.unknown, before.unknown);
   if (isMostlyUnknown || isMore(now.unknown, excused))
     return `${counted(now.unknown, 'run')} of the new program ended unknown, and ${before.unknown} of the old one`;

@@ -19,6 +19,8 @@ export type Attempt = Readonly<{
   sentence: string;
   /** Identifies the check that failed; null: none did. */
   fingerprint: string | null;
+  /** Tells the failures of one check apart (default: they are all alike). */
+  kind?: string;
   /** Null: it has left no report. */
   directory: string | null;
   tookMs: number;

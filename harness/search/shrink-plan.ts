@@ -6,6 +6,7 @@ import { type RunResults, writeReport } from '../report/write-report.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { faultText, withoutWindow } from './edit-plan.ts';
+import { anomalyName } from './failure-kind.ts';
 import { operationCount, planSearch, type RepeatableRun, type SearchPlace, storedFingerprint } from './plan-search.ts';
 import { removeRun } from './remove-run.ts';
 import { addMessages, type MessageFiles, messageLines } from './replay-messages.ts';
@@ -21,6 +22,8 @@ export type ShrunkPlan = Readonly<{
   from: string;
   /** The first sentence of its report. Earlier releases did not store it. */
   fromSentence?: string;
+  /** The names of the anomaly before and after; null: it has none. Absent: it has not changed. */
+  anomalies?: readonly [before: string | null, after: string | null];
   /** The sizes of both plans, in words. */
   before: string;
   after: string;
@@ -73,13 +76,17 @@ export async function shrinkPlan(
     ? await shrinkSimulation({ ...run, plan: first }, { trials, workers, keep })
     : await shrinkCase(first, { search, trials, leftMs, keep });
   const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
+  const original = readJson(run.files.results) as RunResults;
+  const was = anomalyName(original);
+  const is = directory === null ? was : anomalyName(readJson(runFiles(directory).results) as RunResults);
   pointTo(directory, link);
   const faults =
     directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
   const result: ShrunkPlan = {
     version: 1,
     from: run.files.directory,
-    fromSentence: (readJson(run.files.results) as RunResults).sentence,
+    fromSentence: original.sentence,
+    ...(was !== is && { anomalies: [was, is] }),
     before,
     after: sizeOf(one),
     isComplete,
@@ -149,7 +156,7 @@ function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
 }
 
 export function shrunkPlanText(
-  { fromSentence, before, after, isComplete, runs, tally, shrunk, messages }: ShrunkPlan,
+  { fromSentence, anomalies, before, after, isComplete, runs, tally, shrunk, messages }: ShrunkPlan,
   isExact = false,
 ): string {
   if (shrunk === null) {
@@ -160,7 +167,9 @@ export function shrunkPlanText(
   const { sentence, faults, directory, command } = shrunk;
   const lines = [
     `INVALID: ${sentence}`,
-    ...renamingLines(fromSentence ?? sentence, sentence),
+    ...(anomalies === undefined
+      ? []
+      : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${fromSentence}`]),
     '',
     `Before: ${before}`,
     `After:  ${after}`,
@@ -175,13 +184,9 @@ export function shrunkPlanText(
   return visibleText(`${lines.join('\n')}\n`);
 }
 
-/** One check may fail with several anomalies. Their names begin the sentences, as in "Stale read on n1: …". */
-function renamingLines(before: string, after: string): readonly string[] {
-  const [was, is] = [before, after].map((sentence) => /^[A-Z][a-z -]+?(?= on \S+:| \(|:)/.exec(sentence)?.[0] ?? null);
-  if (was === is) return [];
-  const change =
-    was === null || is === null ? 'The anomaly has changed' : `The anomaly has changed from "${was}" to "${is}"`;
-  return [`${change}; the same check fails. The original run: ${before}`];
+/** One check may fail with several anomalies. */
+function anomalyChange([was, is]: readonly [string | null, string | null]): string {
+  return was === null || is === null ? 'The anomaly has changed' : `The anomaly has changed from "${was}" to "${is}"`;
 }
 
 function faultLine({ text, isNeeded, without }: KeptFault): string {

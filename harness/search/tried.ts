@@ -1,10 +1,9 @@
 import type { Op } from '#checker';
 import { counted } from '#foundation';
-import type { WindowFault } from '#interfaces';
-import { type CueKind, cueTexts, describeFault } from '#nemesis';
-import { faultWindows, nemesisEvent } from '../judge/fault-windows.ts';
+import { type CueKind, cueTexts, faultName } from '#nemesis';
+import { faultWindows, nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
 
-/** What runs have tried. `faults`: those with a proved effect, by their first word. `events`: how often each came when a fault waited for it. */
+/** What runs have tried. `faults`: those with a proved effect, by their name. `events`: how often each came when a fault waited for it. */
 export type Tried = Readonly<{
   faults: Readonly<Record<string, number>>;
   events: Readonly<Partial<Record<CueKind, number>>>;
@@ -17,22 +16,17 @@ export const nothingTried: Tried = { faults: {}, events: {}, recoveries: 0 };
 /** What the run with this history has tried. */
 export function triedIn(ops: readonly Op[]): Tried {
   const faults = faultWindows(ops)
-    .flatMap(({ outcome, fault }) => (outcome === 'effective' && fault !== null ? [fault] : []))
-    .flatMap((fault): readonly WindowFault[] => (fault.kind === 'overlap' ? fault.faults : [fault]));
+    .filter(({ outcome }) => outcome === 'effective')
+    .flatMap(partsOfWindow);
   const cues = ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'inject' ? (event.cue ?? []) : []));
   const ended = faults.flatMap((fault) =>
     'nodes' in fault && ['kill', 'stop', 'power', 'crash'].includes(fault.kind) ? fault.nodes : [],
   );
   return {
-    faults: totals(faults.map((fault) => [firstWord(fault), 1])),
+    faults: totals(faults.map((fault) => [faultName(fault), 1])),
     events: totals(cues.map(({ on, node }) => [on, node === null ? 0 : 1])),
     recoveries: ended.length,
   };
-}
-
-/** The first words of all faults that the run has injected, with or without an effect. */
-export function injectedIn(ops: readonly Op[]): readonly string[] {
-  return faultWindows(ops).flatMap(({ fault }) => (fault === null ? [] : [firstWord(fault)]));
 }
 
 export function triedTogether(one: Tried, other: Tried): Tried {
@@ -57,10 +51,6 @@ export function triedLines({ faults, events, recoveries }: Tried): readonly stri
     ...(came.length === 0 ? [] : [`Faults came just after a node ${came.join(', ')}.`]),
     ...(missed.length === 0 ? [] : [`While a fault waited for it, no node ever ${missed.join(', or ')}.`]),
   ];
-}
-
-function firstWord(fault: WindowFault): string {
-  return describeFault(fault).text.split(' ')[0] ?? '';
 }
 
 function totals(counts: readonly (readonly [string, number])[]): Record<string, number> {

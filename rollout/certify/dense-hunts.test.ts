@@ -6,6 +6,7 @@ const enough = {
   tried: { faults: { partition: 7, kill: 3 }, events: { 'leader-change': 2 }, recoveries: 3 },
   untried: { faults: ['stop', 'stall'], workloads: [] },
   unknown: [],
+  unproved: [],
 };
 const stuck = { run: 2, seed: 2, sentence: 'n1 is stuck.', fingerprint: null, directory: 'store/tries/2' };
 

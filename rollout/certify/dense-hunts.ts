@@ -142,7 +142,9 @@ export function doubtAbout({
   runs,
   tried,
   unknown: [first],
-}: Pick<HuntedSystem, 'runs' | 'tried' | 'unknown'>): string | null {
+  unproved: [owed],
+}: Pick<HuntedSystem, 'runs' | 'tried' | 'unknown' | 'unproved'>): string | null {
+  if (owed !== undefined) return owed.why;
   if (runs.valid < 2 && first !== undefined)
     return `${counted(runs.unknown, 'run')} ended unknown, first ${first.directory ?? `run ${first.run}`}: ${first.sentence}`;
   if (runs.valid < 2) return 'no run of full length ended in time.';

@@ -4,7 +4,7 @@ import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { KillFault } from './kill-fault.ts';
-import { combineObservations, type NodeFaultParts } from './node-fault.ts';
+import { afterFault, combineObservations, type NodeFaultParts } from './node-fault.ts';
 import { PowerFault } from './power-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
@@ -132,7 +132,7 @@ export class CallFault implements PreparedFault {
   async #probeHealed(): Promise<ProbeResult> {
     const seen = this.#victims.map(async ({ node }) => {
       const isReady = await becomesHealthy(node, this.#parts.clock);
-      return { inForce: false, healed: isReady, evidence: `${node.node} ${isReady ? 'is ready' : 'is not ready'}` };
+      return afterFault(node.node, isReady);
     });
     return combineObservations(await Promise.all(seen));
   }

@@ -1,7 +1,7 @@
 import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { FaultyNode, NodeLife } from './faulty-node.ts';
-import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
+import { afterFault, combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 /**
  * `mayHaveExited`: an earlier step of the same fault may have ended a node (default: false). `graceMs`: the time that a node has after
@@ -66,8 +66,6 @@ export class KillFault implements ActiveFault {
     if (life.key === killed.key) {
       return { inForce: false, healed: false, evidence: `${node.node} is still running as ${killed.process}` };
     }
-    const isHealthy = await becomesHealthy(node);
-    const health = isHealthy ? 'is ready' : 'is not ready';
-    return { inForce: false, healed: isHealthy, evidence: `${node.node} restarted as ${life.process} and ${health}` };
+    return afterFault(`${node.node} restarted as ${life.process} and`, await becomesHealthy(node));
   }
 }

@@ -63,6 +63,7 @@ export class PauseFault implements ActiveFault {
     return {
       inForce: life.state === stopped && !answers,
       healed: life.state !== null && life.state !== stopped && isHealthy,
+      isUnready: life.state !== null && life.state !== stopped && !isHealthy,
       evidence: `${node.node}, ${life.process}, is in state ${life.state ?? 'unknown'} and ${health}`,
     };
   }

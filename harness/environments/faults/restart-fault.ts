@@ -3,7 +3,7 @@ import type { Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
-import { combineObservations, type NodeFaultParts } from './node-fault.ts';
+import { afterFault, combineObservations, type NodeFaultParts } from './node-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
 type RestartFaultParts = NodeFaultParts<Extract<Fault, { kind: 'restart' }>>;
@@ -134,7 +134,7 @@ export class RestartFault implements PreparedFault {
     const seen = await Promise.all(
       this.#victims.map(async (node) => {
         const isReady = await becomesHealthy(node, clock);
-        return { inForce: false, healed: isReady, evidence: `${node.node} ${isReady ? 'is ready' : 'is not ready'}` };
+        return afterFault(node.node, isReady);
       }),
     );
     return combineObservations(seen);

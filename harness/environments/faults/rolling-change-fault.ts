@@ -66,6 +66,7 @@ export class RollingChangeFault implements PreparedFault {
     return {
       effective: changed === nodes.length && unready.length === 0,
       healed: this.#without(from).length === 0 && unready.length === 0,
+      ...(this.#without(from).length === 0 && unready.length > 0 && { isUnready: true }),
       evidence: [restarts, ...this.#cuts, ...unready].join('; '),
     };
   }

@@ -47,7 +47,12 @@ export class UpgradeFault implements PreparedFault {
     const names = this.#upgraded.map(({ node }) => node).join(', ');
     if (this.#isHealing) {
       const healed = (await Promise.all(this.#upgraded.map((node) => becomesHealthy(node, clock)))).every(Boolean);
-      return { effective: false, healed, evidence: healed ? 'the nodes are ready' : 'a node is not ready' };
+      return {
+        effective: false,
+        healed,
+        isUnready: !healed,
+        evidence: healed ? 'the nodes are ready' : 'a node is not ready',
+      };
     }
     if (this.#hasSameImage) return { effective: false, healed: false, evidence: `${upgrade.text} is the same image` };
     if (names !== '') return { effective: true, healed: false, evidence: `${names} restarted with ${upgrade.text}` };

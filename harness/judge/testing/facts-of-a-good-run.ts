@@ -5,6 +5,7 @@ export function goodWindow(changes: Partial<WindowFacts> = {}): WindowFacts {
   return {
     number: 1,
     kind: 'kill',
+    names: [changes.kind ?? 'kill'],
     text: 'kill n2',
     targets: 'n2',
     outcome: 'effective',

@@ -32,11 +32,16 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false;
-  if (profile.hasTestCommands === true) {
-    // The commands may ask for a time without faults, which shortens windows or leaves them out.
-    const schedule = plan.schedule.map((step) => ({ ...step, healAfterMs: 0 }));
-    return checkSchedule(ops, { ...plan, schedule }, { isWhole: false });
-  }
+  const { waives = [] } = profile;
+  const ofSchedule = (): readonly string[] =>
+    waives.includes('whole-schedule')
+      ? checkSchedule(
+          ops,
+          { ...plan, schedule: plan.schedule.map((step) => ({ ...step, healAfterMs: 0 })) },
+          { isWhole: false },
+        )
+      : checkSchedule(ops, plan, { isWhole });
+  if (waives.includes('operations')) return ofSchedule();
   return [
     ...(isPlayed ? [] : checkProcesses(ops, plan)),
     ...(isPlayed ? [] : checkHomes(ops, plan)),
@@ -45,7 +50,7 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
     ...(isPlayed || receipts !== undefined ? [] : checkTimeouts(ops, plan)),
     ...(isPlayed ? [] : checkValues(ops, plan)),
     ...(areUnique(plan) ? checkFailures(ops, receipts === undefined ? null : name) : []),
-    ...(isPlayed ? [] : checkSchedule(ops, plan, { isWhole })),
+    ...(isPlayed ? [] : ofSchedule()),
     ...(isWhole ? checkFinalReads(ops, plan, observations.final) : []),
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withExitOfEarlierRelease } from './exits-of-earlier-releases.ts';
+import { withExitOfEarlierRelease } from './earlier-releases.ts';
 
 test.each([
   ['exited with status 0', { code: 0 }],

@@ -1,8 +1,15 @@
+/** Earlier releases stored some facts only as sentences. No other code may decide anything by reading a sentence of ours. */
+
 import type { UnexpectedExit } from '#interfaces';
 
-/** Earlier releases stored an exit only as the sentence `status`. Adds `exit` from it. */
+/** Adds `exit` from the sentence `status`. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {
   const [, code, signal] = /^(?:exited with status (-?\d+)|was ended by (SIG\w+))/.exec(stored.status) ?? [];
   if (code !== undefined) return { exit: { code: Number(code) }, ...stored };
   return signal === undefined ? stored : { exit: { signal }, ...stored };
+}
+
+/** Whether a problem of healing says no more than that a node is not ready. A node in state T is still paused. */
+export function wasUnready(sentence: string): boolean {
+  return sentence.includes('not ready') && !sentence.includes('in state T');
 }

@@ -1,0 +1,61 @@
+import { isDeclared, kindOfWord } from '#nemesis';
+import { faultSubject } from '../judge/proofs.ts';
+import { namesOfEntry } from './untried.ts';
+
+/** A check or a fault that was not seen at work. */
+export type Owed = Readonly<{ subject: string; why: string }>;
+
+/** What a finished run has proved and what it owes. `injected`: the names of its faults, with or without an effect. */
+export type ProvingRun = Readonly<{ proved?: readonly string[]; owed?: readonly Owed[]; injected?: readonly string[] }>;
+
+/** `kinds`: the entries of `--nemesis` that a hunt can draw. `named`: those that the user or the definition has asked for. */
+export type OfferedFaults = Readonly<{ kinds: readonly string[]; named: readonly string[] }>;
+
+/**
+ * Sums the proofs of a hunt: one run that sees a check or a fault at work is enough. The hunt owes every check, every fault that the
+ * definition declares, and every named fault that it has injected. A fault of its own choice may meet nothing in a system. Pure.
+ */
+export class Unproved {
+  readonly #named: ReadonlySet<string>;
+  readonly #proved = new Set<string>();
+  readonly #injected = new Set<string>();
+  /** The latest reason, by subject. */
+  readonly #reasons = new Map<string, string>();
+  readonly #declared: readonly string[];
+
+  constructor({ kinds, named }: OfferedFaults) {
+    this.#named = new Set(named.flatMap(namesOfEntry));
+    // A word that is no bundled fault is an action or a custom fault.
+    this.#declared = [...new Set(kinds.flatMap(namesOfEntry))].filter((name) => isDeclared(kindOfWord(name) ?? 'own'));
+  }
+
+  add({ proved = [], owed = [], injected = [] }: ProvingRun): void {
+    for (const subject of proved) this.#proved.add(subject);
+    for (const name of injected) this.#injected.add(name);
+    for (const { subject, why } of owed) this.#reasons.set(subject, why);
+  }
+
+  /** The declared faults that have not taken effect yet. */
+  get declared(): readonly string[] {
+    return this.#declared.filter((name) => !this.#proved.has(faultSubject(name)));
+  }
+
+  /** The faults that were injected, and never had an effect. */
+  get idle(): readonly string[] {
+    return [...this.#injected].filter((name) => !this.#proved.has(faultSubject(name)));
+  }
+
+  /** What keeps the hunt from being `valid`, apart from faults that it has not tried at all. */
+  get owed(): readonly Owed[] {
+    const ofFaults = new Set([...this.#injected, ...this.#declared].map(faultSubject));
+    const checks = [...this.#reasons].filter(([subject]) => !ofFaults.has(subject) && !this.#proved.has(subject));
+    const faults = this.idle.filter((name) => this.#named.has(name) || this.#declared.includes(name));
+    return [
+      ...checks.map(([subject, why]) => ({ subject, why })),
+      ...faults.map((name) => ({
+        subject: faultSubject(name),
+        why: this.#reasons.get(faultSubject(name)) ?? `${name} never took effect`,
+      })),
+    ];
+  }
+}
