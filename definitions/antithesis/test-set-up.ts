@@ -2,8 +2,8 @@ import { seededRng } from '#foundation';
 import { exitText } from '#harness/environments';
 import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
 import { type RunExecution, startCluster } from '#harness/runner';
-import type { Cluster, FaultInjector, Recorder, RunningService, UnexpectedExit } from '#interfaces';
-import { performDense, performSchedule } from '#nemesis';
+import type { Cluster, FaultInjector, RunningService, UnexpectedExit } from '#interfaces';
+import { performFaults } from '#nemesis';
 import { CommandRuns } from './command-runs.ts';
 import { runTemplate } from './run-template.ts';
 import { hasFailed, isSuccess, SetUpServices } from './set-up-services.ts';
@@ -25,10 +25,17 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   observe({ kind: 'phase', phase: 'workload' });
   const rng = seededRng(plan.seed).fork('commands');
   const runs = new CommandRuns({ recorder, output: services.output, directory });
-  const performFaults = (): Promise<void> => perform(execution, { cluster, recorder, services });
+  const surroundings = { cluster, recorder, signal, calm: services.stopFaults.calm, readyTimeoutMs, isVirtual: true };
   const over = new AbortController();
   const serving = services.stopFaults.serve(clock, over.signal);
-  await runTemplate(services.commands, { plan, runs, performFaults, clock, rng, signal });
+  await runTemplate(services.commands, {
+    plan,
+    runs,
+    performFaults: () => performFaults(plan, surroundings),
+    clock,
+    rng,
+    signal,
+  });
   over.abort();
   await serving;
 
@@ -69,17 +76,6 @@ export function startSetUp(run: StoredRun, execution: RunExecution, services: Se
   const isReady = async ({ node }: Readonly<{ node: string }>): Promise<boolean> =>
     services.all.find(({ name }) => name === node)?.life()?.isPaused === false;
   return startCluster(run, { ...execution, system: { ...execution.system, services, isReady } }, execution.stop);
-}
-
-type FaultParts = Readonly<{ cluster: Cluster; recorder: Recorder; services: SetUpServices }>;
-
-function perform({ plan, stop: signal }: RunExecution, { services, ...parts }: FaultParts): Promise<void> {
-  const { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs } = plan;
-  const performance = { ...parts, schedule, signal, calm: services.stopFaults.calm };
-  if (when === undefined) return performSchedule(performance);
-  const writes = (): Disposable => ({ [Symbol.dispose]: () => undefined }); // we cannot see them
-  const dense = { writes, intervalMs, timeLimitMs, probeMs: 1, readyTimeoutMs };
-  return performDense({ ...performance, ...dense, givesUpOnRenames: when === 'any' });
 }
 
 /** A node that exits with status 0 is a job that has done its work. That is no crash, and later faults leave it out. */

@@ -19,7 +19,7 @@ import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
 import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd, isMissingProgram } from './exit.ts';
-import type { FaultyNode, NodeLife, Recovery } from './faults/faulty-node.ts';
+import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from './faults/faulty-node.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
@@ -228,7 +228,7 @@ export class Node implements FaultyNode, StatedNode {
   }
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    if (timeoutMs === 0) return;
+    if (timeoutMs === doNotWait) return;
     const isOver = (): boolean => !this.isRunning || this.#isClosed;
     // Each question may start a client program, so a node that never answers is asked less and less often.
     const patience = { timeoutMs, pauseShare: 1 / 25, signal };

@@ -60,10 +60,13 @@ export interface FaultyNode {
   recover(recovery: Recovery, signal: AbortSignal): Promise<void>;
   /** Starts the node for this occasion, unless it runs, and waits until it is ready. @throws OperatingError */
   start(timeoutMs: number, signal: AbortSignal, as?: StartAs): Promise<void>;
-  /** Waits until the node answers `/health`, unless `timeoutMs` is 0. @throws OperatingError NODE_NOT_READY */
+  /** Waits until the node answers `/health`, unless `timeoutMs` is `doNotWait`. @throws OperatingError NODE_NOT_READY */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Whether the node answers `/health` with status 200 now. */
   isHealthy(): Promise<boolean>;
   /** Whether the last `isHealthy` has only made a connection (default: false). */
   hasOnlyConnected?(): boolean;
 }
+
+/** The time limit of a heal that does not wait until a node is ready, because other faults may still keep it from answering. */
+export const doNotWait = 0;

@@ -1,5 +1,6 @@
 import type { ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
+import { doNotWait } from './faulty-node.ts';
 import { MemberChange, type MemberChangeParts } from './member-change.ts';
 import type { NodeFaultParts } from './node-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
@@ -36,7 +37,7 @@ export class MemberFault implements PreparedFault {
     let isOver = false;
     this.#work = this.#change().finally(() => (isOver = true));
     this.#work.catch(() => undefined); // healing reports it
-    if (readyTimeoutMs > 0)
+    if (readyTimeoutMs !== doNotWait)
       await waitOnClock(clock, () => isOver, { timeoutMs: windowPatienceMs * nodes.length, signal });
   }
 

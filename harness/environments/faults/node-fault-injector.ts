@@ -9,6 +9,7 @@ import { CallFault } from './call-fault.ts';
 import { DefinedFault } from './custom-fault.ts';
 import { DamagedData } from './damaged-data.ts';
 import { DiskFault } from './disk-fault.ts';
+import { doNotWait } from './faulty-node.ts';
 import { FullFileTable } from './full-file-table.ts';
 import { InterferenceFault } from './interference-fault.ts';
 import { KillFault } from './kill-fault.ts';
@@ -54,7 +55,7 @@ const patienceMsMin = 60_000;
 export class NodeFaultInjector extends BegunFaults {
   constructor(parts: NodeFaultInjectorParts) {
     const shared = { begun: [], patienceMs: Math.max(patienceMsMin, parts.readyTimeoutMs) };
-    super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: 0 }, shared));
+    super(injectors(parts, shared), injectors({ ...parts, readyTimeoutMs: doNotWait }, shared));
   }
 }
 

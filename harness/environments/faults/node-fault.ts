@@ -3,7 +3,7 @@ import type { Clock, Fault, ProbeResult } from '#interfaces';
 import { together } from '#nemesis';
 import type { FaultyNode } from './faulty-node.ts';
 
-/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal; 0: it does not wait. */
+/** What the injector of a fault on whole nodes gets. `nodes`: those that it hits. The time limit is for a heal, and may be `doNotWait`. */
 export type NodeFaultParts<F = Fault> = Readonly<{
   fault: F;
   nodes: readonly FaultyNode[];

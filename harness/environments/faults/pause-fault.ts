@@ -1,7 +1,7 @@
 import { waitUntil } from '#foundation';
 import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
-import type { FaultyNode } from './faulty-node.ts';
+import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import { combineObservations, type NodeFaultParts, type NodeObservation } from './node-fault.ts';
 
 const stopped = 'T';
@@ -53,7 +53,7 @@ export class PauseFault implements ActiveFault {
   async #observe(node: FaultyNode): Promise<NodeObservation> {
     const life = await node.life();
     if (life === null) return { inForce: false, healed: true, evidence: `${node.node} is not running` };
-    if (life.state === stopped && this.#readyTimeoutMs === 0) {
+    if (life.state === stopped && this.#readyTimeoutMs === doNotWait) {
       return { inForce: true, healed: false, evidence: `${node.node}, ${life.process}, is in state ${stopped}` };
     }
     const isHealthy = life.state === stopped ? await node.isHealthy() : await becomesHealthy(node);

@@ -1,7 +1,7 @@
 import type { Fault, ProbeResult, Upgrade } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
-import type { FaultyNode } from './faulty-node.ts';
+import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import type { NodeFaultParts } from './node-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
@@ -36,7 +36,7 @@ export class UpgradeFault implements PreparedFault {
     let isOver = false;
     this.#work = this.#roll(signal).finally(() => (isOver = true));
     this.#work.catch(() => undefined); // healing reports it
-    if (readyTimeoutMs === 0) return;
+    if (readyTimeoutMs === doNotWait) return;
     // The first restart is the proof. It needs no other node, but a busy machine may be slow to replace a container.
     await waitOnClock(clock, () => isOver || this.#upgraded.length > 0, { timeoutMs: patienceMs, signal });
     await waitOnClock(clock, () => isOver, { timeoutMs: windowPatienceMs * nodes.length, signal });
