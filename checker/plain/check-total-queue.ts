@@ -22,7 +22,7 @@ export type TotalQueueResult = PlainResult<{
 
 /**
  * Checks that every element that went into a queue came out, in any order. The operations are `enqueue`, `dequeue` and
- * `drain`, which returns a list. Two things are errors: an acknowledged element that never came out (lost), and an
+ * `drain`, which returns a list. A dequeue of null or `empty` found nothing, unless that was enqueued. Two things are errors: an acknowledged element that never came out (lost), and an
  * element whose enqueue failed or is missing (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
  * (recovered) are only reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict
  * is `unknown`, as in Jepsen. Linear.
@@ -44,10 +44,13 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const enqueues = operations.filter(({ f }) => f === 'enqueue');
   const attempts = countsOf(enqueues.filter(({ type }) => type !== 'fail').map(({ input }) => input));
   const acknowledged = countsOf(enqueues.filter(({ type }) => type === 'ok').map(({ input }) => input));
+  const nothings = new Set<unknown>([undefined, null, 'empty']);
+  for (const { input } of enqueues) nothings.delete(input);
+  const takenBy = (output: unknown): Elements => (nothings.has(output) ? [] : [output]);
   const dequeued = countsOf(
     operations
       .filter(({ type }) => type === 'ok')
-      .flatMap(({ f, output }) => (f === 'dequeue' ? [output] : f === 'drain' ? itemsOf(output) : [])),
+      .flatMap(({ f, output }) => (f === 'dequeue' ? takenBy(output) : f === 'drain' ? itemsOf(output) : [])),
   );
   const attemptsOf = (name: string): number => attempts.get(name) ?? 0;
   const ok = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)));

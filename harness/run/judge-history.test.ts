@@ -34,3 +34,22 @@ test('an element whose enqueue failed must not come out', async () => {
 test('an answer of the wrong shape leaves the verdict unknown', async () => {
   expect(await verdictOn(enqueued, ['drain', 'ok', null, 1])).toBe('unknown');
 });
+
+test('without a drain, an element may still be in the queue', async () => {
+  expect(await verdictOn(enqueued)).toBe('unknown');
+});
+
+test.each([null, 'empty'])('a dequeue of %j has found nothing', async (nothing) => {
+  expect(await verdictOn(['dequeue', 'ok', null, nothing], enqueued, ['drain', 'ok', null, [1]])).toBe('valid');
+  expect(await verdictOn(enqueued, ['dequeue', 'ok', null, nothing], ['drain', 'ok', null, []])).toBe('invalid');
+});
+
+test('a workload may have one object without a key beside others', async () => {
+  const ops = [{ key: 'a' }, {}].flatMap((key, place) =>
+    (['invoke', 'ok'] as const).map((type, half): Op => {
+      const index = 2 * place + half;
+      return { ...key, type, f: 'read', value: null, process: 0, index, timeNs: index };
+    }),
+  );
+  expect((await judgeHistory(ops, { check: { model: 'register' } }, limits)).kind).toBe('valid');
+});

@@ -9,7 +9,7 @@ export async function judgeHistory(
 ): Promise<HistoryVerdict> {
   if (typeof check === 'function') return check(ops, limits);
   // Clients answer null only if an object does not exist.
-  const verdict = await checkInWorker(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops, {
+  const verdict = await checkInWorker(withOwnKeys(check.model === 'total-queue' ? withUndrainedInDoubt(ops) : ops), {
     nilReads: 'value',
     // A workload chooses its model, and may return more than that needs. The verdict says so.
     ignoreResults: true,
@@ -32,12 +32,21 @@ export function refusalIn(verdict: HistoryVerdict): string | null {
   return verdict.kind === 'unknown' && verdict.code === 'refused' ? (verdict.reasons[0] ?? null) : null;
 }
 
+/** A custom workload may have keys, and one object without a key. In a file, the checker would take that for a key that is missing. */
+function withOwnKeys(ops: readonly Op[]): readonly Op[] {
+  const lacksKey = ({ key, process }: Op): boolean => key === undefined && process !== 'nemesis';
+  const isMixed = ops.some(lacksKey) && ops.some(({ key, process }) => key !== undefined && process !== 'nemesis');
+  return isMixed ? ops.map((op) => (lacksKey(op) ? { ...op, key: '(no key)' } : op)) : ops;
+}
+
 /**
- * If all drains have failed, the missing elements may still be in the queue. The checker follows Jepsen and calls them lost, unless a drain
- * has crashed. So the last drain counts as crashed.
+ * Unless a drain has succeeded, the missing elements may still be in the queue. The checker follows Jepsen and calls them lost, unless a drain
+ * has crashed. So such a history gets a drain that never ends.
  */
 function withUndrainedInDoubt(ops: readonly Op[]): readonly Op[] {
-  if (ops.some(({ f, type }) => f === 'drain' && type === 'ok')) return ops;
-  const last = ops.findLast(({ f, type }) => f === 'drain' && type === 'fail');
-  return ops.map((op) => (op === last ? { ...op, type: 'info' } : op));
+  const last = ops.findLast(({ process }) => process !== 'nemesis');
+  if (last === undefined || ops.some(({ f, type }) => f === 'drain' && type === 'ok')) return ops;
+  const process = ops.reduce((max, op) => (op.process === 'nemesis' ? max : Math.max(max, op.process)), 0) + 1;
+  const { index, timeNs } = ops.at(-1) ?? last;
+  return [...ops, { index: index + 1, timeNs, process, type: 'invoke', f: 'drain', value: null }];
 }
