@@ -27,9 +27,34 @@ export function eventualSet(name: string): Workload {
 }
 
 async function check(all: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {
-  const ops = withWorstReadLast(all.map(withoutRepeats));
+  const whole = all.map(withoutRepeats);
+  const ops = withWorstReadLast(whole);
   const verdict = await checkInWorker(ops, { model: 'set-full', nilReads: 'value', ignoreResults: true, ...limits });
-  return verdict.kind === 'invalid' && limits.explain === true ? withAnomaly(pairOps(ops), verdict) : verdict;
+  if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
+  const [named, anomaly] = [withAnomaly(pairOps(ops), verdict), unsharedElement(whole)];
+  return anomaly === null ? named : { ...named, anomaly };
+}
+
+/** Names the acknowledged element that most final reads have, among those that some lack. Null: no read has it. */
+function unsharedElement(ops: readonly Op[]): string | null {
+  const finals = ops.filter(isFinalRead).map(({ node = '', value }) => ({ node, elements: new Set(itemsOf(value)) }));
+  const nodesWhere = (element: unknown, isThere: boolean): readonly string[] =>
+    finals.flatMap(({ node, elements }) => (elements.has(element) === isThere ? [node] : [])).toSorted();
+  const missing = [...addedIn(ops)]
+    .map((element) => ({ element, lacking: nodesWhere(element, false), having: nodesWhere(element, true) }))
+    .filter(({ lacking }) => lacking.length > 0);
+  const [first] = missing.toSorted((one, other) => other.having.length - one.having.length);
+  if (first === undefined || first.having.length === 0) return null;
+  const all = missing.length === 1 ? '' : ` (${missing.length} elements did not reach every node)`;
+  return `Lost write on ${first.lacking.join(', ')}: the set lacked ${JSON.stringify(first.element)} in the final read, although ${first.having.join(', ')} returned it${all}.`;
+}
+
+function addedIn(ops: readonly Op[]): ReadonlySet<unknown> {
+  return new Set(ops.flatMap(({ f, type, value }) => (f === 'add' && type === 'ok' ? [value] : [])));
+}
+
+function isFinalRead({ type, final }: Op): boolean {
+  return type === 'ok' && final === true;
 }
 
 /** Maelstrom accepts a read that has an element twice. */
@@ -42,8 +67,7 @@ function withoutRepeats(op: Op): Op {
  * elements, the final reads of the other nodes count as failed.
  */
 function withWorstReadLast(ops: readonly Op[]): readonly Op[] {
-  const added = new Set(ops.flatMap(({ f, type, value }) => (f === 'add' && type === 'ok' ? [value] : [])));
-  const finals = ops.filter(({ type, final }) => type === 'ok' && final === true);
+  const [added, finals] = [addedIn(ops), ops.filter(isFinalRead)];
   const counts = finals.map(({ value }) => new Set(itemsOf(value).filter((element) => added.has(element))).size);
   const least = Math.min(...counts);
   if (least >= added.size) return ops;

@@ -1,7 +1,8 @@
 import { type Operation, pairOps, stableLatencies } from '#checker';
 import { traitsOf } from '#harness/plan';
-import type { AuditFinding, NamedVerdict, SystemAudit, SystemProfile } from '#interfaces';
+import type { AuditFinding, SystemAudit, SystemProfile } from '#interfaces';
 import type { DefinedRunPlan } from '../tested-definition.ts';
+import { availabilityVerdict } from './availability.ts';
 import { maelstromSettings } from './maelstrom-settings.ts';
 import { nodeCommand, programOf } from './node-program.ts';
 import { type MessageCounts, storedTraffic } from './traffic.ts';
@@ -45,21 +46,12 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
       return {
         ...audit,
         ...figures(counts, operations.length, { latencies, isVirtual }),
-        verdicts: availability === 0 ? [] : [availabilityVerdict(operations, availability)],
+        verdicts: availability === 0 ? [] : [availabilityVerdict(record.ops, operations, availability)],
         findings: [...unservedRequests(operations), ...hintFor(operations, counts?.hint ?? null)],
         notJudged: [],
       };
     },
   };
-}
-
-function availabilityVerdict(operations: readonly Operation[], wanted: number): NamedVerdict {
-  // Final reads are repeated until they succeed.
-  const counted = operations.filter(({ final, error }) => !final && error !== 'interrupted');
-  const count = counted.filter(({ type }) => type === 'ok').length;
-  const isEnough = counted.length === 0 || count / counted.length >= wanted;
-  const sentence = `${count} of ${counted.length} operations succeeded, and --availability asks for ${wanted === 1 ? 'all' : `a share of ${wanted}`}.`;
-  return { checker: 'availability', verdict: { kind: isEnough ? 'valid' : 'invalid', evidence: [sentence] } };
 }
 
 /** As in Maelstrom, each kind of operation has to succeed once. */
