@@ -1,5 +1,5 @@
 import type { SeenAssertion } from '#checker';
-import { invariant, OperatingError, SystemClock } from '#foundation';
+import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
 import type {
   Clock,
   Cluster,
@@ -21,6 +21,7 @@ import { NodeFaultInjector } from './faults/node-fault-injector.ts';
 import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
+import { RefusedCluster } from './refused-cluster.ts';
 import { StartOrder } from './start-order.ts';
 import { withNodeLog } from './with-node-log.ts';
 
@@ -64,6 +65,7 @@ class NodeCluster implements Cluster {
   readonly #adminPorts: AdminPorts;
   readonly #assertionFiles: AssertionFiles[] = [];
   readonly #unexpectedExits: UnexpectedExit[] = [];
+  readonly #wereReady = new Set<string>();
   readonly #mishaps = new Set<string>();
   #isRemoved = false;
 
@@ -174,7 +176,10 @@ class NodeCluster implements Cluster {
     } catch (error) {
       const isNotReady = error instanceof OperatingError && error.code === 'NODE_NOT_READY';
       if (!isNotReady || signal.aborted || node.isClosed) throw error;
-      throw system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
+      const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
+      if (!(failure instanceof UsageError)) throw failure;
+      const unexpectedExits = this.#unexpectedExits.filter((exit) => this.#wereReady.has(exit.node));
+      throw new RefusedCluster(failure.message, { unexpectedExits, assertions: this.assertions() });
     }
   }
 
@@ -187,6 +192,7 @@ class NodeCluster implements Cluster {
       all: this.#resources.drivers,
       occasion: () => this.#order.occasionOf(member),
       onReady: ({ node, adminPort }) => {
+        this.#wereReady.add(node);
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
       },
       onEvent: (kind) => {

@@ -1,12 +1,13 @@
 import { hiddenSecrets, UsageError } from '#foundation';
 import type { Cluster, System } from '#interfaces';
 import { logTail } from './log-file.ts';
+import { RefusedCluster } from './refused-cluster.ts';
 
 const linesMax = 3;
 
 /** Runs `act`. If it finds a mistake in the definition, stops the nodes and adds the end of a log, which often has the cause. */
 export async function withNodeLog<Result>(
-  cluster: Pick<Cluster, 'collect'>,
+  cluster: Pick<Cluster, 'collect' | 'unexpectedExits' | 'assertions'>,
   act: () => Promise<Result>,
   { system, signal }: Readonly<{ system: System; signal: AbortSignal }>,
 ): Promise<Result> {
@@ -14,10 +15,13 @@ export async function withNodeLog<Result>(
     return await act();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const [first] = await cluster.collect(signal);
-    if (first === undefined || first.log === null) throw error;
+    const unexpectedExits = [...cluster.unexpectedExits()];
+    const collected = await cluster.collect(signal);
+    const seen = { unexpectedExits, collected, assertions: cluster.assertions?.() ?? [] };
+    const [first] = collected;
+    if (first === undefined || first.log === null) throw new RefusedCluster(error.message, seen);
     const tail = hiddenSecrets(await logTail(first.log, linesMax), system.secrets ?? {});
     const said = tail === '' ? 'is empty' : `ends with: ${tail.replaceAll('\n', ' / ')}`;
-    throw new UsageError(`${error.message} The log of ${first.node} ${said} (${first.log})`);
+    throw new RefusedCluster(`${error.message} The log of ${first.node} ${said} (${first.log})`, seen);
   }
 }

@@ -13,6 +13,8 @@ import type { RunFiles } from './run-store.ts';
 export type RunObservations = Readonly<{
   version: 1;
   isInterrupted: boolean;
+  /** Whether the cluster failed its start or its first requests, which ended the run. Absent: no. */
+  isRefused?: boolean;
   /** The outcome of each step of the played scenario; null if there was none. */
   steps: readonly StepOutcome[] | null;
   /** The planned number of final reads and the time they took; null if the run ended before. */
@@ -40,8 +42,8 @@ export type RunObservations = Readonly<{
   hostClockMovedMs: number;
   /** The host's peak one-minute load average per processor. Absent: simulated, or an older run. */
   hostLoad?: number;
-  /** Paths are relative to the run directory. */
-  collected: readonly CollectedNode[];
+  /** Paths are relative to the run directory. Absent: a node never became ready, and all files are at their usual places. */
+  collected?: readonly CollectedNode[];
 }>;
 
 /** Stored instead of the observations if somebody else has taken a node away. `sentence` says what happened. */

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { NoRoute, OperatingError, UsageError } from '#foundation';
 import type { Environment } from '#interfaces';
 import { type Judgement, judgeRun } from '../judge/judge-run.ts';
@@ -7,6 +8,7 @@ import type { RunObserver } from '../run/run-event.ts';
 import { openRun, type RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { timeStamp } from '../run/time-stamp.ts';
+import { earlyViolation } from './early-violation.ts';
 import { environmentNamed, faultsOfPlan } from './environment-named.ts';
 import { isSupervised, superviseRun } from './supervise-run.ts';
 import { testCluster, timeoutsOf } from './test-cluster.ts';
@@ -41,10 +43,18 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
   const { directory } = files;
   observe({ kind: 'opened', directory });
   try {
-    await (isSupervised(test) ? superviseRun(run, execution) : testCluster(run, execution));
-    observe({ kind: 'phase', phase: 'judge' });
+    const refusal = await (isSupervised(test) ? superviseRun(run, execution) : testCluster(run, execution)).then(
+      () => null,
+      (error: unknown) => {
+        // Without its record, a simulation has not run the programs that its plan names.
+        if (error instanceof UsageError && (!isSupervised(test) || existsSync(files.simulation))) return error;
+        throw error;
+      },
+    );
+    if (refusal === null) observe({ kind: 'phase', phase: 'judge' });
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
-    const judgement = await judgeRun({ files, plan, profile }, limits);
+    const judged = { files, plan, profile };
+    const judgement = await (refusal === null ? judgeRun(judged, limits) : earlyViolation(judged, refusal, limits));
     const record =
       judgement.verdict === 'invalid' && profile.earlierFiles === undefined ? readSimulationRecord(files) : null;
     if (record !== null) await keepPrograms(record);

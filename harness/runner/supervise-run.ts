@@ -30,6 +30,7 @@ import { keepScripts } from '../run/keep-scripts.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { runFiles, type StoredRun, writeJson } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord, simulationRecord } from '../run/simulation-record.ts';
+import { readObservations } from '../run/stored-run.ts';
 import { repeatedVariables } from './repeated-variables.ts';
 import { simulatedHosts } from './simulated-hosts.ts';
 import type { RunExecution } from './test-cluster.ts';
@@ -123,14 +124,18 @@ export async function superviseRun(
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';
     throw new NotSimulated(`${system.name} cannot be simulated: ${reason.sentence}.${advice}`);
   }
+  let refusal: UsageError | null = null;
   for (const { isUsage, sentence } of failures) {
     const explained = withGaps(
       withRealPaths(sentence.replaceAll(places.run, files.directory), folders),
       end.gaps,
       plan.nodes,
     );
-    throw isUsage ? new UsageError(explained) : new OperatingError('CONTROLLER_FAILED', explained);
+    if (!isUsage) throw new OperatingError('CONTROLLER_FAILED', explained);
+    refusal = new UsageError(explained);
   }
+  // A violation may be the cause of a refused start. Then the run needs its record, so that it can be replayed.
+  if (refusal !== null && readObservations(files)?.isRefused !== true) throw refusal;
   if (reason.kind === 'exited' && !('code' in reason.exit && reason.exit.code === 0)) {
     throw new OperatingError('CONTROLLER_FAILED', `the controller of the simulation ${exitText(reason.exit)}.`);
   }
@@ -141,14 +146,18 @@ export async function superviseRun(
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
   for (const [setting, version] of early === null ? Object.entries(versions) : []) {
     if (version === null || Object.keys(record.files).some((path) => path.startsWith(`${version.folder}/`))) continue;
-    throw new UsageError(
-      `--set ${setting}: ${system.name} ran no program of ${version.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
+    throw (
+      refusal ??
+      new UsageError(
+        `--set ${setting}: ${system.name} ran no program of ${version.folder}. Its command has to find one on the PATH or in $BALLOTPROOF_UNPACKED; or use --environment docker.`,
+      )
     );
   }
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   writeJson(files.simulation, record);
   if (place !== null && profile.keepsScripts !== false) keepScripts(files, place, { system, seen: end.files, record });
+  if (refusal !== null) throw refusal;
   return end;
 }
 

@@ -1,6 +1,7 @@
 import { NodeLost } from '#foundation';
 import type { Cluster, Environment } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
+import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
@@ -59,9 +60,29 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     );
     writeJson(run.files.observations, observations);
   } catch (error) {
+    if (error instanceof RefusedCluster) writeJson(run.files.observations, observationsUntil(error, run, reports));
     if (!(error instanceof NodeLost)) throw error;
     writeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
   }
+}
+
+function observationsUntil({ seen }: RefusedCluster, run: StoredRun, reports: NodeReports | null): RunObservations {
+  const { unexpectedExits, assertions, collected } = seen;
+  return {
+    version: 1,
+    isInterrupted: false,
+    isRefused: true,
+    steps: null,
+    final: null,
+    notReady: null,
+    digests: null,
+    records: { ...reports?.records, ...(assertions.length > 0 && { assertions }) },
+    alarms: [],
+    unexpectedExits,
+    recorderLagP99Ms: 0,
+    hostClockMovedMs: 0,
+    ...(collected !== undefined && { collected: relativeTo(run.files.directory, collected) }),
+  };
 }
 
 type StartedRun = Readonly<{ run: StoredRun; cluster: Cluster; workload: RunWorkload; reports: NodeReports | null }>;

@@ -31,7 +31,7 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   const plan = { ...given, workload: customWorkloads === undefined ? fullNames.join(',') : 'custom' };
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
-  const isWhole = observations?.isInterrupted === false;
+  const isWhole = observations?.isInterrupted === false && observations.isRefused !== true;
   const { waives = [] } = profile;
   const ofSchedule = (): readonly string[] =>
     waives.includes('whole-schedule')
