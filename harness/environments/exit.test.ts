@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { isAskedEnd, isExcusedEnd } from './exit.ts';
+import type { Exit } from '#interfaces';
+import { isAskedEnd, isCrashOfMember, isExcusedEnd } from './exit.ts';
 
 test('an unrequested exit is always unexpected', () => {
   expect(isAskedEnd('none', { code: 0 })).toBe(false);
@@ -35,4 +36,18 @@ test.each([{ signal: 'SIGSEGV' }, { signal: 'SIGILL' }, { code: 136 }, { code: 1
 
 test.each([{ signal: 'SIGBUS' }, { code: 135 }])('only a fault that can fail a mapped file excuses %j', (exit) => {
   expect([isExcusedEnd(['disk:full'], exit), isExcusedEnd(['disk:flipped'], exit)]).toEqual([true, false]);
+});
+
+test.each<[Exit, string, boolean]>([
+  [{ signal: 'SIGABRT' }, '', true],
+  [{ code: 134 }, '', true],
+  [{ code: 1 }, 'AssertionError', true],
+  [{ code: 2 }, 'main.main()\n\t/src/main.go:8 +0x1d', true],
+  [{ code: 101 }, "thread 'main' panicked at src/main.rs:2:5:", true],
+  [{ code: 1 }, 'this member has been removed', false],
+  [{ code: 0 }, '', false],
+  [{ signal: 'SIGKILL' }, 'AssertionError', false],
+])('a member that leaves with %j and the log %j has crashed: %s', async (exit, tail, isCrash) => {
+  expect(await isCrashOfMember(['remove-member:alive'], exit, async () => tail)).toBe(isCrash);
+  expect(await isCrashOfMember(['remove-member:alive', 'disk:full'], exit, async () => tail)).toBe(false);
 });

@@ -1,5 +1,6 @@
 import { constants } from 'node:os';
 import type { Exit } from '#interfaces';
+import { changesMembers } from '#nemesis';
 
 /** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
@@ -26,6 +27,24 @@ export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly num
 export function isExcusedEnd(faults: readonly string[], exit: Exit): boolean {
   if (faults.length === 0 || isBy(exit, bugSignals)) return false;
   return !isBy(exit, ['SIGBUS']) || faults.some(mayFailMappedFiles);
+}
+
+/** The last lines that a failed assertion or a panic leaves in C, Python, Java, JavaScript, Rust and Go. */
+const panicLines = /Assertion\b.* failed|\bAssertionError\b|panicked at |RUST_BACKTRACE|^panic: |^\s*\S+\.go:\d+ \+0x/m;
+
+/**
+ * Whether an exit is a crash that `faults` do not excuse, because they only change the members. A member that leaves or joins may give up
+ * with an error, but it has met no failing device, so it may not abort.
+ */
+export async function isCrashOfMember(
+  faults: readonly string[],
+  exit: Exit,
+  logTail: () => Promise<string>,
+): Promise<boolean> {
+  if (!faults.every((fault) => changesMembers({ kind: fault.replace(/:.*/, '') }))) return false;
+  return (
+    isBy(exit, abortSignals) || ('code' in exit && exit.code > 0 && exit.code < 128 && panicLines.test(await logTail()))
+  );
 }
 
 /** Whether the fault may fail an access to a mapped file. Linux reports that with SIGBUS. */

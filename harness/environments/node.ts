@@ -18,8 +18,8 @@ import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
-import { type AskedEnd, exitText, isAskedEnd, isExcusedEnd, isMissingProgram } from './exit.ts';
 import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from './faults/faulty-node.ts';
+import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isMissingProgram } from './exit.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
@@ -362,7 +362,10 @@ export class Node implements FaultyNode, StatedNode {
     const excuses = [...this.#excuses].map((fault) =>
       'variant' in fault ? `${fault.kind}:${fault.variant}` : fault.kind,
     );
-    if (this.#isClosed || (end.exit === undefined ? excuses.length > 0 : isExcusedEnd(excuses, end.exit))) return;
+    if (this.#isClosed || (end.exit === undefined && excuses.length > 0)) return;
+    const isExcused = end.exit !== undefined && isExcusedEnd(excuses, end.exit);
+    if (isExcused && end.exit !== undefined && !(await isCrashOfMember(excuses, end.exit, () => this.#logTail())))
+      return;
     if (end.exit !== undefined && isAskedEnd(current.askedEnd, end.exit, this.#parts.system.stopCodes)) return;
     const { recovery } = current;
     if (recovery !== null && end.exit !== undefined && isMissingProgram(end.exit))

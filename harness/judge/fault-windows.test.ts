@@ -108,6 +108,9 @@ test('without a leader, the window has no target and zero length', () => {
 test('the leader is labeled in the description', () => {
   const leader = line(1, { phase: 'inject', window: 0, fault: kill, target: 'leader', leader: 'n2' });
   expect(faultWindows([leader])[0]?.text).toBe('kill n2, n4 (the leader)');
+  const fault: WindowFault = { kind: 'overlap', faults: [halves, kill] };
+  const both = line(1, { phase: 'inject', window: 0, fault, target: 'leader', leader: 'n1' }, 'overlap');
+  expect(faultWindows([both])[0]?.text).toBe('partition halves + kill n2, n4 (the leader is n1)');
 });
 
 test('a clean end has no healing problems; failed audits and healing errors are reported', () => {

@@ -105,7 +105,7 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     number,
     kind,
     fault,
-    text: `${describeFault(fault).text}${'leader' in first.event && first.event.leader !== undefined ? ' (the leader)' : ''}`,
+    text: `${describeFault(fault).text}${leaderText(first.event)}`,
     ...cueOf(first.event),
     outcome: proof.outcome,
     evidence: proof.evidence,
@@ -116,6 +116,12 @@ function windowOf(lines: readonly Line[], lastNs: number): FaultWindow | null {
     clocks: lines.flatMap(({ event }) => (event.phase === 'probe' && event.clocks ? [event.clocks] : [])),
     healedNs: timeOf('heal'),
   };
+}
+
+/** The last words about overlapping faults may name another node than the leader. */
+function leaderText(event: WindowEvent): string {
+  if (event.phase !== 'inject' || event.leader === undefined) return '';
+  return event.fault.kind === 'overlap' ? ` (the leader is ${event.leader})` : ' (the leader)';
 }
 
 function cueOf(event: WindowEvent): Pick<FaultWindow, 'cue'> {
