@@ -28,6 +28,10 @@ export type PlannedDefinition = Readonly<{
   alarms: readonly string[];
   /** Absent: an earlier release made the run. It searched no log for crashes, and all its alarms are plain texts. */
   allowedAlarms?: readonly string[];
+  /** Whether a member also gets its own removal. Absent: a plan of an earlier release, which asks only the others. */
+  asksLeavingMember?: boolean;
+  /** Whether an HTTP request that fails at another node names it as `answeredBy`. Absent: only if that node has answered. */
+  namesFailedNode?: boolean;
   hasLeader: boolean;
   /** Whether the definition has `digest`, and `localRead`; absent: no. */
   hasDigest?: boolean;

@@ -139,8 +139,8 @@ export interface System {
   readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
-  /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. */
-  readonly members?: Readonly<{ startsFirst: boolean; assignJoin(node: string): void }>;
+  /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. `asksItself`: a member also gets its own removal. */
+  readonly members?: Readonly<{ startsFirst: boolean; asksItself?: boolean; assignJoin(node: string): void }>;
   /** Absent: the run has no upgrade. */
   readonly upgrade?: Upgrade;
   /** Custom faults from the system definition, by name. */

@@ -1,4 +1,5 @@
 import { type Op, plantLostAppend, plantStaleListRead, plantSwappedAppends } from '#checker';
+import { itemsOf } from '#foundation';
 import type { AppendOptions, Generator, Rng } from '#interfaces';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
@@ -11,7 +12,7 @@ export const append: Workload = {
   name: 'append',
   description: 'strict-serializable transactions (list appends and reads) under the same faults',
   operations: { txn },
-  generator: (options) => appendOps(options.append),
+  generator: ({ append: options, usesZero }) => appendOps(options, usesZero),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
@@ -33,8 +34,8 @@ export const append: Workload = {
  * of the micro-operations, the next half of the rest, and so on, so that some lists are contended and others live long.
  * No element is appended to a list twice, so a read identifies every earlier append. The generator never ends.
  */
-export function appendOps(options: AppendOptions): Generator {
-  return transactionsOn({ prefix: 'a', write: 'append' }, options);
+export function appendOps(options: AppendOptions, usesZero: boolean = false): Generator {
+  return transactionsOn({ prefix: 'a', write: 'append', zero: usesZero ? 'now' : 'never' }, options);
 }
 
 /** One transaction for each key, which reads it. */
@@ -48,9 +49,10 @@ export function keysOfTransaction(value: unknown): readonly string[] {
   return value.flatMap((micro: unknown) => (Array.isArray(micro) && typeof micro[1] === 'string' ? [micro[1]] : []));
 }
 
-type List = Readonly<{ key: string; appends: number }>;
+type List = Readonly<{ key: string; appends: number; hasZero: boolean }>;
 
-type Objects = Readonly<{ prefix: string; write: 'append' | 'w' }>;
+/** `zero`: from when on the next write of each object has the value 0. `after null`: once a read has shown that a missing object is not 0. */
+type Objects = Readonly<{ prefix: string; write: 'append' | 'w'; zero: 'now' | 'after null' | 'never' }>;
 
 type State = Readonly<{
   objects: Objects;
@@ -68,12 +70,19 @@ export function transactionsOn(objects: Objects, options: AppendOptions): Genera
 }
 
 function afterEvent(state: State, event: Op): State {
+  const { objects } = state;
+  if (objects.zero === 'after null' && event.type === 'ok' && itemsOf(event.value).some(isReadOfNull))
+    return { ...state, objects: { ...objects, zero: 'now' } };
   const retired = retiredPlace(event, () => state.lists.map(({ key }) => key));
   return retired === -1 ? state : replaced(state, retired);
 }
 
+function isReadOfNull(micro: unknown): boolean {
+  return Array.isArray(micro) && micro[0] === 'r' && micro[2] === null;
+}
+
 function newList({ prefix }: Objects, number: number): List {
-  return { key: `${prefix}${number}`, appends: 0 };
+  return { key: `${prefix}${number}`, appends: 0, hasZero: false };
 }
 
 function transaction(before: State, rng: Rng): readonly [Intent, State] {
@@ -90,8 +99,9 @@ function transaction(before: State, rng: Rng): readonly [Intent, State] {
     if (scanFraction === null && rng.fraction() < 0.5) {
       micros.push(['r', list.key, null]);
     } else {
-      micros.push([state.objects.write, list.key, list.appends + 1]);
-      state = afterAppend(state, index, { ...list, appends: list.appends + 1 });
+      const hasZero = state.objects.zero === 'now';
+      micros.push([state.objects.write, list.key, hasZero && !list.hasZero ? 0 : list.appends + 1]);
+      state = afterAppend(state, index, { ...list, appends: list.appends + 1, hasZero });
     }
   }
   return [{ f: 'txn', value: micros }, state];

@@ -17,7 +17,8 @@ export const maelstromWorkloads: readonly Workload[] = [
     ...withoutFinalReads(registers),
     name: 'lin-kv',
     // In its protocol, a cas of a missing key always fails.
-    generator: ({ register }) => registerOps({ ...register, expectsNull: false }),
+    generator: ({ register, usesZero = false }) =>
+      registerOps({ ...register, expectsNull: false, ...(usesZero && { zero: 'read' }) }),
   },
   { ...withoutFinalReads(append), name: 'txn-list-append' },
   {

@@ -17,10 +17,12 @@ export const registers: Workload = {
     cas: { ...cas, takesValueSize: true },
   },
   // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
-  generator: ({ register, nodes, keepsState = false }) =>
-    registerOps(
-      keepsState && nodes.length > 1 ? { ...register, keysInUse: Math.max(2, register.keysInUse) } : register,
-    ),
+  generator: ({ register, nodes, keepsState = false, usesZero = false }) =>
+    registerOps({
+      ...register,
+      ...(keepsState && nodes.length > 1 && { keysInUse: Math.max(2, register.keysInUse) }),
+      ...(usesZero && { zero: 'written' }),
+    }),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
@@ -44,6 +46,8 @@ export type RegisterOptions = Readonly<{
   hasCas?: boolean;
   /** Whether a cas may expect that the register was never written (default: true). */
   expectsNull?: boolean;
+  /** Whether 0 replaces one unique value of each register. `read`: reads follow it, so that a run with one register sees it (default: no 0). */
+  zero?: 'written' | 'read';
 }>;
 
 /**
@@ -59,6 +63,8 @@ type Register = Readonly<{
   key: string;
   opsIssued: number;
   valuesUsed: number;
+  /** The number of reads that have to come next. */
+  readsDue: number;
   /** Values that were recently read or written, newest last. A cas expects one of them. */
   seen: readonly unknown[];
 }>;
@@ -70,7 +76,7 @@ type State = Readonly<{
 }>;
 
 function newRegister(number: number): Register {
-  return { key: `r${number}`, opsIssued: 0, valuesUsed: 0, seen: [null] };
+  return { key: `r${number}`, opsIssued: 0, valuesUsed: 0, readsDue: 0, seen: [null] };
 }
 
 function nextOp(state: State, rng: Rng): readonly [Intent, State] {
@@ -97,15 +103,28 @@ function afterEvent(state: State, event: Op): State {
 }
 
 const seenMax = 3;
+/** The value that 0 replaces. By then no cas expects null, which a client may send as 0. */
+const zeroInsteadOf = 5;
+const readsOfZero = 3;
 
 function intentFor(register: Register, options: RegisterOptions, rng: Rng): { intent: Intent; next: Register } {
-  const { key, opsIssued, valuesUsed } = register;
+  const { key, opsIssued, valuesUsed, readsDue } = register;
   const share = rng.fraction();
-  if (share < 0.5) return { intent: { f: 'read', key, value: null }, next: { ...register, opsIssued: opsIssued + 1 } };
-  const fresh = options.values === 'unique' ? valuesUsed + 1 : rng.int(0, 4);
-  const next = { ...register, opsIssued: opsIssued + 1, valuesUsed: valuesUsed + 1 };
+  if (share < 0.5 || readsDue > 0) {
+    const next = { ...register, opsIssued: opsIssued + 1, readsDue: Math.max(0, readsDue - 1) };
+    return { intent: { f: 'read', key, value: null }, next };
+  }
+  const isZero = options.zero !== undefined && valuesUsed + 1 === zeroInsteadOf;
+  const fresh = options.values === 'unique' ? (isZero ? 0 : valuesUsed + 1) : rng.int(0, 4);
+  const isRead = isZero && options.zero === 'read';
+  const next = {
+    ...register,
+    opsIssued: opsIssued + 1,
+    valuesUsed: valuesUsed + 1,
+    readsDue: isRead ? readsOfZero : 0,
+  };
   const expected = register.seen.filter((value) => value !== null || options.expectsNull !== false);
-  if (share < 0.75 || options.hasCas === false || expected.length === 0)
+  if (isRead || share < 0.75 || options.hasCas === false || expected.length === 0)
     return { intent: { f: 'write', key, value: fresh }, next };
   return { intent: { f: 'cas', key, value: [rng.pick(expected), fresh] }, next };
 }

@@ -8,7 +8,9 @@ export const rwRegister: Workload = {
   name: 'rw-register',
   description: 'strict-serializable transactions that read and write several registers',
   operations: { txn },
-  generator: ({ append }) => transactionsOn({ prefix: 'x', write: 'w' }, append),
+  generator: ({ append, usesZero = false }) =>
+    // The check accepts any value as the initial one, also 0.
+    transactionsOn({ prefix: 'x', write: 'w', zero: usesZero ? 'after null' : 'never' }, append),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,

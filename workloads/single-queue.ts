@@ -8,11 +8,11 @@ export const singleQueue: Workload = {
   name: 'single-queue',
   description: 'one queue that must deliver all elements, in any order',
   operations: { enqueue: update, dequeue: updateAndReturn, drain: updateAndReturn },
-  generator: () =>
+  generator: ({ usesZero = false }) =>
     drawn(1, {
       draw: (element, rng) =>
         rng.fraction() < enqueuedShare
-          ? [{ f: 'enqueue', value: element }, element + 1]
+          ? [{ f: 'enqueue', value: usesZero && element === 1 ? 0 : element }, element + 1]
           : [{ f: 'dequeue', value: null }, element],
     }),
   hasReads: false,

@@ -8,7 +8,8 @@ export const singleSet: Workload = {
   name: 'single-set',
   description: 'one set that must contain all added elements at the end',
   operations: { add: update, read },
-  generator: () => numbered((number) => ({ f: 'add', value: number + 1 })),
+  generator: ({ usesZero = false }) =>
+    numbered((number) => ({ f: 'add', value: usesZero && number === 0 ? 0 : number + 1 })),
   hasReads: false,
   hasIndependentOps: true,
   finalReads: () => [{ f: 'read', value: null }],

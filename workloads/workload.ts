@@ -51,6 +51,8 @@ export type WorkloadOptions = Readonly<{
   append: AppendOptions;
   /** Whether the run keeps state from before its faults (default: false). */
   keepsState?: boolean;
+  /** Whether registers, lists, sets and queues also get the value 0 (default: false). */
+  usesZero?: boolean;
 }>;
 
 export type HistoryLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal; explain?: boolean }>;

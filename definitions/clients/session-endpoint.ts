@@ -14,6 +14,8 @@ export type EndpointOptions<Opened extends Session> = Readonly<{
   secrets?: Secrets;
   /** The receipt for the latest operation of a session (default: there are none). */
   receiptOf?: (session: Opened) => Receipt;
+  /** The node that a session tried last. It stands for `answeredBy` if none answered (default: unknown). */
+  lastTriedOf?: (session: Opened) => string | undefined;
   /** The name of the node that a session gives as `answeredBy`; null: it is no node of the cluster (default: none is). */
   nodeCalled?: (said: string) => string | null;
 }>;
@@ -37,6 +39,7 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
   readonly #open: OpenSession<Opened>;
   readonly #secrets: Secrets;
   readonly #receiptOf: EndpointOptions<Opened>['receiptOf'];
+  readonly #lastTriedOf: EndpointOptions<Opened>['lastTriedOf'];
   readonly #nodeCalled: (said: string) => string | null;
   readonly #sessions = new Map<Opened, Readonly<{ workload: string | undefined; isBusy: boolean }>>();
   #isClosed = false;
@@ -44,12 +47,13 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
   constructor(
     node: string,
     open: OpenSession<Opened>,
-    { secrets = {}, receiptOf, nodeCalled = () => null }: EndpointOptions<Opened> = {},
+    { secrets = {}, receiptOf, lastTriedOf, nodeCalled = () => null }: EndpointOptions<Opened> = {},
   ) {
     this.node = node;
     this.#open = open;
     this.#secrets = secrets;
     this.#receiptOf = receiptOf;
+    this.#lastTriedOf = lastTriedOf;
     this.#nodeCalled = nodeCalled;
   }
 
@@ -79,7 +83,7 @@ export class SessionEndpoint<Opened extends Session> implements Endpoint {
 
   /** Without an answer, a session may still name the node of its previous operation. */
   #withAnswerer(completion: Completion, session: Opened): Completion {
-    const said = completion.kind === 'indefinite' ? undefined : session.answeredBy;
+    const said = (completion.kind === 'indefinite' ? undefined : session.answeredBy) ?? this.#lastTriedOf?.(session);
     const answeredBy = typeof said === 'string' ? this.#nodeCalled(said) : null;
     return answeredBy === null || answeredBy === this.node ? completion : { ...completion, answeredBy };
   }

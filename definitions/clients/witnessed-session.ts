@@ -13,6 +13,8 @@ export interface WitnessedSession extends Session {
   readonly exchange: Exchange;
   /** Whether its definition says that answers have a revision (default: false). */
   readonly hasRevisions?: boolean;
+  /** The name or address of the node that it tried last, whether or not that answered. */
+  readonly lastTried?: string | undefined;
 }
 
 /** `session`, which was opened with the address `given`. Of a client that takes no notes, only that and its own report are known. */

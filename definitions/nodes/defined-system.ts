@@ -20,6 +20,7 @@ import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
 import { definedClaims } from '../defined-claims.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
+import type { PlannedDefinition } from '../planned-definition.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { neededQuorums } from '../quorums/needed-nodes.ts';
 import type { DefinedUpgrade } from './defined-upgrade.ts';
@@ -46,6 +47,8 @@ export type DefinedSystemParts = Readonly<{
   unpackedVersion?: string | undefined;
   /** The declared quorums with which the nodes start (default: none). */
   quorums?: QuorumSystem | null;
+  /** Default: those of earlier releases. */
+  rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
   /** Default: none. */
   upgrade?: DefinedUpgrade | null;
 }>;
@@ -142,6 +145,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       new SessionEndpoint(address.node, (asked = firstWorkload) => open(address, asked), {
         secrets,
         receiptOf,
+        ...(parts.rules?.namesFailedNode === true && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
         nodeCalled: (said) => directory.called(said)?.name ?? null,
       }),
     isReady: async (address) => {
@@ -174,7 +178,13 @@ export function definedSystem(given: DefinedSystemParts): System {
     }),
     probes: () => ({ declared: [...declared], errors: probeErrors.all }),
     act: (request) => attemptAction(request, { definition, settings, secrets, nodeAt: actingAt }),
-    ...(members !== undefined && { members: { startsFirst: members.startFirst === true, assignJoin } }),
+    ...(members !== undefined && {
+      members: {
+        startsFirst: members.startFirst === true,
+        asksItself: parts.rules?.asksLeavingMember === true,
+        assignJoin,
+      },
+    }),
     ...(upgrade !== null && { upgrade: { ...upgrade, nodes: upgraded } }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,

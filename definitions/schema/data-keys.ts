@@ -127,7 +127,7 @@ export const dataKeys: is.Shape = {
     }),
     'The default load. The command line overrides it.',
   ),
-  without: optional(list(word('cas')), '`cas`: the system has no compare-and-set, so the workloads omit it.'),
+  without: optional(list(word('cas', 'zero')), 'What the workloads omit: `cas`, or `zero`, the value 0.'),
   promisesRecovery: optional(
     flag,
     'The system serves clients again within 20 seconds after the last heal.',

@@ -89,7 +89,7 @@ export type DefinitionData = Readonly<{
       keys?: 'even' | 'skewed';
     }>;
   }>;
-  /** `cas`: the system has no compare-and-set, so the workloads omit it. */
+  /** What the workloads omit: `cas`, or `zero`, the value 0. */
   without?: readonly string[];
   /**
    * The system serves clients again within 20 seconds after the last heal. A run that does not recover is `invalid` if this is set,

@@ -23,8 +23,8 @@ export type HttpRules = Readonly<{
 /** `read` and `write` are operations of the workload. `ready` may be answered by any node, `own` only by the client's node. */
 export type RequestKind = 'read' | 'write' | 'ready' | 'own';
 
-/** A request that was tried. `isPassedOn`: it did not go to the client's own node, on purpose. */
-export type SentRequest = Readonly<{ kind: RequestKind; isPassedOn: boolean; delivery: Delivery }>;
+/** A request that was tried. `isPassedOn`: it did not go to the client's own node, on purpose. `to`: `host:port`. */
+export type SentRequest = Readonly<{ kind: RequestKind; to: string; isPassedOn: boolean; delivery: Delivery }>;
 
 type Request = Omit<HttpRequest, 'host' | 'port'>;
 type Place = Pick<HttpRequest, 'host' | 'port' | 'target'>;
@@ -88,12 +88,12 @@ export class HttpSender {
     const connection = kind === 'own' && request.method === 'GET' ? this.#asking : this.#connection;
     for (let redirect = 0; ; redirect += 1) {
       const delivery: Delivery = { isSent: false, from: null, status: null };
-      this.sent.push({ kind, isPassedOn: node !== this.#home, delivery });
+      const address = `${place.host}:${place.port}`;
+      this.sent.push({ kind, to: address, isPassedOn: node !== this.#home, delivery });
       const isOwn = place.host === this.#home.address && place.port === clientPort(port, this.#home);
       const sent = { ...request, ...place };
-      const answer = await this.#routes.patience.visit(
-        { address: `${place.host}:${place.port}`, kind, isOwn: isOwn || kind === 'ready' },
-        (limitMs) => connection.send(sent, delivery, limitMs),
+      const answer = await this.#routes.patience.visit({ address, kind, isOwn: isOwn || kind === 'ready' }, (limitMs) =>
+        connection.send(sent, delivery, limitMs),
       );
       const { status, headers } = answer;
       const location = headers['location'];

@@ -35,11 +35,20 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     addresses.push({ node, client, hasGivenPort: true, adminPort: null, published: { [7001 + index]: server.port } });
   }
   const nodes = addresses.map(({ node }) => node);
-  const system = definedSystem({ name: 'kv', definition, settings: {}, nodes, workload: 'register', image: null });
+  const system = definedSystem({
+    name: 'kv',
+    definition,
+    settings: {},
+    nodes,
+    workload: 'register',
+    image: null,
+    rules: { namesFailedNode: true },
+  });
   const last = addresses.at(-1) as NodeAddress;
   for (const address of addresses) await system.isReady(address);
   return {
     seen,
+    definition,
     system,
     addresses,
     prepare: async () => system.prepare?.(last),
@@ -166,4 +175,19 @@ test('a system that deduplicates gets the id of the operation with every attempt
   await expect(cluster(`deduplicates: true\n${plain}`, store)).rejects.toThrow(
     'kv.yaml:2: "deduplicates" needs {requestId}',
   );
+});
+
+test('a read that its own node has passed on names the node that did not answer', async () => {
+  const paused: Node = ({ key }) => (key === 'r0' ? null : [404, '']);
+  const { perform } = await cluster(`notLeader: [503]\n${plain}`, paused, follower);
+  expect(await perform('read')).toMatchObject({ kind: 'rejected', answeredBy: 'n1' });
+});
+
+test.each([
+  ['', ['cas']],
+  [' -> 0.Value base64', ['cas']],
+  [' -> item.value', ['cas', 'zero']],
+])('the workloads of a read with the part "%s" omit %j', async (part, without) => {
+  const { definition } = await cluster(plain.replace('{key}\n', `{key}${part}\n`), store);
+  expect(definition.without).toEqual(without);
 });

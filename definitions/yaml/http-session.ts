@@ -87,6 +87,10 @@ export class HttpSession implements WitnessedSession {
     return from === null ? undefined : `${from.host}:${from.port}`;
   }
 
+  get lastTried(): string | undefined {
+    return this.#sender.sent.at(-1)?.to;
+  }
+
   async perform(
     f: string,
     value: unknown,

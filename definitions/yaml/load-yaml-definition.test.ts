@@ -239,7 +239,7 @@ describe('a client of a store', () => {
       await session?.perform('write', 5, 'r0');
       expect(await session?.perform('read', null, 'r0')).toBe(5);
       if (name === 'json') {
-        expect(definition.without).toEqual(['cas']);
+        expect(definition.without).toEqual(['cas', 'zero']);
       } else {
         await expect(session?.perform('cas', [4, 6], 'r0')).rejects.toMatchObject({ name: 'DefiniteFailure' });
         await session?.perform('cas', [5, 6], 'r0');

@@ -80,9 +80,14 @@ export function registerClient(source: YamlSource): ClientPart {
         );
     },
     failStatuses: register.fail,
-    ...(register.cas === null && { without: ['cas'] }),
+    without: [...(register.cas === null ? ['cas'] : []), ...(mayOmitZero(register.read) ? ['zero'] : [])],
     workloads: { register: open },
   };
+}
+
+/** An answer without the field of the value means that the key is missing, and many encoders of JSON leave out a field that is 0. */
+function mayOmitZero({ part }: HttpRegister['read']): boolean {
+  return part !== null && 'path' in part && part.path.length > 0 && !part.isBase64;
 }
 
 function readRegister({ keys, file, folder }: YamlSource): Required<HttpRegister> {

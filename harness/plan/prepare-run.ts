@@ -52,6 +52,7 @@ export function prepareRun<Asked, Own extends object>(
   const whole = {
     ...plan,
     readsBack: true,
+    ...(system.usesZero === true && { usesZero: true }),
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };

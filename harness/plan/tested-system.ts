@@ -72,6 +72,8 @@ export type SystemPlan<Own> = Readonly<{
   rollsBack?: boolean;
   /** Whether the run seeks stale reads: its first partition isolates nodes, and some clients give up early (default: false). */
   seeksStaleReads?: boolean;
+  /** Whether its clients can tell the value 0 from a missing one, so that the workloads use it (default: false). */
+  usesZero?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */
   triesClients?: boolean;
   /** The variants that `partition` stands for (default: all). */

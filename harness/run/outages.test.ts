@@ -77,3 +77,8 @@ test('if a node refused its clients before any fault, refusals count as answers,
     outagesOf([...before, ...failing('read', [11, 40], { error, final: true })], 'single-set').silentNodes.size;
   expect([silentAfter('ask n2'), silentAfter('timeout')]).toEqual([0, 1]);
 });
+
+test('a node is not silent if its requests fail at another node', () => {
+  const silent = (more: Partial<TimedCall>): number => outagesOf(failing('read', [11, 40], more)).silentNodes.size;
+  expect([silent({}), silent({ answeredBy: 'n2' })]).toEqual([1, 0]);
+});

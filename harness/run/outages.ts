@@ -112,7 +112,8 @@ export class Outages {
     const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
     const isFollower = isNotLeader.test(error) || (this.#hasRoles === true && !isUnanswered.test(error));
     if (isServed || isFollower) this.#ofNodes.delete(node);
-    else if (isTest && (canTell || final)) {
+    // An error of another node, to which the client has gone on, says nothing about this one.
+    else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
       const streak = extended(this.#ofNodes.get(node), invoke, op);
       this.#ofNodes.set(node, streak);
       const outage = longOutage(streak);

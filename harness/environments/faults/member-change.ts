@@ -31,6 +31,8 @@ export class MemberChange {
   readonly node: FaultyNode;
   readonly #parts: MemberChangeParts;
   #attempts = 0;
+  /** The latest refusal of each node. */
+  readonly #refusals = new Map<string, string>();
   #doubtUntilNs = 0;
 
   constructor(parts: MemberChangeParts) {
@@ -91,20 +93,27 @@ export class MemberChange {
     this.stage = 'joined';
   }
 
-  /** Asks the next of the other nodes, and pauses after each round. Returns its name; null: it has not confirmed the change. */
+  /**
+   * Asks the next node, and pauses after each round. Returns its name; null: it has not confirmed the change. A member that runs is the last
+   * one to be asked for its own removal, because it may be the leader.
+   */
   async #ask(name: 'remove' | 'add'): Promise<string | null> {
-    const { node, all, clock } = this.#parts;
-    const others = all.filter((other) => other !== node);
-    const [asked, startNs] = [others[this.#attempts % others.length], clock.nowNs()];
+    const { fault, node, all, members, clock } = this.#parts;
+    const asksItself = members.asksItself === true && name === 'remove' && fault.variant === 'alive';
+    const round = [...all.filter((other) => other !== node), ...(asksItself ? [node] : [])];
+    const [asked, startNs] = [round[this.#attempts % round.length], clock.nowNs()];
     invariant(asked?.act !== undefined, 'a change of members has other nodes that can perform it');
     try {
       await asked.act(name, this.#attempts, node.node);
+      this.#refusals.clear();
       return asked.node;
     } catch (error) {
-      this.obstacle = `"${name}" failed at ${asked.node}: ${errorMessage(error)}`;
+      this.#refusals.set(asked.node, `at ${asked.node}: ${errorMessage(error)}`);
+      // With its own refusal alone, the member would hide those of the others.
+      this.obstacle = `"${name}" failed ${asksItself ? [...this.#refusals.values()].join('; ') : this.#refusals.get(asked.node)}`;
     }
     if (name === 'remove' && clock.nowNs() - startNs >= slowMs * 1e6) this.#doubtUntilNs = clock.nowNs() + lateMs * 1e6;
-    if (++this.#attempts % others.length === 0) await clock.sleep(againAfterMs);
+    if (++this.#attempts % round.length === 0) await clock.sleep(againAfterMs);
     return null;
   }
 

@@ -6,8 +6,8 @@ import { MemberFault } from './member-fault.ts';
 
 const { signal } = new AbortController();
 
-/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. */
-function cluster({ refused = '', exits = 0, startsFirst = false }) {
+/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. */
+function cluster({ refused = '', exits = 0, startsFirst = false, leader = '' }) {
   const [steps, begun, clock] = [[] as string[], [] as MemberChange[], standaloneClock()];
   const all = ['n1', 'n2', 'n3'].map((node) => {
     let isUp = true;
@@ -22,7 +22,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false }) {
         isUp ||= exits-- <= 0;
       },
       act: async (name, _number, member) => {
-        if (name === refused) throw new Error('no leader');
+        if (name === refused || (name === 'remove' && leader !== '' && node !== leader)) throw new Error('no leader');
         steps.push(`${name} ${member}`);
       },
     };
@@ -30,9 +30,9 @@ function cluster({ refused = '', exits = 0, startsFirst = false }) {
   });
   const replace = (...names: string[]): MemberFault =>
     new MemberFault({
-      fault: { kind: 'replace-member', variant: 'dead', nodes: names },
+      fault: { kind: 'replace-member', variant: leader === '' ? 'dead' : 'alive', nodes: names },
       nodes: all.filter(({ node }) => names.includes(node)),
-      members: { startsFirst, assignJoin: () => {} },
+      members: { startsFirst, asksItself: true, assignJoin: () => {} },
       all,
       begun,
       clock,
@@ -77,4 +77,10 @@ test('while a member is missing, the fault is not healed and no other member lea
   expect(await fault.probe()).toMatchObject({ healed: false });
   await expect(replace('n3').begin(signal)).rejects.toThrow('the change of n1 is incomplete');
   expect(steps).toEqual(['remove n1', 'erase n1']);
+});
+
+test('a live member that alone can confirm its removal is asked too', async () => {
+  const fault = cluster({ leader: 'n1' }).replace('n1');
+  await fault.begin(signal);
+  expect((await fault.probe()).evidence).toContain('n1 confirmed the removal of n1');
 });
