@@ -18,8 +18,8 @@ import { TracedCalls } from './calls/index.ts';
 import type { NodeClocks, ServerClocks, StatedNode } from './clock/index.ts';
 import type { FaultyDisk } from './disk/index.ts';
 import type { NodeDriver, Started } from './drivers.ts';
-import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from './faults/faulty-node.ts';
 import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isMissingProgram } from './exit.ts';
+import { doNotWait, type FaultyNode, type NodeLife, type Recovery } from './faults/faulty-node.ts';
 import { logSizeBytes, logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
